@@ -15,6 +15,7 @@ import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.engine.DeadlineWatch;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.peer.PeerExecutor;
+import com.deblox.dockermod.replication.ShardFixtures;
 import com.deblox.dockermod.security.ClusterSecret;
 import com.deblox.dockermod.transport.MemberConnections;
 import com.deblox.dockermod.transport.RefusedConnections;
@@ -62,6 +63,7 @@ public final class LoopbackMember implements AutoCloseable {
 			.customize(config);
 		new ClusterConfiguration().clusterSerializers().customize(config);
 		PeerExecutor.configure(config);
+		ShardFixtures.onTheWire().customize(config);
 		config.getSerializationConfig().getCompactSerializationConfig().addSerializer(serializer);
 		config.getMapConfigs().values().forEach((MapConfig map) -> map.setStatisticsEnabled(true));
 		config.getAdvancedNetworkConfig().setMemberEndpointConfig(endpoint(port));
@@ -88,15 +90,8 @@ public final class LoopbackMember implements AutoCloseable {
 		return this.hazelcast.getCluster().getMembers().size();
 	}
 
-	/**
-	 * Creates a mirrored map.
-	 * @param <V> the type of the values
-	 * @param map the name of the map
-	 * @param sharing replaces equal parts of the values with shared objects
-	 * @return the map
-	 */
-	public <V> MirroredMap<V> mirror(String map, MirroredMap.Sharing<V> sharing) {
-		return new MirroredMap<>(this.hazelcast, map, sharing);
+	public HazelcastInstance hazelcast() {
+		return this.hazelcast;
 	}
 
 	public Identity identity() {

@@ -4,9 +4,11 @@ import java.time.Clock;
 import java.util.Map;
 
 import com.deblox.dockermod.cluster.LoopbackMember;
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.hazelcast.map.IMap;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,7 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class TrackedContainers {
 
-	private final MirroredMap<ContainerEntry> map;
+	private final ShardedMap<ContainerEntry> map;
+
+	private final IMap<String, ContainerEntry> shared;
 
 	private final ContainerIndex index;
 
@@ -29,7 +33,9 @@ public final class TrackedContainers {
 	 * @param engine the engine of the node
 	 */
 	public TrackedContainers(NodeName self, LoopbackMember member, Engine engine) {
-		this.map = member.mirror("containers", ContainerEntry::sharing);
+		this.map = ShardFixtures.connected(member.hazelcast(), self, "containers", ContainerEntry::node,
+				ContainerEntry::sharing);
+		this.shared = member.hazelcast().getMap("containers");
 		this.index = new ContainerIndex(this.map, Clock.systemUTC());
 		this.tracker = new Tracker(self, engine, member.identity(), this.map, JsonMapper.shared(), (id) -> null,
 				Clock.systemUTC());
@@ -48,7 +54,7 @@ public final class TrackedContainers {
 	}
 
 	public int size() {
-		return this.map.all().size();
+		return Math.min(this.map.all().size(), this.shared.size());
 	}
 
 	/**
@@ -56,7 +62,7 @@ public final class TrackedContainers {
 	 * @return the number since the start
 	 */
 	public long operations() {
-		LocalMapStats stats = this.map.shared().getLocalMapStats();
+		LocalMapStats stats = this.shared.getLocalMapStats();
 		return stats.total() + stats.getEventOperationCount();
 	}
 

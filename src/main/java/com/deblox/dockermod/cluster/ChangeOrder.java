@@ -47,17 +47,6 @@ final class ChangeOrder<V> {
 		}
 	}
 
-	/** Adds an entry to the copy, and returns whether it was not there. */
-	boolean add(String key, V value) {
-		synchronized (this.copy) {
-			boolean isNew = this.copy.get(key) == null;
-			if (isNew) {
-				changed(key, value);
-			}
-			return isNew;
-		}
-	}
-
 	/**
 	 * Changes the shared map, and then the copy. If an event arrives in between, it can
 	 * be that of a later change, which must not be lost.

@@ -26,12 +26,15 @@ class ClusterConfiguration {
 
 	@Bean
 	HazelcastConfigCustomizer clusterSerializers() {
-		return (config) -> config.addExecutorConfig(WriteBarrier.executor())
-			.getSerializationConfig()
-			.getCompactSerializationConfig()
-			.addSerializer(new NodeRecord.Serializer())
-			.addSerializer(new PoolEntry.Serializer())
-			.addSerializer(new MirrorUpdate.Serializer());
+		return (config) -> {
+			config.getMemberAttributeConfig().setAttribute(Members.BATCHES, "true");
+			config.addExecutorConfig(WriteBarrier.executor())
+				.getSerializationConfig()
+				.getCompactSerializationConfig()
+				.addSerializer(new NodeRecord.Serializer())
+				.addSerializer(new PoolEntry.Serializer())
+				.addSerializer(new MirrorUpdate.Serializer());
+		};
 	}
 
 	@Bean
@@ -83,16 +86,10 @@ class ClusterConfiguration {
 	Membership membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher,
 			MirroredMap<NodeRecord> nodeRecords, MirroredMap<PoolEntry> poolEntries, Pool pool, DaemonMonitor engine) {
 		Membership membership = new Membership(hazelcast, nodes, lostNodes, publisher);
+		membership.maintain(poolEntries, (entry) -> true, pool::restore);
 		membership.maintain(nodeRecords, (node) -> !nodes.isForgotten(node));
-		membership.maintain(poolEntries, (entry) -> true);
-		membership.beforeRepair(pool::restore);
 		engine.addListener(membership);
 		return membership;
-	}
-
-	@Bean
-	LostEntries lostEntries(Membership membership, Nodes nodes, Pool pool) {
-		return new LostEntries(membership, nodes, pool);
 	}
 
 	@Bean

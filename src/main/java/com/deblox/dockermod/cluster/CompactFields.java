@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import com.hazelcast.nio.serialization.FieldKind;
 import com.hazelcast.nio.serialization.compact.CompactReader;
@@ -70,10 +71,16 @@ public final class CompactFields {
 		return map;
 	}
 
+	/**
+	 * Writes a map sorted by key, so that equal maps have equal bytes.
+	 * @param writer the writer
+	 * @param field the field's name
+	 * @param map the map
+	 */
 	public static void map(CompactWriter writer, String field, Map<String, String> map) {
 		String[] pairs = new String[map.size() * 2];
 		int i = 0;
-		for (Map.Entry<String, String> entry : map.entrySet()) {
+		for (Map.Entry<String, String> entry : ((map.size() > 1) ? new TreeMap<>(map) : map).entrySet()) {
 			pairs[i++] = entry.getKey();
 			pairs[i++] = entry.getValue();
 		}

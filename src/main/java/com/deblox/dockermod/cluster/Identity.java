@@ -1,6 +1,8 @@
 package com.deblox.dockermod.cluster;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.discovery.HazelcastSettings;
@@ -30,6 +32,8 @@ public final class Identity {
 
 	private final MirroredMap<NodeRecord> records;
 
+	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
 	private volatile @Nullable String conflict;
 
 	Identity(NodeName self, Supplier<@Nullable DaemonInfo> engine, HazelcastInstance hazelcast,
@@ -51,6 +55,14 @@ public final class Identity {
 		}
 	}
 
+	/**
+	 * Adds a listener for the end of a conflict, during which this node wrote nothing.
+	 * @param listener runs on any thread, and must not block
+	 */
+	public void onServingAgain(Runnable listener) {
+		this.listeners.add(listener);
+	}
+
 	@Nullable String conflict() {
 		return this.conflict;
 	}
@@ -65,10 +77,12 @@ public final class Identity {
 		if (found != null && !found.equals(this.conflict)) {
 			logger.error(found);
 		}
-		if (found == null && this.conflict != null) {
-			logger.info("{} serves again, because the conflicting node has left", this.self);
-		}
+		boolean isOver = found == null && this.conflict != null;
 		this.conflict = found;
+		if (isOver) {
+			logger.info("{} serves again, because the conflicting node has left", this.self);
+			this.listeners.forEach(Runnable::run);
+		}
 		return found == null;
 	}
 
@@ -85,22 +99,14 @@ public final class Identity {
 						+ addressOf(member)
 						+ ", which was here first. Give one of them another name with dockermod.node.name";
 			}
-			NodeRecord other = recordOf(member);
-			if (engineId != null && other != null && engineId.equals(other.engineId())) {
+			NodeRecord other = (name != null) ? this.records.get(name) : null;
+			if (engineId != null && other != null && other.member().equals(member.getUuid())
+					&& engineId.equals(other.engineId())) {
 				return "This node does not serve: its Docker engine (id " + engineId + ") is that of " + other.name()
 						+ " at " + addressOf(member)
 						+ ", which was here first. One Docker engine can have one node only; "
 						+ "if these are two engines, one was cloned: remove its key (/etc/docker/key.json or "
 						+ "/var/lib/docker/engine-id) and restart it";
-			}
-		}
-		return null;
-	}
-
-	private @Nullable NodeRecord recordOf(Member member) {
-		for (NodeRecord node : this.records.values()) {
-			if (node.member().equals(member.getUuid())) {
-				return node;
 			}
 		}
 		return null;

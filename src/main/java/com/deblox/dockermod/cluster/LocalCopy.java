@@ -15,37 +15,40 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the values
  */
-final class LocalCopy<V> {
-
-	private final MirroredMap.Sharing<V> sharing;
+public final class LocalCopy<V> {
 
 	private final NavigableMap<String, V> entries = new ConcurrentSkipListMap<>();
 
-	private final List<MirroredMap.Listener<V>> listeners = new CopyOnWriteArrayList<>();
+	private final List<Listener<V>> listeners = new CopyOnWriteArrayList<>();
 
-	LocalCopy(MirroredMap.Sharing<V> sharing) {
-		this.sharing = sharing;
-	}
-
-	@Nullable V get(String key) {
+	public @Nullable V get(String key) {
 		return this.entries.get(key);
 	}
 
-	/** Returns a live, read-only view, sorted by key. */
-	NavigableMap<String, V> all() {
+	/**
+	 * Gets all entries, sorted by key.
+	 * @return a live, read-only view
+	 */
+	public NavigableMap<String, V> all() {
 		return Collections.unmodifiableNavigableMap(this.entries);
 	}
 
-	/** The listener first gets each present entry, and then each change. */
-	synchronized void addListener(MirroredMap.Listener<V> listener) {
+	/**
+	 * Adds a listener. It first gets each present entry, and then each change.
+	 * @param listener the listener
+	 */
+	public synchronized void addListener(Listener<V> listener) {
 		this.listeners.add(listener);
 		this.entries.forEach((key, value) -> listener.changed(key, null, value));
 	}
 
-	/** Changes an entry, or removes it if the value is {@code null}. */
-	synchronized void set(String key, @Nullable V value) {
+	/**
+	 * Changes an entry.
+	 * @param key the key
+	 * @param now the value, or {@code null} to remove the entry
+	 */
+	public synchronized void set(String key, @Nullable V now) {
 		V before = this.entries.get(key);
-		V now = (value != null) ? this.sharing.share(value, key, before) : null;
 		if (Objects.equals(before, now)) {
 			// keep the object that the listeners hold already, to save memory
 			return;
@@ -57,6 +60,24 @@ final class LocalCopy<V> {
 			this.entries.remove(key);
 		}
 		this.listeners.forEach((listener) -> listener.changed(key, before, now));
+	}
+
+	/**
+	 * Gets the changes of a map.
+	 *
+	 * @param <V> the type of the values
+	 */
+	@FunctionalInterface
+	public interface Listener<V> {
+
+		/**
+		 * Handles a changed entry. Must not block.
+		 * @param key the key
+		 * @param before the value until now, or {@code null} if there was none
+		 * @param now the value from now on, or {@code null} if there is none
+		 */
+		void changed(String key, @Nullable V before, @Nullable V now);
+
 	}
 
 }

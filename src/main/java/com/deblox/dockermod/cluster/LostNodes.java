@@ -37,7 +37,7 @@ final class LostNodes {
 		for (NodeRecord node : this.records.values()) {
 			if (node.lostSince() == null && this.nodes.isLost(node) && !this.nodes.isForgotten(node)) {
 				Instant since = this.nodes.lostSince(node);
-				if (this.records.shared().replace(node.name().value(), node, node.lost(since))) {
+				if (this.records.replace(node.name().value(), node, node.lost(since))) {
 					log(node, since);
 				}
 			}

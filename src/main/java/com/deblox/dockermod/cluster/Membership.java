@@ -29,8 +29,8 @@ import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Follows the members of the cluster, and keeps the shared maps correct. All work runs on
- * one thread of this class, because Hazelcast's threads must not block.
+ * Follows the members of the cluster, and keeps the mirrored maps correct. All work runs
+ * on one thread of this class, because Hazelcast's threads must not block.
  */
 public final class Membership
 		implements DaemonListener, MembershipListener, ApplicationListener<WebServerInitializedEvent>, AutoCloseable {
@@ -43,6 +43,9 @@ public final class Membership
 
 	/** Until the next attempt after a repair that failed. */
 	private static final Duration AGAIN = Duration.ofSeconds(1);
+
+	/** Until the changes of a repair have reached the other copies. */
+	private static final Duration SETTLING = Duration.ofMillis(500);
 
 	/**
 	 * The delays of further repairs after the last change of members. While members join
@@ -59,9 +62,7 @@ public final class Membership
 
 	private final NodeRecordPublisher publisher;
 
-	private final List<Runnable> restorers = new CopyOnWriteArrayList<>();
-
-	private final List<Runnable> reloads = new CopyOnWriteArrayList<>();
+	private final Mirrors mirrors;
 
 	private final List<Consumer<Set<Member>>> memberListeners = new CopyOnWriteArrayList<>();
 
@@ -79,29 +80,31 @@ public final class Membership
 		this.nodes = nodes;
 		this.lostNodes = lostNodes;
 		this.publisher = publisher;
+		this.mirrors = new Mirrors(hazelcast);
 	}
 
 	/**
-	 * Reads a mirrored map again whenever its events may have been incomplete.
+	 * Reads a mirrored map again whenever its copy can be wrong.
 	 * @param <V> the type of the values
 	 * @param mirror the map
 	 * @param isRemembered whether this node restores an entry that the shared map has
 	 * lost
+	 * @param restorer corrects the shared map before it is read. It runs on this class's
+	 * thread, and may block
 	 */
+	public <V> void maintain(MirroredMap<V> mirror, Predicate<V> isRemembered, Runnable restorer) {
+		this.mirrors.add(mirror, () -> {
+			restorer.run();
+			mirror.reload(isRemembered);
+		});
+	}
+
 	public <V> void maintain(MirroredMap<V> mirror, Predicate<V> isRemembered) {
-		this.reloads.add(() -> mirror.reload(isRemembered));
+		this.mirrors.add(mirror, () -> mirror.reload(isRemembered));
 	}
 
 	/**
-	 * Adds work that corrects entries of the shared maps before they are read again.
-	 * @param restorer runs on this class's thread, and may block
-	 */
-	public void beforeRepair(Runnable restorer) {
-		this.restorers.add(restorer);
-	}
-
-	/**
-	 * Adds a listener that runs after the maps were read again.
+	 * Adds a listener for the times at which events of Hazelcast's maps can be missing.
 	 * @param listener runs on this class's thread
 	 */
 	public void onRepaired(Runnable listener) {
@@ -119,9 +122,18 @@ public final class Membership
 		this.hazelcast.getPartitionService().addPartitionLostListener((PartitionLostListener) (event) -> repairSoon());
 		this.hazelcast.getLifecycleService().addLifecycleListener((event) -> {
 			if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
+				// Hazelcast has discarded the maps of this side
+				this.mirrors.distrustAll();
 				repairAfterChange();
 			}
 		});
+		this.mirrors.onDigests((digests) -> this.thread.execute(() -> attempt("compare", () -> {
+			// two members can take themselves for the first, and must not answer each
+			// other
+			if (!Members.of(this.hazelcast).isFirst() && this.mirrors.compare(digests)) {
+				repairSoon();
+			}
+		})));
 		this.thread.scheduleWithFixedDelay(() -> attempt("update", this::update), 0, UPDATE_INTERVAL.toMillis(),
 				TimeUnit.MILLISECONDS);
 		this.thread.scheduleWithFixedDelay(this::repairSoon, REPAIR_INTERVAL.toMillis(), REPAIR_INTERVAL.toMillis(),
@@ -233,9 +245,16 @@ public final class Membership
 	private void repair() {
 		this.repairPending.set(false);
 		this.nodes.setMembers(this.hazelcast.getCluster().getMembers());
-		this.restorers.forEach(Runnable::run);
-		this.reloads.forEach(Runnable::run);
+		boolean isFirst = Members.of(this.hazelcast).isFirst();
+		if (isFirst) {
+			this.mirrors.distrustAll();
+		}
+		this.mirrors.repair();
 		update();
+		if (isFirst) {
+			this.thread.schedule(() -> attempt("compare", this.mirrors::publishDigests), SETTLING.toMillis(),
+					TimeUnit.MILLISECONDS);
+		}
 		this.repairListeners.forEach(Runnable::run);
 	}
 

@@ -12,8 +12,8 @@ import com.hazelcast.nio.serialization.compact.CompactWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads entries of a {@link MirroredMap} again on another node. Returns whether that node
- * has a copy of the map.
+ * Reads entries of a shared map again on another node. Returns whether that node has a
+ * copy of the map.
  */
 final class MirrorUpdate implements Callable<Boolean>, HazelcastInstanceAware {
 
@@ -29,8 +29,8 @@ final class MirrorUpdate implements Callable<Boolean>, HazelcastInstanceAware {
 	}
 
 	/** Lets other nodes update this node's copy of a map. */
-	static void accept(HazelcastInstance hazelcast, MirroredMap<?> map) {
-		hazelcast.getUserContext().put(contextKey(map.shared().getName()), map);
+	static void accept(HazelcastInstance hazelcast, String map, WriteBarrier.Reader reader) {
+		hazelcast.getUserContext().put(contextKey(map), reader);
 	}
 
 	private static String contextKey(String map) {
@@ -40,8 +40,9 @@ final class MirrorUpdate implements Callable<Boolean>, HazelcastInstanceAware {
 	@Override
 	public Boolean call() {
 		HazelcastInstance hazelcast = this.hazelcast;
-		if (hazelcast != null && hazelcast.getUserContext().get(contextKey(this.map)) instanceof MirroredMap<?> copy) {
-			copy.reload(this.keys);
+		if (hazelcast != null
+				&& hazelcast.getUserContext().get(contextKey(this.map)) instanceof WriteBarrier.Reader reader) {
+			reader.read(this.keys);
 			return true;
 		}
 		return false;

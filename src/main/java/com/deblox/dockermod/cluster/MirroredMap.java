@@ -16,8 +16,8 @@ import com.hazelcast.map.listener.EntryMergedListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Hazelcast map with a full copy in this node's memory, so that lookups need no
- * network.
+ * A small Hazelcast map that any node writes, with a full copy in this node's memory, so
+ * that lookups need no network.
  * <p>
  * Entry events update the copy. {@link #reload()} repairs it after a merge, lost
  * partitions or a change of members, when events can be missing. Reads take no lock.
@@ -44,18 +44,8 @@ public final class MirroredMap<V> {
 	 * @param name the map's name
 	 */
 	public MirroredMap(HazelcastInstance hazelcast, String name) {
-		this(hazelcast, name, (now, key, before) -> now);
-	}
-
-	/**
-	 * Creates the mirror of a large map, and reads the map. Blocks.
-	 * @param hazelcast the member
-	 * @param name the map's name
-	 * @param sharing saves memory
-	 */
-	public MirroredMap(HazelcastInstance hazelcast, String name, Sharing<V> sharing) {
 		this.shared = hazelcast.getMap(name);
-		this.copy = new LocalCopy<>(sharing);
+		this.copy = new LocalCopy<>();
 		this.order = new ChangeOrder<>(this.shared, this.copy);
 		this.repair = new MirrorRepair<>(this.shared, this.copy, this.order);
 		this.shared.addEntryListener(new Events(), true);
@@ -79,21 +69,6 @@ public final class MirroredMap<V> {
 	}
 
 	/**
-	 * Finds the entries with a property, for example those of one node.
-	 * @param condition the property
-	 * @return their keys
-	 */
-	public Set<String> keysOf(Predicate<V> condition) {
-		Set<String> keys = new HashSet<>();
-		all().forEach((key, value) -> {
-			if (condition.test(value)) {
-				keys.add(key);
-			}
-		});
-		return keys;
-	}
-
-	/**
 	 * Gets the shared map itself. Each call of its methods uses the network.
 	 * @return Hazelcast's map
 	 */
@@ -108,18 +83,6 @@ public final class MirroredMap<V> {
 	 */
 	public void put(String key, V value) {
 		this.order.write(() -> this.shared.set(key, value), Map.of(key, value), Set.of(key));
-	}
-
-	/**
-	 * Adds an entry to the copy, unless it is there, and then to the shared map without
-	 * waiting for it.
-	 * @param key the key
-	 * @param value the value
-	 */
-	public void addAsync(String key, V value) {
-		if (this.order.add(key, value)) {
-			this.shared.setAsync(key, value);
-		}
 	}
 
 	/**
@@ -167,6 +130,28 @@ public final class MirroredMap<V> {
 		return different;
 	}
 
+	/**
+	 * Changes or removes an entry of the shared map, if it has a certain value. Hazelcast
+	 * compares bytes, which differ if a node of another version wrote the value. Then
+	 * this method needs two steps, and can overwrite a change in between.
+	 * @return whether the entry had the value
+	 */
+	boolean replace(String key, V expected, @Nullable V next) {
+		if ((next != null) ? this.shared.replace(key, expected, next) : this.shared.remove(key, expected)) {
+			return true;
+		}
+		if (!expected.equals(this.shared.get(key))) {
+			return false;
+		}
+		if (next != null) {
+			this.shared.set(key, next);
+		}
+		else {
+			this.shared.delete(key);
+		}
+		return true;
+	}
+
 	/** Writes a value to the copy that the shared map has already. */
 	void apply(String key, V value) {
 		this.order.changed(key, value);
@@ -176,7 +161,7 @@ public final class MirroredMap<V> {
 	 * Adds a listener. It first gets each present entry, and then each change.
 	 * @param listener the listener
 	 */
-	public void addListener(Listener<V> listener) {
+	public void addListener(LocalCopy.Listener<V> listener) {
 		this.copy.addListener(listener);
 	}
 
@@ -195,44 +180,6 @@ public final class MirroredMap<V> {
 	/** Reads some entries of the shared map again. */
 	void reload(Set<String> keys) {
 		this.order.reload(keys);
-	}
-
-	/**
-	 * Replaces parts of a new value by equal objects that the mirror holds already, to
-	 * save memory.
-	 *
-	 * @param <V> the type of the values
-	 */
-	@FunctionalInterface
-	public interface Sharing<V> {
-
-		/**
-		 * Creates an equal value that shares objects. Must not block.
-		 * @param now the new value
-		 * @param key the key, as the mirror holds it
-		 * @param before the value until now, or {@code null} if there was none
-		 * @return the value that the mirror will hold
-		 */
-		V share(V now, String key, @Nullable V before);
-
-	}
-
-	/**
-	 * Gets the changes of a map.
-	 *
-	 * @param <V> the type of the values
-	 */
-	@FunctionalInterface
-	public interface Listener<V> {
-
-		/**
-		 * Handles a changed entry. Must not block.
-		 * @param key the key
-		 * @param before the value until now, or {@code null} if there was none
-		 * @param now the value from now on, or {@code null} if there is none
-		 */
-		void changed(String key, @Nullable V before, @Nullable V now);
-
 	}
 
 	/** Runs on Hazelcast's threads. */

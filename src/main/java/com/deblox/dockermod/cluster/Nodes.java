@@ -185,7 +185,7 @@ public final class Nodes {
 				? member.getAddress().getHost() + ":" + member.getAttribute(HazelcastSettings.STREAM_PORT) : "";
 	}
 
-	void setMembers(Iterable<Member> current) {
+	synchronized void setMembers(Iterable<Member> current) {
 		Map<UUID, Member> members = new ConcurrentHashMap<>();
 		current.forEach((member) -> members.put(member.getUuid(), member));
 		for (UUID before : this.members.keySet()) {
@@ -193,11 +193,14 @@ public final class Nodes {
 				this.departures.put(before, this.clock.instant());
 			}
 		}
+		boolean isChange = !members.keySet().equals(this.members.keySet());
 		this.members = members;
 		this.departures.keySet().removeAll(members.keySet());
 		this.departures.keySet()
 			.removeIf((uuid) -> this.records.values().stream().noneMatch((node) -> node.member().equals(uuid)));
-		notifyListeners();
+		if (isChange) {
+			notifyListeners();
+		}
 	}
 
 	/**

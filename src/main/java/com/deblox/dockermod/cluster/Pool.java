@@ -1,11 +1,8 @@
 package com.deblox.dockermod.cluster;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.engine.EngineException;
@@ -28,8 +25,6 @@ public final class Pool {
 	private final WriteBarrier barrier;
 
 	private final HazelcastInstance hazelcast;
-
-	private final List<Consumer<NodeName>> forgetListeners = new CopyOnWriteArrayList<>();
 
 	Pool(Nodes nodes, MirroredMap<NodeRecord> records, MirroredMap<PoolEntry> entries, HazelcastInstance hazelcast) {
 		this.nodes = nodes;
@@ -84,15 +79,6 @@ public final class Pool {
 		setDraining(this.nodes.get(node).name(), false);
 	}
 
-	/**
-	 * Adds a listener for forgotten nodes.
-	 * @param listener removes the data of the node. It may block, and may be called more
-	 * than once for a node, because each node forgets the traces that it finds
-	 */
-	void onForgotten(Consumer<NodeName> listener) {
-		this.forgetListeners.add(listener);
-	}
-
 	void setRegistered(NodeName node, boolean registered) {
 		update(node, (entry) -> new PoolEntry(registered, entry.draining(), entry.forgotten(), after(entry)));
 		awaitOthers(node);
@@ -110,18 +96,15 @@ public final class Pool {
 	}
 
 	/**
-	 * Removes a lost node and its data. The entry changes first, so that no other node
-	 * restores the data. A node that has just returned keeps its data.
+	 * Forgets a lost node. Each node then drops its shards. The entry changes first, so
+	 * that no other node restores the record. A node that has just returned keeps it.
 	 */
 	void forget(NodeRecord node) {
 		update(node.name(), (entry) -> node.member().equals(entry.forgotten()) ? entry
 				: new PoolEntry(true, false, node.member(), after(entry)));
 		NodeRecord now = this.records.shared().get(node.name().value());
-		if (now == null || now.member().equals(node.member())) {
-			this.forgetListeners.forEach((listener) -> listener.accept(node.name()));
-			if (now != null) {
-				this.records.shared().remove(node.name().value(), now);
-			}
+		if (now != null && now.member().equals(node.member())) {
+			this.records.replace(node.name().value(), now, null);
 		}
 	}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import com.hazelcast.cluster.Member;
@@ -31,7 +32,7 @@ public final class WriteBarrier {
 	private static final String EXECUTOR = "dockermod.barrier";
 
 	/** A node that hangs delays a request no longer than this. */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	public static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	/** Limits the memory. All nodes have seen the older changes long ago. */
 	private static final int MOST_KEYS = 1_000;
@@ -40,7 +41,9 @@ public final class WriteBarrier {
 
 	private final HazelcastInstance hazelcast;
 
-	private final MirroredMap<?> map;
+	private final String map;
+
+	private final Predicate<Member> isAwaited;
 
 	/** The changed keys, each with an object of its own for each change. */
 	private final Map<String, Object> unseen = new ConcurrentHashMap<>();
@@ -51,9 +54,30 @@ public final class WriteBarrier {
 	 * @param map the copy of the map on this node
 	 */
 	public WriteBarrier(HazelcastInstance hazelcast, MirroredMap<?> map) {
+		this(hazelcast, map.shared().getName(), (member) -> true);
+		accept(hazelcast, this.map, map::reload);
+	}
+
+	/**
+	 * Creates a barrier for some members.
+	 * @param hazelcast the member
+	 * @param map the name of the map
+	 * @param isAwaited selects the members
+	 */
+	public WriteBarrier(HazelcastInstance hazelcast, String map, Predicate<Member> isAwaited) {
 		this.hazelcast = hazelcast;
 		this.map = map;
-		MirrorUpdate.accept(hazelcast, map);
+		this.isAwaited = isAwaited;
+	}
+
+	/**
+	 * Lets other nodes use their barriers for a map.
+	 * @param hazelcast the member
+	 * @param map the name of the map
+	 * @param reader updates this node's copy
+	 */
+	public static void accept(HazelcastInstance hazelcast, String map, Reader reader) {
+		MirrorUpdate.accept(hazelcast, map, reader);
 	}
 
 	static ExecutorConfig executor() {
@@ -76,20 +100,27 @@ public final class WriteBarrier {
 	 * seconds even if a node does not answer.
 	 */
 	public void await() {
+		await(System.nanoTime() + PATIENCE.toNanos());
+	}
+
+	/**
+	 * Waits as above.
+	 * @param end the latest end, as a value of {@link System#nanoTime()}
+	 */
+	public void await(long end) {
 		Map<String, Object> changes = Map.copyOf(this.unseen);
 		if (changes.isEmpty()) {
 			return;
 		}
-		long end = System.nanoTime() + PATIENCE.toNanos();
 		try {
 			Member self = this.hazelcast.getCluster().getLocalMember();
 			Set<Member> others = this.hazelcast.getCluster()
 				.getMembers()
 				.stream()
-				.filter((member) -> !member.equals(self))
+				.filter((member) -> !member.equals(self) && this.isAwaited.test(member))
 				.collect(Collectors.toSet());
 			this.hazelcast.getExecutorService(EXECUTOR)
-				.submitToMembers(new MirrorUpdate(this.map.shared().getName(), changes.keySet()), others)
+				.submitToMembers(new MirrorUpdate(this.map, changes.keySet()), others)
 				.forEach((member, reply) -> await(member, reply, end));
 		}
 		catch (RejectedExecutionException | HazelcastException | HazelcastInstanceNotActiveException ex) {
@@ -109,6 +140,20 @@ public final class WriteBarrier {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * Updates the copy of a map.
+	 */
+	@FunctionalInterface
+	public interface Reader {
+
+		/**
+		 * Reads some entries of the shared map again. May block.
+		 * @param keys their keys
+		 */
+		void read(Set<String> keys);
+
 	}
 
 }

@@ -45,8 +45,7 @@ class ComposeConfiguration {
 		MirroredMap<String> map = new MirroredMap<>(hazelcast, NAME);
 		ProjectStore store = new ProjectStore(map, new WriteBarrier(hazelcast, map), new SealedFile(file, secret),
 				clock);
-		membership.maintain(map, (project) -> false);
-		membership.beforeRepair(store::restore);
+		membership.maintain(map, (project) -> false, store::restore);
 		return store;
 	}
 

@@ -28,12 +28,13 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 	public static final Duration SILENCE = Duration.ofSeconds(8);
 
 	private static final Map<String, String> PROPERTIES = Map.ofEntries(
-			// for hung processes: a killed one closes its connection
-			Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
+			// for hung processes: a killed one closes its connection. Each member sends
+			// them to each, so they are most of the work of a large, idle cluster
+			Map.entry("hazelcast.heartbeat.interval.seconds", "2"),
 			Map.entry("hazelcast.max.no.heartbeat.seconds", Long.toString(SILENCE.toSeconds())),
 			Map.entry("hazelcast.heartbeat.failuredetector.type", "deadline"),
 			// the oldest member removes one of two members that lose only each other
-			Map.entry("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "3"),
+			Map.entry("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "2"),
 			// the two parts of a split cluster merge within seconds
 			Map.entry("hazelcast.merge.first.run.delay.seconds", "3"),
 			Map.entry("hazelcast.merge.next.run.delay.seconds", "3"),
@@ -51,6 +52,9 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.operation.response.thread.count", "0"),
 			// the time for moving data to other members before this one stops
 			Map.entry("hazelcast.graceful.shutdown.max.wait", "3"),
+			// timers that wake an idle node for nothing
+			Map.entry("hazelcast.health.monitoring.level", "OFF"),
+			Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
 			// listen at the chosen address only
 			Map.entry("hazelcast.socket.bind.any", "false"), Map.entry("hazelcast.socket.server.bind.any", "false"),
 			Map.entry("hazelcast.phone.home.enabled", "false"), Map.entry("hazelcast.logging.type", "slf4j"),
@@ -85,6 +89,8 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			}
 		});
 		config.getJetConfig().setEnabled(false);
+		// no node has such counters
+		config.getCRDTReplicationConfig().setReplicationPeriodMillis(Integer.MAX_VALUE);
 		config.getMetricsConfig().setEnabled(false);
 		config.getManagementCenterConfig()
 			.setScriptingEnabled(false)

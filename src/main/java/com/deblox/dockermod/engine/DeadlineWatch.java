@@ -3,17 +3,19 @@ package com.deblox.dockermod.engine;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Ends calls whose {@link Deadline} has passed, at most 100 ms late. One thread checks
- * all calls periodically: hardly any call reaches its deadline, and a timer for each
- * would cost more.
+ * all calls periodically, while there are any: hardly any call reaches its deadline, and
+ * a timer for each would cost more.
  */
 public final class DeadlineWatch implements AutoCloseable {
 
@@ -23,12 +25,10 @@ public final class DeadlineWatch implements AutoCloseable {
 
 	private final Set<Watched> active = ConcurrentHashMap.newKeySet();
 
-	private final ScheduledExecutorService thread = Executors
-		.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("deadlines").daemon().factory());
+	private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(1,
+			Thread.ofPlatform().name("deadlines").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
 
-	public DeadlineWatch() {
-		this.thread.scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-	}
+	private final AtomicBoolean isCheckDue = new AtomicBoolean();
 
 	/**
 	 * Watches a call until it is closed.
@@ -51,7 +51,14 @@ public final class DeadlineWatch implements AutoCloseable {
 	public Watched watch(Deadline deadline, Duration extra, Runnable cancel) {
 		Watched watched = new Watched(deadline, extra, cancel);
 		this.active.add(watched);
+		checkSoon();
 		return watched;
+	}
+
+	private void checkSoon() {
+		if (!this.isCheckDue.get() && this.isCheckDue.compareAndSet(false, true)) {
+			this.thread.schedule(this::check, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+		}
 	}
 
 	private void check() {
@@ -60,6 +67,10 @@ public final class DeadlineWatch implements AutoCloseable {
 				watched.close();
 				cancel(watched);
 			}
+		}
+		this.isCheckDue.set(false);
+		if (!this.active.isEmpty()) {
+			checkSoon();
 		}
 	}
 

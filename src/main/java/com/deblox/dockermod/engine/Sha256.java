@@ -33,8 +33,12 @@ public final class Sha256 {
 	}
 
 	private static byte[] digest(byte[] bytes) {
+		return newDigest().digest(bytes);
+	}
+
+	public static MessageDigest newDigest() {
 		try {
-			return MessageDigest.getInstance("SHA-256").digest(bytes);
+			return MessageDigest.getInstance("SHA-256");
 		}
 		catch (NoSuchAlgorithmException ex) {
 			throw new IllegalStateException("This Java lacks SHA-256", ex);

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
@@ -23,8 +22,6 @@ final class EventLoop implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(EventLoop.class);
 
 	private static final int QUEUE = 4096;
-
-	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
 	private final Nodes nodes;
 
@@ -78,11 +75,8 @@ final class EventLoop implements AutoCloseable {
 	private void run() {
 		while (!Thread.currentThread().isInterrupted()) {
 			try {
-				Runnable next = this.queue.poll(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-				if (next != null) {
-					next.run();
-				}
-				if (this.nodesChanged.getAndSet(false) || next == null) {
+				this.queue.take().run();
+				if (this.nodesChanged.getAndSet(false)) {
 					checkNodes();
 				}
 			}

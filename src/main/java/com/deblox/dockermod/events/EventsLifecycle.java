@@ -1,16 +1,20 @@
 package com.deblox.dockermod.events;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 import com.deblox.dockermod.cluster.Identity;
+import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.Pace;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.rights.ContainerOwners;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TopicConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
+
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -29,7 +33,10 @@ final class EventsLifecycle implements SmartLifecycle {
 
 	private final long epoch;
 
-	private final ITopic<EventMessage> topic;
+	private final HazelcastInstance hazelcast;
+
+	/** Carries an {@link EventMessage} or an {@link EventBatch}. */
+	private final ITopic<Object> topic;
 
 	private final ClusterEvents events;
 
@@ -44,16 +51,36 @@ final class EventsLifecycle implements SmartLifecycle {
 		this.epoch = clock.millis();
 		String process = this.self + "-" + this.epoch;
 		LongSupplier clusterTime = hazelcast.getCluster()::getClusterTime;
+		this.hazelcast = hazelcast;
 		this.topic = hazelcast.getTopic(TOPIC);
 		this.events = new ClusterEvents(this.self, process, new ReplayBuffer(clusterTime.getAsLong()));
 		this.loop = new EventLoop(nodes, this.events, clock, clusterTime, process);
 		this.publisher = new Publisher(this.self, this.epoch, identity::verify, new EventOwners(owners)::addTo,
-				this.loop::receive, this.topic::publish);
+				this.loop::receive, this::send, new Pace(() -> hazelcast.getCluster().getMembers().size() - 1));
 	}
 
 	static void configure(Config config) {
 		config.addTopicConfig(new TopicConfig(TOPIC).setStatisticsEnabled(false));
-		config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new EventMessage.Serializer());
+		config.getSerializationConfig()
+			.getCompactSerializationConfig()
+			.addSerializer(new EventMessage.Serializer())
+			.addSerializer(new EventBatch.Serializer());
+	}
+
+	private void send(List<EventMessage> messages) {
+		if (messages.size() > 1 && Members.of(this.hazelcast).older().isEmpty()) {
+			this.topic.publish(new EventBatch(messages));
+		}
+		else {
+			messages.forEach(this.topic::publish);
+		}
+	}
+
+	private void receive(EventMessage message) {
+		// the publisher hands this process's own messages to the loop directly
+		if (message.epoch() != this.epoch || !message.node().equals(this.self)) {
+			this.loop.receive(message);
+		}
 	}
 
 	ClusterEvents events() {
@@ -68,10 +95,12 @@ final class EventsLifecycle implements SmartLifecycle {
 	public void start() {
 		this.loop.start();
 		this.topic.addMessageListener((message) -> {
-			EventMessage received = message.getMessageObject();
-			// the publisher hands this process's own messages to the loop directly
-			if (received.epoch() != this.epoch || !received.node().equals(this.self)) {
-				this.loop.receive(received);
+			switch (message.getMessageObject()) {
+				case EventMessage single -> receive(single);
+				case EventBatch batch -> batch.messages().forEach(this::receive);
+				default -> {
+					// a newer node sends such a message only if all nodes know it
+				}
 			}
 		});
 		this.publisher.start();

@@ -1,26 +1,32 @@
 package com.deblox.dockermod.events;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.cluster.Pace;
 import com.deblox.dockermod.engine.NodeName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Numbers the events of this node's daemon, and sends them to all nodes on its own
- * thread. Callers never wait. If the queue is full, an event is lost, and the next one
- * says so.
+ * thread, in a burst as batches. Callers never wait. If the queue is full, an event is
+ * lost, and the next one says so.
  */
 final class Publisher implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(Publisher.class);
 
 	private static final int QUEUE = 4096;
+
+	private static final int BATCH = 100;
 
 	private final NodeName self;
 
@@ -32,7 +38,12 @@ final class Publisher implements AutoCloseable {
 
 	private final Consumer<EventMessage> local;
 
-	private final Consumer<EventMessage> topic;
+	private final Consumer<List<EventMessage>> topic;
+
+	private final Pace pace;
+
+	/** The events that the other nodes do not have yet. */
+	private final List<EventMessage> batch = new ArrayList<>();
 
 	private final BlockingQueue<Entry> queue = new ArrayBlockingQueue<>(QUEUE);
 
@@ -54,13 +65,14 @@ final class Publisher implements AutoCloseable {
 	 * @param topic sends each message to all nodes, and may block
 	 */
 	Publisher(NodeName self, long epoch, BooleanSupplier mayServe, UnaryOperator<EventData> complete,
-			Consumer<EventMessage> local, Consumer<EventMessage> topic) {
+			Consumer<EventMessage> local, Consumer<List<EventMessage>> topic, Pace pace) {
 		this.self = self;
 		this.epoch = epoch;
 		this.mayServe = mayServe;
 		this.complete = complete;
 		this.local = local;
 		this.topic = topic;
+		this.pace = pace;
 	}
 
 	void start() {
@@ -81,7 +93,14 @@ final class Publisher implements AutoCloseable {
 	private void run() {
 		try {
 			while (!Thread.currentThread().isInterrupted()) {
-				tryToPublish(this.queue.take());
+				Entry next = this.batch.isEmpty() ? this.queue.take()
+						: this.queue.poll(this.pace.nanosLeft(), TimeUnit.NANOSECONDS);
+				if (next != null) {
+					tryToPublish(next);
+				}
+				if (this.batch.size() == BATCH || (!this.batch.isEmpty() && this.pace.nanosLeft() == 0)) {
+					sendBatch();
+				}
 			}
 		}
 		catch (InterruptedException ex) {
@@ -110,12 +129,19 @@ final class Publisher implements AutoCloseable {
 		EventMessage message = new EventMessage(this.self, this.epoch, this.number, this.gapBefore, data);
 		this.gapBefore = false;
 		this.local.accept(message);
+		this.batch.add(message);
+	}
+
+	private void sendBatch() {
+		List<EventMessage> messages = List.copyOf(this.batch);
+		this.batch.clear();
+		this.pace.sent();
 		try {
-			this.topic.accept(message);
+			this.topic.accept(messages);
 		}
 		catch (RuntimeException ex) {
 			// the other nodes see the gap by the next number
-			logger.debug("The event {} did not reach the other nodes: {}", message.id(), ex.toString());
+			logger.debug("{} events did not reach the other nodes: {}", messages.size(), ex.toString());
 		}
 	}
 

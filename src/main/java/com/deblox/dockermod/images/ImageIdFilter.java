@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineFilter;
@@ -25,6 +24,7 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.IdField;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -70,7 +70,7 @@ public final class ImageIdFilter implements EngineFilter {
 	 * Creates the filter.
 	 * @param isMixed whether the daemons of the cluster have different image stores
 	 */
-	ImageIdFilter(MirroredMap<ImageTag> tags, BooleanSupplier isMixed) {
+	ImageIdFilter(ShardedMap<ImageTag> tags, BooleanSupplier isMixed) {
 		this.isMixed = isMixed;
 		tags.addListener((key, before, now) -> {
 			count(before, -1);

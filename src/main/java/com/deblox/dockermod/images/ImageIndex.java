@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public final class ImageIndex {
 	/** Limits the memory. */
 	private static final int MAX_REMOVED = 10_000;
 
-	private final MirroredMap<ImageTag> map;
+	private final ShardedMap<ImageTag> map;
 
 	private final Predicate<NodeName> isAway;
 
@@ -41,7 +41,7 @@ public final class ImageIndex {
 	 * @param isAway whether a node is lost or stopping, or its daemon is down
 	 * @param platform returns the platform of a node's daemon, as in {@code linux/x86_64}
 	 */
-	ImageIndex(MirroredMap<ImageTag> map, Predicate<NodeName> isAway, Function<NodeName, String> platform) {
+	ImageIndex(ShardedMap<ImageTag> map, Predicate<NodeName> isAway, Function<NodeName, String> platform) {
 		this.map = map;
 		this.isAway = isAway;
 		this.platform = platform;

@@ -6,21 +6,20 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.LostEntries;
-import com.deblox.dockermod.cluster.Membership;
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.cluster.Nodes;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.replication.ShardedMaps;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,14 +38,12 @@ class ImagesConfiguration {
 	}
 
 	@Bean
-	MirroredMap<ImageTag> imageTags(HazelcastInstance hazelcast, LostEntries lostEntries) {
-		MirroredMap<ImageTag> tags = new MirroredMap<>(hazelcast, "image-tags");
-		lostEntries.keep(tags, ImageTag::node);
-		return tags;
+	ShardedMap<ImageTag> imageTags(ShardedMaps maps) {
+		return maps.open("image-tags", ImageTag::node);
 	}
 
 	@Bean
-	ImageIndex imageIndex(MirroredMap<ImageTag> imageTags, Nodes nodes) {
+	ImageIndex imageIndex(ShardedMap<ImageTag> imageTags, Nodes nodes) {
 		return new ImageIndex(imageTags, (name) -> isAway(nodes.find(name), nodes.self()),
 				(name) -> platform(nodes.find(name)));
 	}
@@ -62,7 +59,7 @@ class ImagesConfiguration {
 	}
 
 	@Bean
-	ImageIdFilter imageIds(MirroredMap<ImageTag> imageTags, Nodes nodes) {
+	ImageIdFilter imageIds(ShardedMap<ImageTag> imageTags, Nodes nodes) {
 		return new ImageIdFilter(imageTags, () -> hasSeveralStores(nodes.all()));
 	}
 
@@ -77,10 +74,8 @@ class ImagesConfiguration {
 	}
 
 	@Bean
-	OwnTags ownTags(NodeName self, MirroredMap<ImageTag> imageTags, HazelcastInstance hazelcast,
-			MemberProperties members) {
-		return new OwnTags(self, imageTags, new WriteBarrier(hazelcast, imageTags),
-				CacheFile.named("image-tags", members));
+	OwnTags ownTags(NodeName self, ShardedMap<ImageTag> imageTags, MemberProperties members) {
+		return new OwnTags(self, imageTags, CacheFile.named("image-tags", members));
 	}
 
 	@Bean
@@ -95,7 +90,8 @@ class ImagesConfiguration {
 	}
 
 	@Bean(initMethod = "start")
-	ImageTrigger imageTrigger(ImageTracker tracker, DaemonSubscription events, Membership membership, Nodes nodes) {
+	ImageTrigger imageTrigger(ImageTracker tracker, DaemonSubscription events, Identity identity, Nodes nodes,
+			ShardedMap<ImageTag> imageTags) {
 		ImageTrigger trigger = new ImageTrigger(tracker);
 		AtomicBoolean wereSeveral = new AtomicBoolean();
 		nodes.addListener(() -> {
@@ -105,7 +101,8 @@ class ImagesConfiguration {
 			}
 		});
 		events.addListener(trigger);
-		membership.onRepaired(trigger::reconcileSoon);
+		identity.onServingAgain(trigger::reconcileSoon);
+		imageTags.onEdited((key) -> trigger.reconcileSoon());
 		return trigger;
 	}
 

@@ -6,10 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.cluster.MirroredMap;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +24,7 @@ final class OwnTags {
 
 	private final NodeName self;
 
-	private final MirroredMap<ImageTag> map;
-
-	private final WriteBarrier barrier;
+	private final ShardedMap<ImageTag> map;
 
 	private final CacheFile file;
 
@@ -41,10 +38,9 @@ final class OwnTags {
 	 * Creates the object, and reads the file.
 	 * @param barrier lets a request wait until all nodes see the changes of the map
 	 */
-	OwnTags(NodeName self, MirroredMap<ImageTag> map, WriteBarrier barrier, CacheFile file) {
+	OwnTags(NodeName self, ShardedMap<ImageTag> map, CacheFile file) {
 		this.self = self;
 		this.map = map;
-		this.barrier = barrier;
 		this.file = file;
 		try {
 			file.read().stream().map(this::parse).forEach((entry) -> this.stored.put(entry.tag(), entry));
@@ -83,7 +79,7 @@ final class OwnTags {
 	void write(Collection<ImageTag> entries) {
 		Map<String, ImageTag> actual = new HashMap<>();
 		entries.forEach((entry) -> actual.put(entry.key(), entry));
-		this.barrier.written(this.map.replace(actual, this.map.keysOf((entry) -> entry.node().equals(this.self))));
+		this.map.replace(actual, this.map.ownKeys());
 		List<String> lines = entries.stream().map(OwnTags::line).sorted().toList();
 		if (!lines.equals(this.written)) {
 			this.written = lines;
@@ -103,7 +99,7 @@ final class OwnTags {
 
 	/** Waits until all nodes see the differences. */
 	void await() {
-		this.barrier.await();
+		this.map.awaitPeers();
 	}
 
 }

@@ -1,7 +1,7 @@
 /**
  * The images of this host's daemon: which node has the newest image of a tag.
  */
-@ApplicationModule(allowedDependencies = { "cluster", "discovery", "docker", "engine" })
+@ApplicationModule(allowedDependencies = { "replication", "cluster", "discovery", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.images;
 

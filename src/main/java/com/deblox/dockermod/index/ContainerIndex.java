@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public final class ContainerIndex {
 
 	private static final long SETTLED_SECONDS = 2;
 
-	private final MirroredMap<ContainerEntry> map;
+	private final ShardedMap<ContainerEntry> map;
 
 	private final Clock clock;
 
@@ -40,7 +40,7 @@ public final class ContainerIndex {
 
 	private final RecentRemovals removals;
 
-	ContainerIndex(MirroredMap<ContainerEntry> map, Clock clock) {
+	ContainerIndex(ShardedMap<ContainerEntry> map, Clock clock) {
 		this.map = map;
 		this.clock = clock;
 		this.formerNames = new FormerNames(clock);
@@ -210,7 +210,7 @@ public final class ContainerIndex {
 	 * @param entry the container
 	 */
 	public void add(ContainerEntry entry) {
-		this.map.addAsync(entry.id(), entry);
+		this.map.putIfAbsent(entry.id(), entry);
 	}
 
 	/** The map calls this under its lock, so one change at a time. */

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -25,11 +25,11 @@ final class ContainerMetrics implements MeterBinder {
 
 	private final NodeName self;
 
-	private final MirroredMap<ContainerEntry> map;
+	private final ShardedMap<ContainerEntry> map;
 
 	private final Map<String, AtomicInteger> own = new ConcurrentHashMap<>();
 
-	ContainerMetrics(NodeName self, MirroredMap<ContainerEntry> map) {
+	ContainerMetrics(NodeName self, ShardedMap<ContainerEntry> map) {
 		this.self = self;
 		this.map = map;
 		STATES.forEach((state) -> this.own.put(state, new AtomicInteger()));

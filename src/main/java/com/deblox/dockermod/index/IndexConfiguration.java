@@ -3,20 +3,19 @@ package com.deblox.dockermod.index;
 import java.time.Clock;
 
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.LostEntries;
 import com.deblox.dockermod.cluster.Membership;
-import com.deblox.dockermod.cluster.MirroredMap;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
-import com.hazelcast.core.HazelcastInstance;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Declares the beans of this package.
@@ -34,37 +33,33 @@ class IndexConfiguration {
 	}
 
 	@Bean
-	MirroredMap<ContainerEntry> containers(HazelcastInstance hazelcast, LostEntries lostEntries) {
-		MirroredMap<ContainerEntry> containers = new MirroredMap<>(hazelcast, "containers", ContainerEntry::sharing);
-		lostEntries.keep(containers, ContainerEntry::node);
-		return containers;
+	ShardedMap<ContainerEntry> containers(ShardedMaps maps) {
+		return maps.open("containers", ContainerEntry::node, ContainerEntry::sharing);
 	}
 
 	@Bean
-	MirroredMap<ResourceEntry> resources(HazelcastInstance hazelcast, LostEntries lostEntries) {
-		MirroredMap<ResourceEntry> resources = new MirroredMap<>(hazelcast, "resources");
-		lostEntries.keep(resources, ResourceEntry::node);
-		return resources;
+	ShardedMap<ResourceEntry> resources(ShardedMaps maps) {
+		return maps.open("resources", ResourceEntry::node);
 	}
 
 	@Bean
-	ContainerIndex containerIndex(MirroredMap<ContainerEntry> containers, Clock clock) {
+	ContainerIndex containerIndex(ShardedMap<ContainerEntry> containers, Clock clock) {
 		return new ContainerIndex(containers, clock);
 	}
 
 	@Bean
-	ResourceIndex resourceIndex(MirroredMap<ResourceEntry> resources, Clock clock) {
+	ResourceIndex resourceIndex(ShardedMap<ResourceEntry> resources, Clock clock) {
 		return new ResourceIndex(resources, clock);
 	}
 
 	@Bean
 	ResourceTracker resourceTracker(NodeName self, DockerEngine engine, Identity identity,
-			MirroredMap<ResourceEntry> resources, HazelcastInstance hazelcast, JsonMapper json) {
-		return new ResourceTracker(self, engine, identity, resources, new WriteBarrier(hazelcast, resources), json);
+			ShardedMap<ResourceEntry> resources, JsonMapper json) {
+		return new ResourceTracker(self, engine, identity, resources, json);
 	}
 
 	@Bean
-	Tracker tracker(NodeName self, DockerEngine engine, Identity identity, MirroredMap<ContainerEntry> containers,
+	Tracker tracker(NodeName self, DockerEngine engine, Identity identity, ShardedMap<ContainerEntry> containers,
 			JsonMapper json, ContainerOwners owners, Clock clock) {
 		return new Tracker(self, engine, identity, containers, json, owners, clock);
 	}
@@ -80,7 +75,7 @@ class IndexConfiguration {
 	}
 
 	@Bean
-	ContainerMetrics containerMetrics(NodeName self, MirroredMap<ContainerEntry> containers) {
+	ContainerMetrics containerMetrics(NodeName self, ShardedMap<ContainerEntry> containers) {
 		return new ContainerMetrics(self, containers);
 	}
 
@@ -91,11 +86,11 @@ class IndexConfiguration {
 
 	@Bean(initMethod = "start")
 	TrackerTrigger trackerTrigger(Tracker tracker, ResourceTracker resources, IndexProperties properties,
-			DaemonSubscription events, Membership membership, Clock clock) {
+			DaemonSubscription events, Membership membership, Identity identity, Clock clock) {
 		TrackerTrigger trigger = new TrackerTrigger(tracker, resources, properties, clock);
 		membership.publishTracking(trigger::tracking);
 		events.addListener(trigger);
-		membership.onRepaired(trigger::reconcileSoon);
+		identity.onServingAgain(trigger::reconcileSoon);
 		return trigger;
 	}
 

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResourceIndex {
 
-	private final MirroredMap<ResourceEntry> map;
+	private final ShardedMap<ResourceEntry> map;
 
 	private final NodeCounts volumesOfProjects = new NodeCounts();
 
@@ -26,7 +26,7 @@ public final class ResourceIndex {
 
 	private final FormerHomes formerHomes;
 
-	ResourceIndex(MirroredMap<ResourceEntry> map, Clock clock) {
+	ResourceIndex(ShardedMap<ResourceEntry> map, Clock clock) {
 		this.map = map;
 		this.formerHomes = new FormerHomes(clock);
 		map.addListener(this::changed);

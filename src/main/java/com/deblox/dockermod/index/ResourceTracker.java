@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.MirroredMap;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFormat;
@@ -20,6 +18,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -39,34 +38,35 @@ final class ResourceTracker {
 
 	private final Identity identity;
 
-	private final MirroredMap<ResourceEntry> map;
-
-	private final WriteBarrier barrier;
+	private final ShardedMap<ResourceEntry> map;
 
 	private final JsonMapper json;
 
-	ResourceTracker(NodeName self, Engine engine, Identity identity, MirroredMap<ResourceEntry> map,
-			WriteBarrier barrier, JsonMapper json) {
+	ResourceTracker(NodeName self, Engine engine, Identity identity, ShardedMap<ResourceEntry> map, JsonMapper json) {
 		this.self = self;
 		this.engine = engine;
 		this.identity = identity;
 		this.map = map;
-		this.barrier = barrier;
 		this.json = json;
+	}
+
+	/** The listener runs when another node has changed an entry of this one. */
+	void onEdited(Runnable listener) {
+		this.map.onEdited((key) -> listener.run());
 	}
 
 	/** Compares all volumes and networks of the daemon with the map. */
 	synchronized void reconcile() {
 		// read before the lists, so that a volume added meanwhile does not count as
 		// removed
-		Set<String> known = this.map.keysOf((entry) -> entry.node().equals(this.self));
+		Set<String> known = this.map.ownKeys();
 		Map<String, ResourceEntry> actual = new HashMap<>();
 		list("volumes").path("Volumes").forEach((volume) -> addVolume(volume, actual));
 		list("networks").forEach((network) -> addNetwork(network, actual));
 		if (!this.identity.verify()) {
 			return;
 		}
-		this.barrier.written(this.map.replace(actual, known));
+		this.map.replace(actual, known);
 	}
 
 	/**
@@ -74,7 +74,7 @@ final class ResourceTracker {
 	 */
 	void publish() {
 		reconcile();
-		this.barrier.await();
+		this.map.awaitPeers();
 	}
 
 	/** A volume of a driver that spans hosts belongs to none of them. */

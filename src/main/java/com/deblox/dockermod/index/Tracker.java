@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
@@ -23,6 +22,7 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.rights.ContainerOwners;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,7 +49,7 @@ final class Tracker implements MeterBinder {
 
 	private final Identity identity;
 
-	private final MirroredMap<ContainerEntry> map;
+	private final ShardedMap<ContainerEntry> map;
 
 	private final ContainerListReader reader;
 
@@ -65,7 +65,7 @@ final class Tracker implements MeterBinder {
 
 	private final LongAdder removed = new LongAdder();
 
-	Tracker(NodeName self, Engine engine, Identity identity, MirroredMap<ContainerEntry> map, JsonMapper json,
+	Tracker(NodeName self, Engine engine, Identity identity, ShardedMap<ContainerEntry> map, JsonMapper json,
 			ContainerOwners owners, Clock clock) {
 		this.self = self;
 		this.engine = engine;
@@ -77,11 +77,12 @@ final class Tracker implements MeterBinder {
 	}
 
 	/**
-	 * Reports the containers of this node whose entry another node has written. It can
-	 * have replaced this node's own one, or come after the end of the container.
+	 * Reports the containers of this node whose entry does not come from the daemon. It
+	 * can have come after the end of the container.
 	 * @param listener gets the id of the container, and must not block
 	 */
 	void onProvisional(Consumer<String> listener) {
+		this.map.onEdited(listener);
 		this.map.addListener((id, before, now) -> {
 			if (now != null && now.isProvisional() && now.node().equals(this.self)) {
 				listener.accept(id);
@@ -97,7 +98,7 @@ final class Tracker implements MeterBinder {
 	Map<String, StateChange> reconcile(Map<String, StateChange> changes) {
 		// read before the list, so that a container added meanwhile does not count as
 		// removed
-		Set<String> known = this.map.keysOf(this::isMine);
+		Set<String> known = this.map.ownKeys();
 		Map<String, ContainerEntry> actual = list(DockerPath.of("containers", "json").with("all", "1"), changes);
 		write(known, actual);
 		this.comparisons.increment();

@@ -73,6 +73,7 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 
 	void start() {
 		this.tracker.onProvisional(this::changed);
+		this.resources.onEdited(() -> changed(RESOURCES));
 		this.thread.scheduleWithFixedDelay(() -> quietly(this::reconcile), 0, this.interval.toMillis(),
 				TimeUnit.MILLISECONDS);
 	}

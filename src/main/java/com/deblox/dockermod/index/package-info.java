@@ -1,7 +1,7 @@
 /**
  * The index of containers: which node has which container.
  */
-@ApplicationModule(allowedDependencies = { "cluster", "rights", "docker", "settings", "engine" })
+@ApplicationModule(allowedDependencies = { "replication", "cluster", "rights", "docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.index;
 

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.docker.DaemonEvent;
 import com.deblox.dockermod.docker.EventListener;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.problems.Problem.Kind;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +37,9 @@ final class ContainerWatch implements EventListener, Runnable {
 
 	private final DaemonReader daemon;
 
-	private final MirroredMap<ContainerEntry> containers;
+	private final ShardedMap<ContainerEntry> containers;
 
-	private final MirroredMap<Problem> shared;
+	private final ShardedMap<Problem> shared;
 
 	private final Clock clock;
 
@@ -48,13 +48,13 @@ final class ContainerWatch implements EventListener, Runnable {
 
 	private final Map<String, Exits> exits = new ConcurrentHashMap<>();
 
-	/** The problems by container. The shared map can lose them. */
+	/** The problems by container. */
 	private final Map<String, Problem> own = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean isShared = new AtomicBoolean(true);
 
-	ContainerWatch(NodeName self, DaemonReader daemon, MirroredMap<ContainerEntry> containers,
-			MirroredMap<Problem> shared, Clock clock) {
+	ContainerWatch(NodeName self, DaemonReader daemon, ShardedMap<ContainerEntry> containers,
+			ShardedMap<Problem> shared, Clock clock) {
 		this.self = self;
 		this.daemon = daemon;
 		this.containers = containers;
@@ -147,7 +147,7 @@ final class ContainerWatch implements EventListener, Runnable {
 		Problem before = this.own.get(id);
 		if (container == null || !container.node().equals(this.self)) {
 			if (before != null && !this.daemon.get("containers", id, "json").isMissingNode()) {
-				// the index lacks containers for a moment after a merge
+				// the index can lack containers for a moment after a start
 				lookAt(id, now() + RETRY);
 				return before;
 			}
@@ -183,13 +183,7 @@ final class ContainerWatch implements EventListener, Runnable {
 
 	private void share() {
 		if (!this.isShared.getAndSet(true)) {
-			try {
-				this.shared.replace(Problems.byKey(this.own.values()), this.shared.keysOf(this::isOwn));
-			}
-			catch (RuntimeException ex) {
-				shareAgain();
-				throw ex;
-			}
+			this.shared.replace(Problems.byKey(this.own.values()), this.shared.ownKeys());
 		}
 	}
 

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Disk;
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.cluster.Nodes;
@@ -21,9 +20,9 @@ import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.problems.Problem.Kind;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.hazelcast.cluster.Member;
 import org.jspecify.annotations.Nullable;
-
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -39,13 +38,13 @@ public final class Problems {
 
 	private final Nodes nodes;
 
-	private final MirroredMap<Problem> reported;
+	private final ShardedMap<Problem> reported;
 
 	private final ContainerIndex index;
 
 	private final Clock clock;
 
-	Problems(Nodes nodes, MirroredMap<Problem> reported, ContainerIndex index, Clock clock) {
+	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Clock clock) {
 		this.nodes = nodes;
 		this.reported = reported;
 		this.index = index;

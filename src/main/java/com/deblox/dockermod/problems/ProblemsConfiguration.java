@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.LostEntries;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.Nodes;
@@ -17,8 +16,11 @@ import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.replication.ShardedMaps;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -42,23 +44,21 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	MirroredMap<Problem> reportedProblems(HazelcastInstance hazelcast, LostEntries lostEntries) {
-		MirroredMap<Problem> reported = new MirroredMap<>(hazelcast, "problems");
-		lostEntries.keep(reported, Problem::node);
-		return reported;
+	ShardedMap<Problem> reportedProblems(ShardedMaps maps) {
+		return maps.open("problems", Problem::node);
 	}
 
 	@Bean
-	Problems problems(Nodes nodes, MirroredMap<Problem> reported, ContainerIndex index, Clock clock) {
+	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Clock clock) {
 		return new Problems(nodes, reported, index, clock);
 	}
 
 	@Bean
-	ContainerWatch containerWatch(NodeName self, DockerEngine daemon, MirroredMap<ContainerEntry> containers,
-			MirroredMap<Problem> reported, DaemonSubscription events, Membership membership, Clock clock) {
+	ContainerWatch containerWatch(NodeName self, DockerEngine daemon, ShardedMap<ContainerEntry> containers,
+			ShardedMap<Problem> reported, DaemonSubscription events, Clock clock) {
 		ContainerWatch watch = new ContainerWatch(self, new DaemonReader(daemon), containers, reported, clock);
 		events.addListener(watch);
-		membership.onRepaired(watch::shareAgain);
+		reported.onEdited((key) -> watch.shareAgain());
 		return watch;
 	}
 

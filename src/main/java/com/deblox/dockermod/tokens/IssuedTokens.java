@@ -234,6 +234,7 @@ public final class IssuedTokens implements TokenRegister {
 	/** A change that comes during the writing causes another one. */
 	private void save() {
 		this.savePending.set(false);
+		this.revoked.values().removeIf(this::isOver);
 		this.file.write(this.revoked.values());
 	}
 

@@ -39,8 +39,7 @@ class TokensConfiguration {
 			Membership membership, MemberProperties members, Clock clock) {
 		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords, new WriteBarrier(hazelcast, tokenRecords),
 				new RevocationFile(CacheFile.named(FILE, members)), clock);
-		membership.maintain(tokenRecords, (token) -> true);
-		membership.beforeRepair(tokens::restore);
+		membership.maintain(tokenRecords, (token) -> true, tokens::restore);
 		return tokens;
 	}
 

@@ -15,7 +15,6 @@ import java.util.Map;
 import com.deblox.dockermod.actions.ActionFixtures;
 import com.deblox.dockermod.actions.PlacementPreview;
 import com.deblox.dockermod.cluster.Identity;
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.compose.ComposeFixtures;
@@ -33,6 +32,7 @@ import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.problems.ProblemFixtures;
 import com.deblox.dockermod.problems.Problems;
 import com.deblox.dockermod.provisioning.CreatePreview;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.routing.ClusterEngine;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
@@ -50,14 +50,15 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs this API in a real web server, on a cluster of one node with a fake daemon, and
@@ -82,7 +83,7 @@ abstract class ServedApi {
 	TestNode node;
 
 	@Autowired
-	MirroredMap<ContainerEntry> containers;
+	ShardedMap<ContainerEntry> containers;
 
 	@BeforeEach
 	void begin() {
@@ -186,12 +187,12 @@ abstract class ServedApi {
 		}
 
 		@Bean
-		MirroredMap<ContainerEntry> containers(TestNode node) {
-			return IndexFixtures.containers(node.hazelcast, "containers");
+		ShardedMap<ContainerEntry> containers(TestNode node) {
+			return IndexFixtures.containers(node.nodes.self().value());
 		}
 
 		@Bean
-		ContainerIndex index(MirroredMap<ContainerEntry> containers) {
+		ContainerIndex index(ShardedMap<ContainerEntry> containers) {
 			return IndexFixtures.index(containers);
 		}
 

@@ -2,7 +2,6 @@ package com.deblox.dockermod.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +14,7 @@ class LocalCopyTests {
 
 	@Test
 	void setWhenValueIsEqualKeepsTheObjectAndReportsNothing() {
-		LocalCopy<List<String>> copy = new LocalCopy<>((now, key, before) -> now);
+		LocalCopy<List<String>> copy = new LocalCopy<>();
 		List<String> first = new ArrayList<>(List.of("1"));
 		copy.set("a", first);
 		List<String> changes = new ArrayList<>();
@@ -24,17 +23,6 @@ class LocalCopyTests {
 		assertThat(copy.get("a")).isSameAs(first);
 		copy.set("b", null);
 		assertThat(changes).containsExactly("a:null>[1]");
-	}
-
-	@Test
-	void setHoldsAndReportsTheSharedValue() {
-		LocalCopy<String> copy = new LocalCopy<>((now, key, before) -> key + before + now);
-		List<String> values = new ArrayList<>();
-		copy.addListener((key, before, now) -> values.add(String.valueOf(now)));
-		copy.set("a", "1");
-		copy.set("a", "2");
-		assertThat(copy.all()).isEqualTo(Map.of("a", "aanull12"));
-		assertThat(values).containsExactly("anull1", "aanull12");
 	}
 
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
@@ -16,8 +15,9 @@ import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.index.ContainerEntry;
-import com.deblox.dockermod.index.IndexFixtures;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.serialization.SerializationService;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for {@link LostNodes}, {@link LostEntries} and {@link Pool}.
+ * Tests for {@link LostNodes} and {@link Pool}.
  */
 class LostNodesTests {
 
@@ -36,12 +36,9 @@ class LostNodesTests {
 
 	private static TestNode node;
 
-	private static final List<NodeName> forgotten = new CopyOnWriteArrayList<>();
-
 	@BeforeAll
 	static void start() {
-		node = TestNode.start("a", null, clock, IndexFixtures.onTheWire());
-		node.pool.onForgotten(forgotten::add);
+		node = TestNode.start("a", null, clock);
 	}
 
 	@AfterAll
@@ -55,7 +52,6 @@ class LostNodesTests {
 			.stream()
 			.filter((name) -> !name.equals("a"))
 			.forEach(node.records::remove);
-		forgotten.clear();
 	}
 
 	@Test
@@ -70,6 +66,23 @@ class LostNodesTests {
 		await().untilAsserted(() -> assertThat(node.records.shared().get("b")).extracting(NodeRecord::lostSince)
 			.as("all agree on it")
 			.isEqualTo(before));
+	}
+
+	@Test
+	void recordLossesWhenAnotherVersionWroteTheRecordWritesTheTime() {
+		SerializationService service = ((HazelcastInstanceProxy) node.hazelcast).getSerializationService();
+		GenericRecordBuilder older = GenericRecordBuilder.compact("dockermod.node")
+			.setString("name", "older")
+			.setString("member", UUID.randomUUID().toString())
+			.setString("since", Instant.EPOCH.toString())
+			.setArrayOfString("labels", new String[0])
+			.setInt64("trackingInterval", 0);
+		List.of("address", "lostSince", "engineId", "dockermodVersion", "trackedLast", "page")
+			.forEach((field) -> older.setString(field, null));
+		List.of("engineUp", "tracked", "leaving").forEach((field) -> older.setBoolean(field, false));
+		node.hazelcast.getMap("nodes").set("older", service.toData(older.build()));
+		await().until(() -> node.sees("older", NodeState.LOST));
+		awaitLoss(new NodeName("older"));
 	}
 
 	@Test
@@ -94,7 +107,7 @@ class LostNodesTests {
 		assertThat(node.nodes.isListed(name)).isFalse();
 		assertThat(node.nodes.allKnown()).extracting(Node::name).contains(name);
 		assertThat(node.nodes.get(name).draining()).as("also when it is back").isTrue();
-		assertThat(forgotten).as("nobody else may take the names of its volumes").doesNotContain(name);
+		assertThat(node.nodes.isForgotten(name)).as("nobody else may take the names of its volumes").isFalse();
 	}
 
 	@Test
@@ -104,7 +117,7 @@ class LostNodesTests {
 		awaitLoss(name);
 		clock.goOn(TestNode.RETENTION.plusMillis(1));
 		node.lostNodes.checkRetention();
-		assertThat(forgotten).contains(name);
+		assertThat(node.nodes.isForgotten(name)).isTrue();
 	}
 
 	@Test
@@ -112,7 +125,7 @@ class LostNodesTests {
 		NodeName name = new NodeName(addLostNode());
 		setEngineOfA(name, Objects.requireNonNull(node.records.get("a")).host() + ":1");
 		node.lostNodes.checkRetention();
-		assertThat(forgotten).contains(name);
+		assertThat(node.nodes.isForgotten(name)).isTrue();
 	}
 
 	@Test
@@ -121,10 +134,10 @@ class LostNodesTests {
 		setEngineOfA(name, "192.0.2.1:1");
 		awaitLoss(name);
 		node.lostNodes.checkRetention();
-		assertThat(forgotten).as("it can be a clone that restarts").doesNotContain(name);
+		assertThat(node.nodes.isForgotten(name)).as("it can be a clone that restarts").isFalse();
 		clock.goOn(TestNode.RETENTION.plusMillis(1));
 		node.lostNodes.checkRetention();
-		assertThat(forgotten).contains(name);
+		assertThat(node.nodes.isForgotten(name)).isTrue();
 	}
 
 	/** A node has a new member id after a merge, and writes a new record then. */
@@ -138,10 +151,9 @@ class LostNodesTests {
 				new DaemonInfo("other", "", "", "", "", 0, 0, "", "", "", "", "", Map.of()), "", Tracking.NONE, false,
 				"", null);
 		node.pool.forget(lost);
-		forgotten.clear();
 		node.records.put(name.value(), back);
 		node.pool.forget(lost);
-		assertThat(forgotten).doesNotContain(name);
+		assertThat(node.nodes.isForgotten(name)).isFalse();
 		assertThat(node.records.shared().get(name.value())).isEqualTo(back);
 	}
 
@@ -158,13 +170,13 @@ class LostNodesTests {
 				node.lostNodes.checkRetention();
 			}
 		});
-		for (int i = 0; i < 20_000 && !forgotten.contains(name); i++) {
+		for (int i = 0; i < 20_000 && node.poolEntries.get(name.value()) == null; i++) {
 			node.records.apply(name.value(), record.apply(UUID.randomUUID()));
 			node.records.apply(name.value(), record.apply(self.member()));
 		}
 		end.set(true);
 		check.join();
-		assertThat(forgotten).doesNotContain(name);
+		assertThat(node.poolEntries.get(name.value())).as("a mark of a forgotten node").isNull();
 	}
 
 	private static void setEngineOfA(NodeName name, String address) {
@@ -185,7 +197,7 @@ class LostNodesTests {
 		String name = addLostNode();
 		node.pool.unregister(name);
 		assertThat(node.nodes.find(new NodeName(name))).isNull();
-		assertThat(forgotten).contains(new NodeName(name));
+		assertThat(node.nodes.isForgotten(new NodeName(name))).isTrue();
 	}
 
 	@Test
@@ -211,7 +223,7 @@ class LostNodesTests {
 		await().until(() -> !node.nodes.get("a").registered());
 		node.pool.register("a");
 		await().until(() -> node.nodes.get("a").registered());
-		assertThat(forgotten).doesNotContain(new NodeName("a"));
+		assertThat(node.nodes.isForgotten(new NodeName("a"))).isFalse();
 	}
 
 	@Test
@@ -266,24 +278,6 @@ class LostNodesTests {
 		node.poolEntries.apply("a", entry);
 		node.pool.restore();
 		assertThat(node.poolEntries.shared().get("a")).isEqualTo(newer);
-	}
-
-	@Test
-	void keepRestoresEntriesOfLostNodeUntilItIsForgotten() {
-		String name = addLostNode();
-		ContainerEntry entry = IndexFixtures.entry("id", name);
-		MirroredMap<ContainerEntry> containers = IndexFixtures.containers(node.hazelcast, name);
-		LostEntries entries = new LostEntries(node.membership, node.nodes, node.pool);
-		entries.keep(containers, ContainerEntry::node);
-		containers.put("id", entry);
-		containers.shared().evictAll();
-		node.membership.repairSoon();
-		await().untilAsserted(() -> assertThat(containers.shared().keySet()).containsExactly("id"));
-		node.pool.unregister(name);
-		await().until(() -> containers.shared().isEmpty());
-		containers.put("id", entry);
-		node.membership.repairSoon();
-		await().untilAsserted(() -> assertThat(containers.shared().keySet()).isEmpty());
 	}
 
 	/** Changes the shared map, and waits until the copy has the change. */

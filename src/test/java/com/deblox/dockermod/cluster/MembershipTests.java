@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cluster;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -91,14 +92,41 @@ class MembershipTests {
 	}
 
 	@Test
+	void repairReadsOnlyTheCopiesThatDifferFromThoseOfTheFirstMember() {
+		List<String> read = new CopyOnWriteArrayList<>();
+		Map<String, MirroredMap<String>> copies = new HashMap<>();
+		for (String name : List.of("right", "wrong")) {
+			MirroredMap<String> first = new MirroredMap<>(a.hazelcast, name);
+			first.put("key", "value");
+			a.membership.maintain(first, (value) -> true);
+		}
+		// the digests of repairs that began earlier lack these maps
+		List<String> digests = new CopyOnWriteArrayList<>();
+		b.hazelcast.<String>getTopic("mirror-digests")
+			.addMessageListener((message) -> digests.add(message.getMessageObject()));
+		a.membership.repairSoon();
+		await().until(() -> digests.stream().anyMatch((lines) -> lines.contains("wrong ")));
+		for (String name : List.of("right", "wrong")) {
+			MirroredMap<String> copy = new MirroredMap<>(b.hazelcast, name);
+			copies.put(name, copy);
+			b.membership.maintain(copy, (value) -> true, () -> read.add(name));
+		}
+		MirroredMap<String> wrong = Objects.requireNonNull(copies.get("wrong"));
+		wrong.apply("key", "stale");
+		a.membership.repairSoon();
+		await().until(() -> "value".equals(wrong.get("key")));
+		assertThat(read).containsOnly("wrong");
+	}
+
+	@Test
 	void repairWhenItFailsIsTriedUntilItSucceeds() {
 		AtomicInteger attempts = new AtomicInteger();
-		b.membership.beforeRepair(() -> {
+		a.membership.maintain(new MirroredMap<>(a.hazelcast, "locked"), (value) -> true, () -> {
 			if (attempts.incrementAndGet() <= 3) {
 				throw new IllegalStateException("a part of the map is locked");
 			}
 		});
-		b.membership.repairSoon();
+		a.membership.repairSoon();
 		await().until(() -> attempts.get() > 3);
 	}
 

@@ -117,8 +117,7 @@ class MirroredMapTests {
 			}
 
 		}, false);
-		Set<String> known = this.mirror.keysOf("1"::equals);
-		known.remove("others");
+		Set<String> known = Set.of("same", "changed", "gone");
 		assertThat(this.mirror.replace(Map.of("same", "1", "changed", "2", "new", "3"), known))
 			.containsExactlyInAnyOrder("changed", "gone", "new");
 		Map<String, String> expected = Map.of("same", "1", "changed", "2", "new", "3", "others", "1");
@@ -197,16 +196,6 @@ class MirroredMapTests {
 	}
 
 	@Test
-	void addAsyncWhenTheCopyHasTheEntryKeepsIt() {
-		this.mirror.put("a", "1");
-		this.mirror.addAsync("a", "2");
-		this.mirror.addAsync("b", "3");
-		assertThat(this.mirror.all()).isEqualTo(Map.of("a", "1", "b", "3"));
-		await().untilAsserted(() -> assertThat(this.elsewhere.get("b")).isEqualTo("3"));
-		assertThat(this.elsewhere.get("a")).isEqualTo("1");
-	}
-
-	@Test
 	void writeWhenTheEventOfALaterOneComesFirstKeepsTheLaterOne() {
 		List<MirroredMap<String>> mirrors = new ArrayList<>();
 		HazelcastInstance slow = afterEach(Set.of("set", "setAll", "delete"), () -> {
@@ -226,7 +215,7 @@ class MirroredMapTests {
 	void barrierWhenEventsAreLateWaitsUntilTheOtherNodesSeeTheChange() throws InterruptedException {
 		MirroredMap<String> other = new MirroredMap<>(second, this.name);
 		WriteBarrier barrier = new WriteBarrier(first, this.mirror);
-		MirrorUpdate.accept(second, other);
+		WriteBarrier.accept(second, this.name, other::reload);
 		CountDownLatch isBusy = new CountDownLatch(1);
 		CountDownLatch isIdle = new CountDownLatch(1);
 		this.elsewhere.addEntryListener((EntryAddedListener<String, String>) (event) -> {

@@ -84,9 +84,8 @@ public final class TestNode implements AutoCloseable {
 		NodeRecordPublisher publisher = new NodeRecordPublisher(name, "1.2.3", Map.of("zone", name.value()),
 				this.monitor, this.identity, this.records, hazelcast);
 		this.membership = new Membership(hazelcast, this.nodes, this.lostNodes, publisher);
+		this.membership.maintain(this.poolEntries, (entry) -> true, this.pool::restore);
 		this.membership.maintain(this.records, (node) -> !this.nodes.isForgotten(node));
-		this.membership.maintain(this.poolEntries, (entry) -> true);
-		this.membership.beforeRepair(this.pool::restore);
 		this.monitor.addListener(this.membership);
 		this.handler = new PeerRequestHandler(name, this.engine, this.identity, this.membership, hazelcast, tracing);
 		this.calls = new PeerCalls(hazelcast, this.nodes, this.watch);

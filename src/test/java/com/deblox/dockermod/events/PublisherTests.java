@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
+import com.deblox.dockermod.cluster.Pace;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,20 @@ class PublisherTests {
 		assertThat(this.received).extracting(EventMessage::id).containsExactly("a-7-1", "a-7-2", "a-7-3");
 		assertThat(this.received).extracting(PublisherTests::name).containsExactly("x", "y", "z");
 		assertThat(this.received).noneMatch(EventMessage::missed);
+	}
+
+	@Test
+	void publishWhenEventsComeInABurstSendsBatchesInOrder() {
+		List<List<EventMessage>> batches = new CopyOnWriteArrayList<>();
+		this.publisher = new Publisher(A, 7, () -> true, UnaryOperator.identity(), (message) -> {
+		}, batches::add, new Pace(() -> 100));
+		for (int i = 0; i < 1000; i++) {
+			publish("n" + i);
+		}
+		this.publisher.start();
+		await().untilAsserted(() -> assertThat(batches.stream().flatMap(List::stream).map(EventMessage::number))
+			.containsExactlyElementsOf(LongStream.rangeClosed(1, 1000).boxed().toList()));
+		assertThat(batches).hasSizeLessThan(100).allMatch((batch) -> batch.size() <= 100);
 	}
 
 	@Test
@@ -110,8 +126,8 @@ class PublisherTests {
 				throw new IllegalStateException("the check fails");
 			}
 			return true;
-		}, UnaryOperator.identity(), this.received::add, (message) -> {
-		});
+		}, UnaryOperator.identity(), this.received::add, (messages) -> {
+		}, new Pace(() -> 0));
 		this.publisher.start();
 		publish("x", "y", "z");
 		await().until(() -> this.received.size() == 2);
@@ -124,7 +140,7 @@ class PublisherTests {
 			boolean may = this.mayServe.get();
 			this.checks.incrementAndGet();
 			return may;
-		}, UnaryOperator.identity(), this.received::add, others);
+		}, UnaryOperator.identity(), this.received::add, (messages) -> messages.forEach(others), new Pace(() -> 0));
 	}
 
 	private void publish(String... names) {

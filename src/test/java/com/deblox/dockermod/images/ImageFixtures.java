@@ -3,11 +3,11 @@ package com.deblox.dockermod.images;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.NodeName;
-import com.hazelcast.core.HazelcastInstance;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -23,16 +23,16 @@ public final class ImageFixtures {
 	}
 
 	/** An index without tags. */
-	public static ImageIndex index(HazelcastInstance hazelcast) {
-		return index(hazelcast, Map.of());
+	public static ImageIndex index() {
+		return index(Map.of());
 	}
 
 	/**
 	 * An index of images that were built on hosts.
 	 * @param built the node of each tag
 	 */
-	public static ImageIndex index(HazelcastInstance hazelcast, Map<String, NodeName> built) {
-		Built images = new Built(hazelcast);
+	public static ImageIndex index(Map<String, NodeName> built) {
+		Built images = new Built();
 		built.forEach(images::build);
 		return images.index();
 	}
@@ -40,7 +40,7 @@ public final class ImageFixtures {
 	/** Images that are built on hosts, one after the other, and their index. */
 	public static final class Built {
 
-		private final MirroredMap<ImageTag> tags;
+		private final ShardedMap<ImageTag> tags;
 
 		private final ImageIndex index;
 
@@ -49,8 +49,8 @@ public final class ImageFixtures {
 
 		private long builds;
 
-		public Built(HazelcastInstance hazelcast) {
-			this.tags = new MirroredMap<>(hazelcast, UUID.randomUUID().toString());
+		public Built() {
+			this.tags = ShardFixtures.alone("a", ImageTag::node);
 			this.index = new ImageIndex(this.tags, this.away::contains, (node) -> "");
 		}
 

@@ -3,14 +3,14 @@ package com.deblox.dockermod.images;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class ImageIdFilterTests {
 
 	private final FakeEngine daemon = new FakeEngine("node1");
 
-	private MirroredMap<ImageTag> map;
+	private ShardedMap<ImageTag> map;
 
 	private boolean isMixed = true;
 
@@ -54,7 +54,7 @@ class ImageIdFilterTests {
 
 	@BeforeEach
 	void create() {
-		this.map = new MirroredMap<>(node.hazelcast, UUID.randomUUID().toString());
+		this.map = ShardFixtures.alone("node1", ImageTag::node);
 		this.ids = new ImageIdFilter(this.map, () -> this.isMixed);
 		this.daemon.answers(200, "{\"Id\":\"" + OWN + "\"}");
 	}

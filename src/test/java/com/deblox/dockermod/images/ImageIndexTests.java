@@ -2,11 +2,11 @@ package com.deblox.dockermod.images;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,7 @@ class ImageIndexTests {
 
 	private static TestNode node;
 
-	private MirroredMap<ImageTag> map;
+	private ShardedMap<ImageTag> map;
 
 	private ImageIndex index;
 
@@ -44,7 +44,7 @@ class ImageIndexTests {
 	@BeforeEach
 	void create() {
 		Map<NodeName, String> platforms = Map.of(ARM, "linux/aarch64", ARM2, "linux/aarch64", AMD, "linux/x86_64");
-		this.map = new MirroredMap<>(node.hazelcast, UUID.randomUUID().toString());
+		this.map = ShardFixtures.alone("node1", ImageTag::node);
 		this.index = new ImageIndex(this.map, (node) -> false, (node) -> platforms.getOrDefault(node, ""));
 	}
 

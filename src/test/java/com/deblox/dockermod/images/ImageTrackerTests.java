@@ -2,7 +2,6 @@ package com.deblox.dockermod.images;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,12 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
@@ -27,6 +23,8 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +57,7 @@ class ImageTrackerTests {
 
 	private final Map<NodeName, String> platforms = new HashMap<>();
 
-	private MirroredMap<ImageTag> map;
+	private ShardedMap<ImageTag> map;
 
 	private ImageIndex index;
 
@@ -81,7 +79,7 @@ class ImageTrackerTests {
 
 	@BeforeEach
 	void create() {
-		this.map = new MirroredMap<>(node.hazelcast, UUID.randomUUID().toString());
+		this.map = ShardFixtures.alone("node1", ImageTag::node);
 		this.index = new ImageIndex(this.map, this.lost::contains, (node) -> this.platforms.getOrDefault(node, ""));
 		ImageIdFilter ids = new ImageIdFilter(this.map, () -> false);
 		this.tracker = tracker(ids);
@@ -95,8 +93,7 @@ class ImageTrackerTests {
 	}
 
 	private ImageTracker tracker(ImageIdFilter ids) {
-		OwnTags tags = new OwnTags(SELF, this.map, new WriteBarrier(node.hazelcast, this.map),
-				new CacheFile(this.folder.resolve("tags")));
+		OwnTags tags = new OwnTags(SELF, this.map, new CacheFile(this.folder.resolve("tags")));
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
 				tags, this.index, ids, this.time::get);
 	}
@@ -109,11 +106,8 @@ class ImageTrackerTests {
 		assertThat(before.changed()).isPositive();
 		this.map.remove(before.key());
 		ImageTracker restarted = tracker(new ImageIdFilter(this.map, () -> false));
-		await().untilAsserted(() -> {
-			// events of the earlier changes can still arrive, so a node repeats this
-			restarted.reconcile();
-			assertThat(this.map.get(before.key())).isEqualTo(before);
-		});
+		restarted.reconcile();
+		assertThat(this.map.get(before.key())).isEqualTo(before);
 	}
 
 	@Test
@@ -370,10 +364,8 @@ class ImageTrackerTests {
 		put(new ImageTag(tag, OTHER, FakeImages.content(image), image, true, changed, false));
 	}
 
-	/** Returns when the events of all earlier writes of this entry have arrived. */
 	private void put(ImageTag entry) {
-		this.map.shared().set(entry.key(), entry);
-		await().pollInterval(Duration.ofMillis(1)).until(() -> entry.equals(this.map.get(entry.key())));
+		this.map.put(entry.key(), entry);
 	}
 
 	private int copy(String tag, String image) {

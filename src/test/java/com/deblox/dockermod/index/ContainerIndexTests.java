@@ -2,17 +2,11 @@ package com.deblox.dockermod.index;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 
-import com.deblox.dockermod.cluster.MirroredMap;
-import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
-import com.hazelcast.core.HazelcastInstance;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,25 +24,13 @@ class ContainerIndexTests {
 
 	private static final NodeName NODE2 = new NodeName("node2");
 
-	private static HazelcastInstance hazelcast;
-
-	private MirroredMap<ContainerEntry> map;
+	private ShardedMap<ContainerEntry> map;
 
 	private ContainerIndex index;
 
-	@BeforeAll
-	static void startMember() {
-		hazelcast = TestMembers.start("node1", null, IndexFixtures.onTheWire());
-	}
-
-	@AfterAll
-	static void stopMember() {
-		hazelcast.getLifecycleService().terminate();
-	}
-
 	@BeforeEach
 	void create() {
-		this.map = new MirroredMap<>(hazelcast, UUID.randomUUID().toString(), ContainerEntry::sharing);
+		this.map = IndexFixtures.containers("node2");
 		this.index = IndexFixtures.index(this.map);
 	}
 
@@ -181,16 +163,9 @@ class ContainerIndexTests {
 	}
 
 	@Test
-	void findWhenOtherNodeWroteEntryReturnsIt() {
-		hazelcast.<String, ContainerEntry>getMap(this.map.shared().getName()).set("a", entry("a", "node2", "web"));
-		await().until(() -> this.index.byName("web").size() == 1);
-	}
-
-	@Test
 	void newIndexHasWhatIsThere() {
 		this.map.put("a", entry("a", "node1", "web"));
-		ContainerIndex later = IndexFixtures
-			.index(new MirroredMap<>(hazelcast, this.map.shared().getName(), ContainerEntry::sharing));
+		ContainerIndex later = IndexFixtures.index(this.map);
 		assertThat(later.byName("web")).hasSize(1);
 		assertThat(later.load(NODE1)).isEqualTo(new Load(1, 0));
 	}
@@ -199,7 +174,6 @@ class ContainerIndexTests {
 	void addTellsWhereAContainerIs() {
 		this.index.add(entry("a", "node2", "web"));
 		assertThat(this.index.byName("web")).hasSize(1);
-		await().untilAsserted(() -> assertThat(this.map.shared().keySet()).contains("a"));
 	}
 
 	@Test
@@ -208,7 +182,6 @@ class ContainerIndexTests {
 		this.map.put("a", said);
 		this.index.add(entry("a", "node2"));
 		assertThat(this.index.byId("a")).isEqualTo(said);
-		assertThat(Objects.requireNonNull(this.map.shared().get("a")).sharing("a", null)).isEqualTo(said);
 	}
 
 	/** A written entry returns as an event, which may be older than the entry. */

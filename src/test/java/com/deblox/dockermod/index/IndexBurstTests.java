@@ -10,12 +10,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.docker.DaemonEvent;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.replication.ShardedMaps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,9 +41,10 @@ class IndexBurstTests {
 
 	@BeforeAll
 	static void start() {
-		TestNode first = TestNode.start("node0", null, IndexFixtures.onTheWire());
-		hosts = List.of(new Host(first), new Host(TestNode.start("node1", first, IndexFixtures.onTheWire())),
-				new Host(TestNode.start("node2", first, IndexFixtures.onTheWire())));
+		TestNode first = TestNode.start("node0", null, IndexFixtures.onTheWire(), ShardFixtures.onTheWire());
+		hosts = List.of(new Host(first),
+				new Host(TestNode.start("node1", first, IndexFixtures.onTheWire(), ShardFixtures.onTheWire())),
+				new Host(TestNode.start("node2", first, IndexFixtures.onTheWire(), ShardFixtures.onTheWire())));
 	}
 
 	@AfterAll
@@ -84,9 +86,11 @@ class IndexBurstTests {
 
 		private final TestNode node;
 
+		private final ShardedMaps maps;
+
 		private final Map<String, Map<String, Object>> daemon = new ConcurrentHashMap<>();
 
-		private final MirroredMap<ContainerEntry> containers;
+		private final ShardedMap<ContainerEntry> containers;
 
 		private final ContainerIndex index;
 
@@ -94,11 +98,12 @@ class IndexBurstTests {
 
 		Host(TestNode node) {
 			this.node = node;
-			this.containers = IndexFixtures.containers(node.hazelcast, "containers");
+			this.maps = ShardFixtures.maps(node);
+			this.containers = this.maps.open("containers", ContainerEntry::node, ContainerEntry::sharing);
 			this.index = IndexFixtures.index(this.containers);
-			MirroredMap<ResourceEntry> resources = new MirroredMap<>(node.hazelcast, "resources");
+			ShardedMap<ResourceEntry> resources = this.maps.open("resources", ResourceEntry::node);
 			ResourceTracker resourceTracker = new ResourceTracker(node.nodes.self(), node.engine, node.identity,
-					resources, new WriteBarrier(node.hazelcast, resources), JsonMapper.shared());
+					resources, JsonMapper.shared());
 			this.trigger = new TrackerTrigger(
 					new Tracker(node.nodes.self(), node.engine, node.identity, this.containers, JsonMapper.shared(),
 							(id) -> null, Clock.systemUTC()),
@@ -135,6 +140,7 @@ class IndexBurstTests {
 
 		void close() {
 			this.trigger.close();
+			this.maps.close();
 			this.node.close();
 		}
 

@@ -5,14 +5,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
-import com.hazelcast.core.HazelcastInstance;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Parts of this package for the tests of others.
@@ -26,15 +27,19 @@ public final class IndexFixtures {
 		return new IndexConfiguration().containerEntryOnTheWire();
 	}
 
-	public static ContainerIndex index(MirroredMap<ContainerEntry> containers) {
+	public static ContainerIndex index(ShardedMap<ContainerEntry> containers) {
 		return new ContainerIndex(containers, Clock.systemUTC());
 	}
 
-	public static MirroredMap<ContainerEntry> containers(HazelcastInstance hazelcast, String name) {
-		return new MirroredMap<>(hazelcast, name, ContainerEntry::sharing);
+	public static ShardedMap<ContainerEntry> containers(String self) {
+		return ShardFixtures.alone(self, ContainerEntry::node, ContainerEntry::sharing);
 	}
 
-	public static ResourceIndex resourceIndex(MirroredMap<ResourceEntry> resources) {
+	public static ShardedMap<ResourceEntry> resources(String self) {
+		return ShardFixtures.alone(self, ResourceEntry::node);
+	}
+
+	public static ResourceIndex resourceIndex(ShardedMap<ResourceEntry> resources) {
 		return new ResourceIndex(resources, Clock.systemUTC());
 	}
 
@@ -63,11 +68,11 @@ public final class IndexFixtures {
 				NetworkDefinition.of(id, JsonMapper.shared().createObjectNode().put("Name", name)));
 	}
 
-	public static void put(MirroredMap<ResourceEntry> resources, ResourceEntry entry) {
+	public static void put(ShardedMap<ResourceEntry> resources, ResourceEntry entry) {
 		resources.put(entry.key(), entry);
 	}
 
-	public static void remove(MirroredMap<ResourceEntry> resources, ResourceEntry entry) {
+	public static void remove(ShardedMap<ResourceEntry> resources, ResourceEntry entry) {
 		resources.remove(entry.key());
 	}
 

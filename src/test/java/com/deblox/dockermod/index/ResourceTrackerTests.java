@@ -2,12 +2,11 @@ package com.deblox.dockermod.index;
 
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 
-import com.deblox.dockermod.cluster.MirroredMap;
+import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.cluster.TestNode;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
@@ -40,7 +39,7 @@ class ResourceTrackerTests {
 
 	private static TestNode node;
 
-	private MirroredMap<ResourceEntry> map;
+	private ShardedMap<ResourceEntry> map;
 
 	private ResourceTracker tracker;
 
@@ -58,9 +57,8 @@ class ResourceTrackerTests {
 
 	@BeforeEach
 	void create() {
-		this.map = new MirroredMap<>(node.hazelcast, UUID.randomUUID().toString());
-		this.tracker = new ResourceTracker(SELF, node.engine, node.identity, this.map,
-				new WriteBarrier(node.hazelcast, this.map), JsonMapper.shared());
+		this.map = IndexFixtures.resources("node1");
+		this.tracker = new ResourceTracker(SELF, node.engine, node.identity, this.map, JsonMapper.shared());
 		this.index = IndexFixtures.resourceIndex(this.map);
 		answer(VOLUMES, NETWORKS);
 	}
@@ -68,7 +66,7 @@ class ResourceTrackerTests {
 	@Test
 	void reconcileWritesNamedVolumesAndTheNetworksOfThisHost() {
 		this.tracker.reconcile();
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("volume/data/node1", "network/own/node1",
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("volume/data/node1", "network/own/node1",
 				"network/shop_default/node1", "network/other_default/node1");
 		assertThat(this.index.nodes(ResourceEntry.Kind.VOLUME, "data")).containsExactly(SELF);
 		assertThat(this.index.nodes(ResourceEntry.Kind.VOLUME, "dat")).isEmpty();
@@ -82,9 +80,9 @@ class ResourceTrackerTests {
 	void reconcileWritesTheDefinitionOfANetworkOfTheClusterForAllNodes() {
 		this.tracker.reconcile();
 		assertThat(this.index.networks("own")).singleElement().extracting(ResourceEntry::network).isNull();
-		MirroredMap<ResourceEntry> asRead = new MirroredMap<>(node.hazelcast, this.map.shared().getName());
-		NetworkDefinition definition = asRead.values()
+		NetworkDefinition definition = this.map.values()
 			.stream()
+			.map((entry) -> TestMembers.copy(node.hazelcast, entry))
 			.filter((entry) -> entry.name().equals("other_default"))
 			.findFirst()
 			.orElseThrow()
@@ -104,7 +102,8 @@ class ResourceTrackerTests {
 				"Labels":{"com.docker.compose.project":"shop"}}]}""", "[]");
 		this.tracker.reconcile();
 		assertThat(this.index.nodesOfVolumes("shop")).isEmpty();
-		ResourceEntry volume = Objects.requireNonNull(this.map.shared().get("volume/media/node1"));
+		ResourceEntry volume = TestMembers.copy(node.hazelcast,
+				Objects.requireNonNull(this.map.get("volume/media/node1")));
 		assertThat(volume.storage().kind()).isEqualTo(VolumeStorage.Kind.NETWORK);
 		assertThat(this.index.storage("media", Set.of(SELF))).isEqualTo(volume.storage());
 	}
@@ -131,7 +130,7 @@ class ResourceTrackerTests {
 		assertThat(this.index.nodes(ResourceEntry.Kind.VOLUME, "data")).isEqualTo(Set.of(SELF, new NodeName("node2")));
 		answer("{\"Volumes\":null}", "[]");
 		this.tracker.reconcile();
-		assertThat(this.map.shared().keySet()).containsExactly("volume/data/node2");
+		assertThat(this.map.all().keySet()).containsExactly("volume/data/node2");
 		// the event of the first write can arrive after the removal
 		await().untilAsserted(() -> assertThat(this.index.nodesOfVolumes("shop")).isEmpty());
 	}

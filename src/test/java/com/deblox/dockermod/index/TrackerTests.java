@@ -4,19 +4,20 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestClock;
+import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.cluster.Tracking;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
@@ -29,8 +30,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.health.contributor.Status;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.health.contributor.Status;
 
 import static com.deblox.dockermod.index.IndexFixtures.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,9 +52,11 @@ class TrackerTests {
 
 	private final TestClock clock = new TestClock();
 
-	private MirroredMap<ContainerEntry> map;
+	private ShardedMap<ContainerEntry> map;
 
 	private Tracker tracker;
+
+	private final List<String> written = new ArrayList<>();
 
 	@BeforeAll
 	static void startMember() {
@@ -66,9 +70,10 @@ class TrackerTests {
 
 	@BeforeEach
 	void reset() {
-		this.map = IndexFixtures.containers(node.hazelcast, UUID.randomUUID().toString());
+		this.map = IndexFixtures.containers("node1");
 		this.tracker = new Tracker(new NodeName("node1"), node.engine, node.identity, this.map, JsonMapper.shared(),
 				(id) -> null, this.clock);
+		this.map.addListener((id, before, now) -> this.written.add(id));
 		node.engine.asked.clear();
 		node.engine.answers(200, "[" + A + "," + B + "]");
 	}
@@ -76,43 +81,35 @@ class TrackerTests {
 	@Test
 	void reconcileWritesWhatTheDaemonHas() {
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("a", "b");
-		assertThat(this.map.shared().get("a")).extracting(ContainerEntry::names).isEqualTo(List.of("web"));
-		assertThat(this.map.shared().get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
+		assertThat(this.map.get("a")).extracting(ContainerEntry::names).isEqualTo(List.of("web"));
+		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
 		assertThat(node.engine.asked.getFirst().path()).hasToString("/containers/json?all=1");
 	}
 
 	@Test
 	void reconcileWhenNothingChangedWritesNothing() {
 		this.tracker.reconcile(Map.of());
-		// until the map's own events are through, too
-		await().untilAsserted(() -> {
-			long before = version("a") + version("b");
-			this.tracker.reconcile(Map.of());
-			assertThat(version("a") + version("b")).isEqualTo(before);
-		});
-		long a = version("a");
-		long b = version("b");
+		this.tracker.reconcile(Map.of());
+		assertThat(this.written).containsExactlyInAnyOrder("a", "b");
+		this.written.clear();
 		node.engine.answers(200, "[" + A.replace("running", "paused") + "," + B + "]");
 		this.tracker.reconcile(Map.of());
-		assertThat(version("a")).as("only the difference").isGreaterThan(a);
-		assertThat(version("b")).isEqualTo(b);
-		assertThat(this.map.shared().get("a")).extracting(ContainerEntry::state).isEqualTo("paused");
+		assertThat(this.written).containsExactly("a");
+		assertThat(this.map.get("a")).extracting(ContainerEntry::state).isEqualTo("paused");
 	}
 
 	@Test
 	void reconcileWhenOnlyTheTextOfATimeChangesWritesNothing() {
 		node.engine.answers(200, "[" + withStatus(A, "Up 2 hours (healthy)") + "]");
 		this.tracker.reconcile(Map.of());
-		await().until(() -> this.map.get("a") != null);
-		long version = version("a");
 		long since = this.clock.instant().getEpochSecond() - 7200;
 		for (String text : List.of("Up 2 hours (healthy)", "Up 3 hours (healthy)", "Up 3 hours (healthy)")) {
 			this.clock.goOn(Duration.ofMinutes(25));
 			node.engine.answers(200, "[" + withStatus(A, text) + "]");
 			this.tracker.reconcile(Map.of());
 		}
-		assertThat(version("a")).isEqualTo(version);
+		assertThat(this.written).containsExactly("a");
 		assertThat(web()).extracting(ContainerEntry::since).isEqualTo(since);
 	}
 
@@ -122,8 +119,7 @@ class TrackerTests {
 		this.tracker.reconcile(Map.of());
 		node.engine.answers(200, "[" + withStatus(A, "Up 4 seconds") + "]");
 		this.tracker.reconcile(Map.of());
-		// an event of the first write can still be on its way
-		await().untilAsserted(() -> assertThat(web().since()).isEqualTo(this.clock.instant().getEpochSecond() - 4));
+		assertThat(web().since()).isEqualTo(this.clock.instant().getEpochSecond() - 4);
 	}
 
 	@Test
@@ -215,17 +211,17 @@ class TrackerTests {
 		this.tracker.reconcile(Map.of());
 		node.engine.answers(200, "[" + B + "]");
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("b", "other");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("b", "other");
 		node.engine.answers(200, "[]");
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("other");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("other");
 	}
 
 	@Test
 	void reconcileTakesOverAContainerThatTheMapHasElsewhere() {
 		this.map.put("a", entry("a", "node2", "web"));
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
+		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
 	}
 
 	@Test
@@ -235,7 +231,7 @@ class TrackerTests {
 			return node.engine.answer(200, "[" + A + "]");
 		});
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("a", "new");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "new");
 	}
 
 	@Test
@@ -246,7 +242,7 @@ class TrackerTests {
 		}
 		node.engine.answers(200, list + A + "]");
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.shared().size()).isEqualTo(2501);
+		assertThat(this.map.all().size()).isEqualTo(2501);
 	}
 
 	@ParameterizedTest
@@ -257,7 +253,7 @@ class TrackerTests {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.tracker.reconcile(Map.of()))
 			.extracting(EngineException::errorCode)
 			.isEqualTo(ErrorCode.ENGINE_BROKE_OFF);
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("a", "b");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
 	}
 
 	@Test
@@ -268,7 +264,7 @@ class TrackerTests {
 			.withMessageContaining("500");
 		node.engine.fails(ErrorCode.ENGINE_DOWN);
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.tracker.reconcile(Map.of()));
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("a", "b");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
 	}
 
 	@Test
@@ -277,24 +273,23 @@ class TrackerTests {
 		node.engine.answers(200, "[" + A.replace("running", "exited") + "]");
 		this.tracker.refresh(Map.of("a", StateChange.OTHER));
 		assertThat(node.engine.asked.getLast().path().parameter("filters")).isEqualTo("{\"id\":[\"a\"]}");
-		assertThat(this.map.shared().get("a")).extracting(ContainerEntry::state).isEqualTo("exited");
-		assertThat(this.map.shared().keySet()).containsExactlyInAnyOrder("a", "b");
+		assertThat(this.map.get("a")).extracting(ContainerEntry::state).isEqualTo("exited");
+		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
 		node.engine.answers(200, "[]");
 		this.tracker.refresh(Map.of("a", StateChange.OTHER));
-		assertThat(this.map.shared().keySet()).containsExactly("b");
+		assertThat(this.map.all().keySet()).containsExactly("b");
 	}
 
 	@Test
 	void reconcileWhenAnotherNodeHasThisNameWritesNothing() {
 		TestNode later = TestNode.startWithoutServing("node1", node, IndexFixtures.onTheWire());
 		try {
-			MirroredMap<ContainerEntry> containers = IndexFixtures.containers(later.hazelcast,
-					this.map.shared().getName());
+			ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 			later.engine.answers(200, "[" + A + "]");
 			new Tracker(new NodeName("node1"), later.engine, later.identity, containers, JsonMapper.shared(),
 					(id) -> null, this.clock)
 				.reconcile(Map.of());
-			assertThat(containers.shared().size()).isZero();
+			assertThat(containers.all().size()).isZero();
 		}
 		finally {
 			later.close();
@@ -306,11 +301,9 @@ class TrackerTests {
 		ContainerEntry all = new ContainerEntry("id", new NodeName("node1"), List.of("a", "b"), "alpine", "exited",
 				"unhealthy", 137, 1_700_000_001, Map.of("dockermod.owner", "ann"), 1_700_000_000, List.of(),
 				List.of("/srv/a", "data"));
-		this.map.shared().set("id", all);
-		ContainerEntry came = Objects.requireNonNull(this.map.shared().get("id"));
+		ContainerEntry came = TestMembers.copy(node.hazelcast, all);
 		assertThat(came.id()).isEmpty();
 		assertThat(came.sharing("id", null)).isEqualTo(all);
-		await().untilAsserted(() -> assertThat(this.map.get("id")).isEqualTo(all));
 	}
 
 	@Test
@@ -333,10 +326,6 @@ class TrackerTests {
 		assertThat(entry)
 			.isEqualTo(new ContainerEntry("", new NodeName("node1"), List.of("web"), "alpine", "running", null, null, 2,
 					Map.of("dockermod.owner", "ann", "com.docker.compose.project", "shop"), 1, List.of("shop"), null));
-	}
-
-	private long version(String id) {
-		return this.map.shared().getEntryView(id).getVersion();
 	}
 
 }

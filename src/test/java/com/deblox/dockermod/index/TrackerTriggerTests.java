@@ -4,14 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestClock;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.cluster.Tracking;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.docker.DaemonEvent;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
@@ -20,6 +17,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.replication.ShardedMap;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -45,9 +43,9 @@ class TrackerTriggerTests {
 
 	private static final TestClock clock = new TestClock();
 
-	private MirroredMap<ContainerEntry> map;
+	private ShardedMap<ContainerEntry> map;
 
-	private MirroredMap<ResourceEntry> resources;
+	private ShardedMap<ResourceEntry> resources;
 
 	private TrackerTrigger trigger;
 
@@ -63,8 +61,8 @@ class TrackerTriggerTests {
 
 	@BeforeEach
 	void create() {
-		this.map = IndexFixtures.containers(node.hazelcast, UUID.randomUUID().toString());
-		this.resources = new MirroredMap<>(node.hazelcast, UUID.randomUUID().toString());
+		this.map = IndexFixtures.containers("node1");
+		this.resources = IndexFixtures.resources("node1");
 		this.trigger = trigger(Duration.ofHours(1));
 		node.engine.asked.clear();
 		node.engine.answers(200, "[]");
@@ -235,7 +233,7 @@ class TrackerTriggerTests {
 
 	private ResourceTracker resourceTracker() {
 		return new ResourceTracker(new NodeName("node1"), node.engine, node.identity, this.resources,
-				new WriteBarrier(node.hazelcast, this.resources), JsonMapper.shared());
+				JsonMapper.shared());
 	}
 
 	private static DaemonEvent event(String type, String action, String id) {

@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestClock;
 import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.cluster.TestNode;
@@ -26,17 +24,17 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.IndexFixtures;
 import com.deblox.dockermod.problems.Problem.Kind;
+import com.deblox.dockermod.replication.ShardFixtures;
+import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
  * The problems that a node finds in the life of a container.
@@ -52,10 +50,9 @@ class ContainerWatchTests {
 
 	private final FakeEngine daemon = new FakeEngine("node1");
 
-	private final MirroredMap<ContainerEntry> containers = IndexFixtures.containers(node.hazelcast,
-			"containers-" + UUID.randomUUID());
+	private final ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 
-	private final MirroredMap<Problem> shared = new MirroredMap<>(node.hazelcast, "problems-" + UUID.randomUUID());
+	private final ShardedMap<Problem> shared = ShardFixtures.alone("node1", Problem::node);
 
 	private ContainerWatch watch = newWatch();
 
@@ -123,9 +120,9 @@ class ContainerWatchTests {
 	@Test
 	void floodOfOneOwnerIsLimitedAndHidesNobody() {
 		answers("created", 128, 0, "no");
-		this.containers.putAll(IntStream.range(0, 600)
+		this.containers.replace(IntStream.range(0, 600)
 			.mapToObj((i) -> entry("f" + i, "created", 0, "bob"))
-			.collect(Collectors.toMap(ContainerEntry::id, (entry) -> entry)));
+			.collect(Collectors.toMap(ContainerEntry::id, (entry) -> entry)), Set.of());
 		IntStream.range(0, 20).forEach((i) -> after(1));
 		is("created", 128, 0, "no");
 		assertThat(after(5)).hasSize(ContainerWatch.MOST + 1);
@@ -170,10 +167,7 @@ class ContainerWatchTests {
 	private List<Problem> after(int seconds) {
 		this.clock.goOn(Duration.ofSeconds(seconds));
 		this.watch.run();
-		// the copy can show an older write for a moment
-		await().pollDelay(Duration.ZERO)
-			.until(() -> Set.copyOf(this.shared.values()).equals(Set.copyOf(this.shared.shared().values())));
-		return List.copyOf(this.shared.shared().values());
+		return List.copyOf(this.shared.values());
 	}
 
 }

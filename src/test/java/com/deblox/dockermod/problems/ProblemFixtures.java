@@ -2,9 +2,9 @@ package com.deblox.dockermod.problems;
 
 import java.time.Clock;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.replication.ShardFixtures;
 
 /**
  * Creates the list of problems for the tests of other packages.
@@ -15,7 +15,8 @@ public final class ProblemFixtures {
 	}
 
 	public static Problems on(TestNode node, ContainerIndex index) {
-		return new Problems(node.nodes, new MirroredMap<>(node.hazelcast, "problems"), index, Clock.systemUTC());
+		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index,
+				Clock.systemUTC());
 	}
 
 }

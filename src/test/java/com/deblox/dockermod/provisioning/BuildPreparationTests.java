@@ -33,9 +33,8 @@ class BuildPreparationTests {
 					? this.cluster.nodeB.engine.answer(500, "{\"message\":\"no space left on device\"}")
 					: this.cluster.dockerB.execute(request));
 		try (ImageSettlement settlement = new ImageSettlement(RoutingCluster.B,
-				ImageFixtures.index(this.cluster.nodeA.hazelcast, Map.of("base:1", RoutingCluster.C)),
-				this.cluster.copies, () -> false, System::nanoTime);
-				BuildPreparation preparation = new BuildPreparation(settlement)) {
+				ImageFixtures.index(Map.of("base:1", RoutingCluster.C)), this.cluster.copies, () -> false,
+				System::nanoTime); BuildPreparation preparation = new BuildPreparation(settlement)) {
 			preparation.prepare(Duration.ofMinutes(1));
 			assertThat(this.cluster.dockerB.asked()).filteredOn(LOAD::equals).as("another host may help").hasSize(2);
 			preparation.prepare(Duration.ofMinutes(1));

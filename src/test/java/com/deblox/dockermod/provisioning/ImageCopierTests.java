@@ -117,7 +117,7 @@ class ImageCopierTests {
 
 	@Test
 	void createWhenTheOnlyHolderDoesNotAnswerNamesIt() {
-		ImageIndex index = ImageFixtures.index(this.cluster.nodeA.hazelcast, Map.of("shop:1", RoutingCluster.C));
+		ImageIndex index = ImageFixtures.index(Map.of("shop:1", RoutingCluster.C));
 		ContainerOrder order = new ContainerOrder(RoutingCluster.spec("shop:1"), null, 1, PullPolicy.NEVER,
 				RoutingCluster.B, null, Requests.ORIGIN);
 		try (ContainerCreator creator = this.cluster.creator(index)) {

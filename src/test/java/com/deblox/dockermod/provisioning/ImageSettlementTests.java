@@ -28,7 +28,7 @@ class ImageSettlementTests {
 	private final ImageSettlement settlement;
 
 	ImageSettlementTests(RoutingCluster cluster) {
-		this.images = new ImageFixtures.Built(cluster.nodeA.hazelcast);
+		this.images = new ImageFixtures.Built();
 		this.settlement = new ImageSettlement(RoutingCluster.B, this.images.index(), cluster.copies, () -> false,
 				this.nanoTime::get);
 	}

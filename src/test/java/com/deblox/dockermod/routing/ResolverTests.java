@@ -3,7 +3,6 @@ package com.deblox.dockermod.routing;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
@@ -167,9 +166,8 @@ class ResolverTests {
 		try (TestNode starting = TestNode.startWithoutServing("d", this.cluster.nodeA);
 				FanOut fanOut = new FanOut(starting.engines)) {
 			ContainerSearch containerSearch = new ContainerSearch(starting.nodes, fanOut, this.cluster.deadlines);
-			Resolver resolver = new Resolver(starting.nodes,
-					IndexFixtures.index(new MirroredMap<>(starting.hazelcast, "containers")), this.cluster.names,
-					containerSearch);
+			Resolver resolver = new Resolver(starting.nodes, IndexFixtures.index(IndexFixtures.containers("a")),
+					this.cluster.names, containerSearch);
 			EngineException failure = catchThrowableOfType(EngineException.class,
 					() -> resolver.findOnNodes("web", Requests.ORIGIN));
 			assertThat(failure).isNotNull();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
@@ -27,13 +26,15 @@ import com.deblox.dockermod.provisioning.ImageSupply;
 import com.deblox.dockermod.provisioning.NetworkSupply;
 import com.deblox.dockermod.provisioning.SingleCreate;
 import com.deblox.dockermod.provisioning.VolumeSupply;
+import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.security.RoleRights;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.map.IMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Three nodes that are members of one cluster, with fake daemons; and this package as the
@@ -59,9 +60,9 @@ public final class RoutingCluster {
 
 	public final FakeDocker dockerC;
 
-	public final MirroredMap<ContainerEntry> containers;
+	public final ShardedMap<ContainerEntry> containers;
 
-	public final MirroredMap<ResourceEntry> resources;
+	public final ShardedMap<ResourceEntry> resources;
 
 	public final IMap<String, Claim> claimed;
 
@@ -103,8 +104,8 @@ public final class RoutingCluster {
 		this.dockerC = new FakeDocker(this.nodeC.engine, C);
 		dockers().forEach(FakeDocker::reset);
 		// maps of its own: events of another test's must not come into this one
-		this.containers = IndexFixtures.containers(this.nodeA.hazelcast, UUID.randomUUID().toString());
-		this.resources = new MirroredMap<>(this.nodeA.hazelcast, UUID.randomUUID().toString());
+		this.containers = IndexFixtures.containers("a");
+		this.resources = IndexFixtures.resources("a");
 		this.claimed = fallible(this.nodeA.hazelcast.getMap(UUID.randomUUID().toString()));
 		this.index = IndexFixtures.index(this.containers);
 		this.properties = new RoutingProperties(Duration.ofSeconds(30), Duration.ofSeconds(15), 1000);
@@ -121,7 +122,7 @@ public final class RoutingCluster {
 				IndexFixtures.resourceIndex(this.resources), this.places,
 				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of("/mnt/shared"),
 						List.of("org.testcontainers", "app=k3d")));
-		this.images = ImageFixtures.index(this.nodeA.hazelcast);
+		this.images = ImageFixtures.index();
 		// streams go to peers through their web servers, which these have not
 		this.copies = new ImageCopier((node) -> dockers().stream()
 			.filter((docker) -> docker.node().equals(node))

@@ -107,7 +107,7 @@ class ContainerUpdaterTests {
 	}
 
 	private ContainerUpdater updater(Map<String, NodeName> built, @Nullable Path credentials) {
-		ImageIndex index = ImageFixtures.index(this.cluster.nodeA.hazelcast, built);
+		ImageIndex index = ImageFixtures.index(built);
 		return new ContainerUpdater(this.cluster.engine,
 				new ImageSupply.Sources(index, this.cluster.nodeA.nodes, this.cluster.fanOut, this.cluster.deadlines,
 						this.cluster.copies),

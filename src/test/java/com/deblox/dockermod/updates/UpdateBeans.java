@@ -23,7 +23,7 @@ public class UpdateBeans {
 
 	@Bean
 	ContainerUpdater updater(Cluster cluster, TestNode node, OperationDeadlines deadlines) {
-		ImageIndex index = ImageFixtures.index(node.hazelcast);
+		ImageIndex index = ImageFixtures.index();
 		return new ContainerUpdater(cluster,
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull)),

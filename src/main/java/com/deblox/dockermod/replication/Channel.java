@@ -1,0 +1,63 @@
+package com.deblox.dockermod.replication;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import com.deblox.dockermod.cluster.Members;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.config.ExecutorConfig;
+import com.hazelcast.core.HazelcastInstance;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries the messages of one map to other nodes, through Hazelcast's executor.
+ *
+ * @param hazelcast this node's member
+ * @param map the name of the map
+ */
+record Channel(HazelcastInstance hazelcast, String map) {
+
+	private static final String EXECUTOR = "dockermod.shards";
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
+
+	/** No task waits for the network, so few threads are enough. */
+	static ExecutorConfig executor() {
+		return new ExecutorConfig(EXECUTOR, 2).setQueueCapacity(10_000).setStatisticsEnabled(false);
+	}
+
+	Members members() {
+		return Members.of(this.hazelcast);
+	}
+
+	Message message(Message.Kind kind, List<WireDelta> deltas) {
+		return message(kind, deltas, new byte[0]);
+	}
+
+	Message message(Message.Kind kind, List<WireDelta> deltas, byte[] edits) {
+		return new Message(kind, this.map, this.hazelcast.getCluster().getLocalMember().getUuid(), deltas, edits);
+	}
+
+	/** Returns the deltas of the reply, or {@code null} if there is no reply. */
+	@Nullable List<WireDelta> ask(Member member, Message message) throws InterruptedException {
+		try {
+			Message reply = this.hazelcast.getExecutorService(EXECUTOR)
+				.submitToMember(message, member)
+				.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+			return (reply != null) ? reply.deltas : null;
+		}
+		catch (ExecutionException | TimeoutException | RuntimeException ex) {
+			// the member hangs or has left, or this one merges or stops
+			logger.debug("{} did not answer about {}: {}", member, this.map, ex.toString());
+			return null;
+		}
+	}
+
+}

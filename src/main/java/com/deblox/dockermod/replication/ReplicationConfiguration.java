@@ -1,0 +1,31 @@
+package com.deblox.dockermod.replication;
+
+import com.deblox.dockermod.cluster.Membership;
+import com.deblox.dockermod.cluster.Nodes;
+import com.hazelcast.core.HazelcastInstance;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * The beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+class ReplicationConfiguration {
+
+	@Bean
+	HazelcastConfigCustomizer shardsOnTheWire() {
+		return (config) -> config.addExecutorConfig(Channel.executor())
+			.getSerializationConfig()
+			.getCompactSerializationConfig()
+			.addSerializer(new Message.Serializer())
+			.addSerializer(new WireDelta.Serializer());
+	}
+
+	@Bean
+	ShardedMaps shardedMaps(HazelcastInstance hazelcast, Nodes nodes, Membership membership) {
+		return new ShardedMaps(hazelcast, nodes, membership);
+	}
+
+}

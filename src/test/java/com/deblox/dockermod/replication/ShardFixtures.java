@@ -1,0 +1,50 @@
+package com.deblox.dockermod.replication;
+
+import java.util.function.Function;
+
+import com.deblox.dockermod.cluster.TestNode;
+import com.deblox.dockermod.engine.NodeName;
+import com.hazelcast.core.HazelcastInstance;
+
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+
+/**
+ * Parts of this package for the tests of others.
+ */
+public final class ShardFixtures {
+
+	private ShardFixtures() {
+	}
+
+	public static HazelcastConfigCustomizer onTheWire() {
+		return new ReplicationConfiguration().shardsOnTheWire();
+	}
+
+	public static ShardedMaps maps(TestNode node) {
+		return new ShardedMaps(node.hazelcast, node.nodes, node.membership);
+	}
+
+	/** A map on members that neither come nor go. */
+	public static <V> ShardedMap<V> connected(HazelcastInstance hazelcast, NodeName self, String name,
+			Function<V, NodeName> node, ShardedMap.Sharing<V> sharing) {
+		try {
+			return new Replication<>(new Channel(hazelcast, name), new Shards<>(self, node, sharing), (any) -> false)
+				.start();
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	/** A map of one node that talks to no other. */
+	public static <V> ShardedMap<V> alone(String self, Function<V, NodeName> node) {
+		return alone(self, node, (now, key, before) -> now);
+	}
+
+	public static <V> ShardedMap<V> alone(String self, Function<V, NodeName> node, ShardedMap.Sharing<V> sharing) {
+		Shards<V> shards = new Shards<>(new NodeName(self), node, sharing);
+		return new ShardedMap<>(shards, new Writes<>(shards), () -> {
+		});
+	}
+
+}
