@@ -71,7 +71,7 @@ class HazelcastSettingsTests {
 		Config config = new Config().setProperty("hazelcast.max.no.heartbeat.seconds", "20");
 		customize(config, TestMembers.SECRET);
 		assertThat(config.getProperty("hazelcast.max.no.heartbeat.seconds")).isEqualTo("20");
-		assertThat(config.getProperty("hazelcast.heartbeat.interval.seconds")).isEqualTo("1");
+		assertThat(config.getProperty("hazelcast.heartbeat.interval.seconds")).isEqualTo("2");
 	}
 
 	private static void customize(Config config, ClusterSecret secret) {
