@@ -44,7 +44,7 @@ final class Bench {
 		for (String prefix : prefixes) {
 			if (names.stream().noneMatch((name) -> name.startsWith(prefix))) {
 				report.print("No measurement begins with '" + prefix + "'. The measurements are: "
-						+ String.join(", ", names) + ".");
+						+ String.join(", ", names) + ". 'scale' and 'faults' need a run of their own.");
 				System.exit(WRONG_USAGE);
 			}
 		}

@@ -1,0 +1,168 @@
+package com.deblox.dockermod.scale;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Compares the index of each node with the stand-ins. It reads
+ * {@code /cluster/containers}, which a node answers from its index alone.
+ *
+ * <p>
+ * A small cluster is compared container by container. In a large one, that would cost the
+ * nodes more than the change itself. There it compares the numbers of all and of running
+ * containers for each host, and the last changed containers of each host.
+ */
+final class Indexes {
+
+	private static final int SMALL = 5000;
+
+	private static final int PAGE = 1000;
+
+	private static final int MOST_IDS = 100;
+
+	private final Fleet fleet;
+
+	private final List<Node> lost;
+
+	/** The indexes must show the lost nodes as lost, and still have their containers. */
+	Indexes(Fleet fleet, Node... lost) {
+		this.fleet = fleet;
+		this.lost = List.of(lost);
+	}
+
+	/**
+	 * Waits for one node after the other, so that most of them are asked only once.
+	 * @return the moment at which the last one was right
+	 */
+	double await() throws IOException {
+		for (Node node : living()) {
+			Time.await(() -> difference(node));
+		}
+		return Time.now();
+	}
+
+	/** Returns the first difference of any node, or {@code null} if all are right. */
+	@Nullable String difference() {
+		return living().stream().flatMap((node) -> Stream.ofNullable(difference(node))).findFirst().orElse(null);
+	}
+
+	private List<Node> living() {
+		return this.fleet.nodes().stream().filter((node) -> !this.lost.contains(node)).toList();
+	}
+
+	private @Nullable String difference(Node node) {
+		try {
+			compareRecent(node);
+			List<Container> truth = this.fleet.containers();
+			if (truth.size() <= SMALL) {
+				compareAll(node, truth);
+			}
+			else {
+				compareCounts(node, "", truth.stream());
+				compareCounts(node, "&state=running", truth.stream().filter(Container::isRunning));
+			}
+			return null;
+		}
+		catch (IOException ex) {
+			return "the index of " + node + " is wrong: " + ex.getMessage();
+		}
+	}
+
+	/** Comes first, because a node answers it without a walk through its index. */
+	private void compareRecent(Node node) throws IOException {
+		List<StandIn> daemons = this.fleet.daemons();
+		StringBuilder query = new StringBuilder("limit=" + MOST_IDS);
+		List<Container> truth = new ArrayList<>();
+		for (StandIn daemon : daemons.reversed().stream().limit(MOST_IDS).toList()) {
+			for (String id : daemon.recent().stream().limit(Math.max(1, MOST_IDS / 2 / daemons.size())).toList()) {
+				query.append("&id=").append(id);
+				Stream.ofNullable(daemon.byId(id)).forEach(truth::add);
+			}
+		}
+		JsonNode page = page(node, query.toString());
+		Map<String, String> states = new HashMap<>();
+		page.path("nodes").forEach((one) -> states.put(host(one), one.path("state").asString()));
+		compare(this.fleet.nodes()
+			.stream()
+			.collect(Collectors.toMap(Node::name, (one) -> this.lost.contains(one) ? "lost" : "up")), states);
+		compare(describe(truth), describe(page));
+	}
+
+	private void compareAll(Node node, List<Container> truth) throws IOException {
+		Map<String, String> found = new HashMap<>();
+		int total = 1;
+		for (int offset = 0; offset < total; offset += PAGE) {
+			JsonNode page = page(node, "limit=" + PAGE + "&offset=" + offset);
+			found.putAll(describe(page));
+			total = page.path("total").asInt();
+		}
+		compare(describe(truth), found);
+	}
+
+	private void compareCounts(Node node, String filter, Stream<Container> truth) throws IOException {
+		Map<String, Long> found = new HashMap<>();
+		for (JsonNode one : page(node, "limit=0" + filter).path("nodes")) {
+			if (hasStandIn(one) && one.path("count").asLong() > 0) {
+				found.put(host(one), one.path("count").asLong());
+			}
+		}
+		compare(truth.collect(Collectors.groupingBy(Container::node, Collectors.counting())), found);
+	}
+
+	private static Map<String, String> describe(List<Container> containers) {
+		Map<String, String> described = new HashMap<>();
+		containers.forEach((one) -> described.put(one.id(), one.node() + "/" + one.name() + " " + one.state()));
+		return described;
+	}
+
+	private static Map<String, String> describe(JsonNode page) {
+		Map<String, String> described = new HashMap<>();
+		for (JsonNode one : page.path("containers")) {
+			if (hasStandIn(one)) {
+				described.put(one.path("containerId").asString(),
+						host(one) + "/" + one.path("name").asString() + " " + one.path("state").asString());
+			}
+		}
+		return described;
+	}
+
+	/** The containers of the lab's real engines are left out. */
+	private static boolean hasStandIn(JsonNode item) {
+		return !host(item).startsWith("node");
+	}
+
+	private static String host(JsonNode item) {
+		return item.path("dockerInstance").asString();
+	}
+
+	private static <V> void compare(Map<String, V> truth, Map<String, V> found) throws IOException {
+		Set<String> keys = new HashSet<>(truth.keySet());
+		keys.addAll(found.keySet());
+		keys.removeIf((key) -> Objects.equals(truth.get(key), found.get(key)));
+		if (!keys.isEmpty()) {
+			String key = keys.iterator().next();
+			throw new IOException("for %s it has '%s' instead of '%s' (differences: %d)".formatted(key, found.get(key),
+					truth.get(key), keys.size()));
+		}
+	}
+
+	private static JsonNode page(Node node, String query) throws IOException {
+		Answer answer = node.get("/cluster/containers?" + query);
+		if (!answer.isOk()) {
+			throw new IOException("it answers " + answer);
+		}
+		return answer.json();
+	}
+
+}

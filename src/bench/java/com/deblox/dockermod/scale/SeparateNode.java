@@ -1,0 +1,91 @@
+package com.deblox.dockermod.scale;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node with a stand-in, in a process and a namespace of its own. It has the jar and the
+ * Java options of an installed node.
+ */
+final class SeparateNode extends Node {
+
+	/** Hazelcast logs this at each change of its list of members. */
+	private static final Pattern MEMBERS = Pattern.compile("Members \\{size:(\\d+),");
+
+	private final List<String> settings;
+
+	private volatile @Nullable Process process;
+
+	private volatile Members members = new Members(0, 0);
+
+	SeparateNode(String name, String address, Namespace namespace, List<String> settings) {
+		super(name, address, namespace);
+		this.settings = settings;
+	}
+
+	@Override
+	void launch() throws IOException {
+		Path application = namespace().lab().application();
+		List<String> arguments = new ArrayList<>(List.of("@" + application.resolve("jvm.options"),
+				"-XX:AOTCache=" + application.resolve("application.aot"), "-jar",
+				application.resolve("dockermod.jar").toString(),
+				"--logging.level.com.hazelcast.internal.cluster.ClusterService=info"));
+		arguments.addAll(this.settings);
+		this.members = new Members(0, Time.now());
+		this.process = JavaProcess.start(namespace(), arguments, (line) -> {
+			Matcher matcher = MEMBERS.matcher(line);
+			if (matcher.find()) {
+				this.members = new Members(Integer.parseInt(matcher.group(1)), Time.now());
+			}
+		});
+	}
+
+	@Override
+	void stop() throws IOException {
+		signal("TERM");
+		Time.await(() -> isAlive() ? name() + " has not stopped" : null);
+	}
+
+	@Override
+	long pid() {
+		return Objects.requireNonNull(this.process).pid();
+	}
+
+	boolean isAlive() {
+		Process process = this.process;
+		return process != null && process.isAlive();
+	}
+
+	void kill() {
+		JavaProcess.kill(this.process);
+	}
+
+	void signal(String signal) throws IOException {
+		// the id of an ended process can belong to another one
+		if (!isAlive()) {
+			throw new IOException(name() + " has ended by itself");
+		}
+		Lab.run("kill -s " + signal + " " + pid());
+	}
+
+	Members members() {
+		return this.members;
+	}
+
+	/**
+	 * The last list of members.
+	 *
+	 * @param size the number of members
+	 * @param since the moment at which the node logged the list
+	 */
+	record Members(int size, double since) {
+	}
+
+}
