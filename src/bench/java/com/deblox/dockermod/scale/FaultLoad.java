@@ -41,21 +41,26 @@ final class FaultLoad {
 
 	private final Semaphore calls = new Semaphore(MOST_CALLS);
 
-	private final Probe clock;
+	private volatile boolean finished;
 
 	private volatile boolean changing = true;
 
-	FaultLoad(Fleet fleet, Findings findings, Random random) {
+	FaultLoad(Fleet fleet, Findings findings) {
 		this.fleet = fleet;
 		this.findings = findings;
 		this.kept = new CopyOnWriteArrayList<>(fleet.containers());
 		fleet.daemons().forEach((daemon) -> daemon.onCreate(this::created));
-		this.clock = new Probe(INTERVAL, () -> {
-			Random own = new Random(random.nextLong());
-			if (this.calls.tryAcquire()) {
-				Thread.startVirtualThread(() -> act(own));
+	}
+
+	void start(Random random) {
+		Thread.startVirtualThread(() -> {
+			while (!this.finished) {
+				Random own = new Random(random.nextLong());
+				if (this.calls.tryAcquire()) {
+					Thread.startVirtualThread(() -> act(own));
+				}
+				Time.pause(INTERVAL);
 			}
-			return new Answer(200, "");
 		});
 	}
 
@@ -66,7 +71,7 @@ final class FaultLoad {
 
 	/** Waits for the last calls, and checks that no container has disappeared. */
 	void finish() throws IOException {
-		this.clock.finish();
+		this.finished = true;
 		Time.await(() -> (this.calls.availablePermits() == MOST_CALLS) ? null : "some calls have not ended");
 		this.kept.forEach((container) -> this.findings.check(exists(container), "containers that are still there",
 				"a container is lost", container.name()));
@@ -100,7 +105,10 @@ final class FaultLoad {
 		Answer answer = asked.call("POST", "/containers/create" + (named ? "?name=made-" + request : ""),
 				"{\"Image\":\"%s\",\"Labels\":{\"%s\":\"%s\"}}".formatted(Container.IMAGE, REQUEST, request));
 		Container created = this.byRequest.get(request);
-		if (!answer.isOk()) {
+		if (answer.body().contains("already in use")) {
+			this.findings.fault("a new name counts as taken", "through " + asked + ": " + answer);
+		}
+		else if (!answer.isOk()) {
 			this.findings.count("create: " + answer.status() + ((created != null) ? ", but created" : ""));
 		}
 		else if (created != null && created.id().equals(answer.json().path("Id").asString())) {

@@ -50,7 +50,8 @@ final class Faults {
 			this.nodes.getLast().start();
 		}
 		new Indexes(this.fleet).await();
-		FaultLoad load = new FaultLoad(this.fleet, this.findings, new Random(this.random.nextLong()));
+		FaultLoad load = new FaultLoad(this.fleet, this.findings);
+		load.start(new Random(this.random.nextLong()));
 		double end = Time.now() + seconds;
 		try {
 			while (Time.now() < end) {

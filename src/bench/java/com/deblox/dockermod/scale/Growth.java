@@ -54,9 +54,9 @@ final class Growth {
 		Usage beforeLoss = Usage.read(nodes);
 		lose(guest);
 		Usage loss = Usage.read(nodes).since(beforeLoss);
-		this.fleet.forget(guest);
-		new Indexes(this.fleet).await();
-		Time.pause(Duration.ofSeconds(3));
+		// no wait for the indexes can be shorter than this
+		double begin = Time.now();
+		this.table.add("check of all indexes, part of these times, s", new Indexes(this.fleet, guest).await() - begin);
 		Usage beforeIdle = Usage.read(nodes);
 		Time.pause(IDLE);
 		Usage idle = Usage.read(nodes).since(beforeIdle);
@@ -66,6 +66,8 @@ final class Growth {
 		addChange("join", afterJoin.since(beforeJoin).without(idle), nodes);
 		addChange("loss", loss.without(idle), nodes);
 		addIdle(idle, nodes);
+		// comes last, because the removal of its containers would disturb the idle time
+		this.fleet.forget(guest);
 	}
 
 	/** Returns the moment at which the new node had the whole list of members. */
@@ -84,8 +86,9 @@ final class Growth {
 	private void lose(SeparateNode guest) throws IOException {
 		double killed = Time.now();
 		guest.kill();
-		this.table.add("loss: until all indexes are right, s", new Indexes(this.fleet, guest).await() - killed);
-		Time.pauseUntil(killed + AFTERMATH);
+		double right = new Indexes(this.fleet, guest).await();
+		this.table.add("loss: until all indexes are right, s", right - killed);
+		Time.pauseUntil(right + AFTERMATH);
 	}
 
 	private void addChange(String change, Usage usage, List<Node> nodes) {

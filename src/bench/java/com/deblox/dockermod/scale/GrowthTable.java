@@ -13,7 +13,7 @@ final class GrowthTable {
 
 	private static final List<Integer> FORECASTS = List.of(200, 1000);
 
-	private static final List<String> GROUPS = List.of("containers", "join", "loss", "idle", "memory");
+	private static final List<String> GROUPS = List.of("containers", "join", "loss", "check", "idle", "memory");
 
 	private final List<Integer> sizes = new ArrayList<>();
 
