@@ -22,13 +22,18 @@ class FilesConfiguration {
 	}
 
 	@Bean
-	HostFolders hostFolders(VolumeHelpers helpers, Clock clock) {
-		return new HostFolders(helpers, new Uploads(clock));
+	Uploads uploads(Clock clock) {
+		return new Uploads(clock);
 	}
 
 	@Bean
-	FilesFilter filesFilter(NodeName self, VolumeHelpers helpers, Clock clock) {
-		return new FilesFilter(self, helpers, new Uploads(clock));
+	HostFolders hostFolders(VolumeHelpers helpers, Uploads uploads) {
+		return new HostFolders(helpers, uploads);
+	}
+
+	@Bean
+	FilesFilter filesFilter(NodeName self, VolumeHelpers helpers, Uploads uploads) {
+		return new FilesFilter(self, helpers, uploads);
 	}
 
 }
