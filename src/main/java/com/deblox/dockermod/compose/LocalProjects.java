@@ -36,8 +36,12 @@ final class LocalProjects {
 	}
 
 	OpenedProject open(Project project, List<String> moreFiles, RequestContext context) {
-		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
-				context);
+		return open(project, this.containers.list(project, context), moreFiles, context);
+	}
+
+	private OpenedProject open(Project project, Map<String, List<JsonNode>> existing, List<String> moreFiles,
+			RequestContext context) {
+		return this.files.open(project, this.files.layout(project, existing), moreFiles, context);
 	}
 
 	Checked check(Project project, Draft draft, RequestContext context) throws IOException, InterruptedException {
@@ -56,7 +60,7 @@ final class LocalProjects {
 		try (Workspace workspace = new Workspace()) {
 			loaded = load(project, draft, workspace, context);
 		}
-		if (!draft.onHost() && open(project, List.of(), context).onHost()) {
+		if (!draft.onHost() && open(project, loaded.containers(), List.of(), context).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ loaded.layout().folder() + ": open the project to change them, or choose another name");
 		}
