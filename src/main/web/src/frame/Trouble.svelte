@@ -2,6 +2,13 @@
   import { node } from '../api/node.svelte';
   import { clock } from '../shared/clock.svelte';
   import { age, timeOfDay } from '../shared/format';
+  import { notices } from '../shared/notices.svelte';
+  import { route } from '../shared/route.svelte';
+
+  // a move loses all messages; an edit and an action on many containers leave their own mark in the address
+  if (route.hasMoved && !route.query.has('unanswered') && !route.query.has('unfinished')) {
+    notices.fail(`The node of this page stopped answering, so the page moved to ${node.name}. If a change or a transfer was under way, look at its result before you repeat it.`);
+  }
 </script>
 
 {#if node.brokenSince !== undefined}

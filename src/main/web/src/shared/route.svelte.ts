@@ -8,6 +8,8 @@ if (moved?.startsWith('/ui/')) {
 class Route {
   path = $state(inside(location.pathname));
   query = $state.raw(new URLSearchParams(location.search));
+  /** Whether the page came here from a node that did not answer. */
+  readonly hasMoved = moved?.startsWith('/ui/') === true;
 
   constructor() {
     addEventListener('popstate', () => this.read());
