@@ -144,7 +144,8 @@
           <p class="soft">{project.isOnHost ? `This also saves your changes in ${project.opened?.folder} on ${project.host}, as an editor does.` : 'Every node keeps the files, encrypted.'}</p>
         </section>
         {#if project.run}
-          <section class="panel" aria-label="Progress">
+          <!-- the button that began the run is disabled or gone, and would drop the focus -->
+          <section class="panel" aria-label="Progress" tabindex="-1" {@attach (section) => void (project.isOwnRun && section.focus())}>
             <h2 aria-live="polite">{project.isRunning ? 'Compose is at work …' : project.run.error ? 'The last run failed' : 'The last run succeeded'}</h2>
             <pre>{project.run.lines.filter((line) => line !== project.run?.error).join('\n')}</pre>
             {#if project.run.error}<p class="bad" role="alert">{project.run.error}</p>{/if}

@@ -36,6 +36,8 @@ export class Project {
   lastGood = $state.raw<Files>({});
   opened = $state.raw<Opened>();
   run = $state<Run>();
+  /** Whether a run is under way that the person began on this page. */
+  isOwnRun = $state(false);
 
   private versions: Files = {};
 
@@ -89,6 +91,7 @@ export class Project {
   async start(verb: 'up' | 'down', onaccepted?: () => void): Promise<void> {
     const files = { ...this.files };
     this.run = { lines: [], isOver: false };
+    this.isOwnRun = true;
     try {
       const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? this.draft : undefined });
       if (verb === 'up') {
@@ -100,6 +103,7 @@ export class Project {
     } catch (failure) {
       this.end((failure as Error).message);
     }
+    this.isOwnRun = false;
     if (!this.run.error) {
       this.lastGood = this.saved;
     }

@@ -26,6 +26,7 @@
     { field: 'volumes', hint: 'name:/path or /host/path:/path', example: 'data:/var/lib/data\n/srv/site:/site:ro' },
   ] as const;
 
+  let outcome: HTMLElement;
   let templates = $state.raw<{ name: string }[]>([]);
   let networks = $state.raw<{ Name: string; Nodes?: string[] }[]>([]);
 
@@ -40,6 +41,13 @@
   const rowsFor = (text: string, least: number) => Math.min(12, Math.max(least, text.split('\n').length + least - 1));
   const unset = (usual: string) => (draft.template ? "the template's" : usual);
 
+  /** The fields and the button become disabled, and would drop the focus. */
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    outcome.focus();
+    onsubmit();
+  }
+
   // the form works without these choices
   $effect(() => {
     void node.returns;
@@ -50,7 +58,7 @@
   });
 </script>
 
-<form onsubmit={(event) => (event.preventDefault(), onsubmit())}>
+<form onsubmit={submit}>
   <fieldset class="panel" disabled={isBusy}>
     <legend class="unseen">The container</legend>
     {#if templates.length > 0}
@@ -123,7 +131,7 @@
     </details>
     {#if !existing}<label class="bar"><input type="checkbox" bind:checked={draft.isStarted} /> Start at once</label>{/if}
   </fieldset>
-  <div class="panel outcome">{@render children()}</div>
+  <section class="panel outcome" aria-label="Outcome" tabindex="-1" bind:this={outcome}>{@render children()}</section>
 </form>
 
 <style>

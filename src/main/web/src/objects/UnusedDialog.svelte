@@ -83,12 +83,13 @@
 
 <Dialog title="Delete unused {inventory.kind}?" {onclose} cancel={work ? (work.isOver ? 'Close' : 'Stop') : 'Cancel'}>
   {#if work}
-    <p role="status">{number(work.deleted)} of {count(work.total, noun)} deleted{work.isOver ? '.' : ' …'}</p>
+    <!-- the button that had the focus is gone -->
+    <p role="status" tabindex="-1" {@attach (text) => text.focus()}>{number(work.deleted)} of {count(work.total, noun)} deleted{work.isOver ? '.' : ' …'}</p>
     {#each work.failures as failure, i (i)}<p class="bad">{failure}</p>{/each}
   {:else if !isReady}
     <p class="soft">The nodes are asked …</p>
   {:else if inventory.doubt}
-    <p class="warn" role="alert">The page deletes nothing, because it cannot tell which {inventory.kind} are unused. A list is missing: {inventory.doubt}</p>
+    <p class="warn" role="alert" tabindex="-1" {@attach (text) => text.focus()}>The page deletes nothing, because it cannot tell which {inventory.kind} are unused. A list is missing: {inventory.doubt}</p>
     <p>Wait until all nodes answer, or delete single {inventory.kind} in the list.</p>
   {:else if offered.length === 0}
     <p>There are no unused {inventory.kind}{matches ? ' that match your search' : ''}.</p>

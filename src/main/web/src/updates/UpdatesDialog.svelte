@@ -14,6 +14,7 @@
 
   const leaving = new AbortController();
 
+  let status: HTMLElement;
   let result = $state.raw<ImageVersions>();
   let failure = $state('');
   let ticked = $state<string[]>([]);
@@ -45,7 +46,7 @@
 </script>
 
 <Dialog title="Newer images" cancel="Close" {onclose}>
-  <p role="status" class:warn={failure}>
+  <p role="status" class:warn={failure} tabindex="-1" bind:this={status}>
     {#if failure}
       {failure}
     {:else if !result}
@@ -80,7 +81,7 @@
   {/if}
   {#snippet buttons()}
     {#if failure}
-      <button class="main" onclick={check}>Try again</button>
+      <button class="main" onclick={() => (status.focus(), check())}>Try again</button>
     {:else if outdated.length > 0}
       <button disabled={chosen.length === 0} onclick={() => copy(commandFor('update', chosen))}>Copy as command</button>
       <button class="main" disabled={chosen.length === 0 || isBusy} onclick={update}>Update {count(chosen.length, 'container')}</button>

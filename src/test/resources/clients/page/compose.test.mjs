@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { ask, barriers, clean, engine, NODES, open, useBrowser } from './tools.mjs';
+import { ask, barriers, clean, engine, hasFocus, NODES, open, useBrowser } from './tools.mjs';
 
 useBrowser();
 
@@ -27,6 +27,7 @@ test('a person starts a project, breaks it through another node, goes back, and 
   await page.getByLabel('Host').selectOption('node2');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.getByText('The last run succeeded').waitFor();
+  assert.ok(await hasFocus(page.getByRole('region', { name: 'Progress' })));
   assert.equal(await engine('node2', 'exec', 'blog-web-1', 'sh', '-c', 'echo "$GREETING"'), '<b>hello</b>');
 
   const other = await open('/ui/', { url: NODES[2], colorScheme: 'dark' });
@@ -37,6 +38,7 @@ test('a person starts a project, breaks it through another node, goes back, and 
   assert.deepEqual(await barriers(other), []);
   await other.getByRole('button', { name: 'Apply' }).click();
   await other.getByRole('alert').filter({ hasText: 'executable file not found' }).waitFor();
+  assert.ok(await hasFocus(other.getByRole('region', { name: 'Progress' })));
   await other.getByRole('button', { name: 'Go back to the files before' }).click();
   await other.getByText('The last run succeeded').waitFor();
   assert.equal(await engine('node2', 'ps', '--format', '{{.Command}}'), '"httpd -f"');

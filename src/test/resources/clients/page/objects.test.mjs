@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterEach, test } from 'node:test';
-import { ask, barriers, clean, docker, engine, eventually, open, useBrowser } from './tools.mjs';
+import { ask, barriers, clean, docker, engine, eventually, hasFocus, open, useBrowser } from './tools.mjs';
 
 useBrowser();
 afterEach(async () => {
@@ -32,7 +32,8 @@ test('an edit says why the old container is back, and keeps the values that the 
   await page.getByLabel('Restart').selectOption('always');
   await page.getByText('+ LEVEL=debug').waitFor();
   assert.deepEqual(await barriers(page), []);
-  await page.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('button', { name: 'Apply' }).press('Enter');
+  assert.ok(await page.evaluate(() => document.activeElement.matches('main, main :not(:disabled)')));
   await page.getByRole('heading', { name: 'edited', exact: true }).waitFor();
   const { Config, HostConfig, Mounts } = await inspect('edited');
   assert.deepEqual(Config.Env.filter((each) => /^(KEY|LEVEL)/.test(each)).sort(), ['KEY=one\ntwo', 'LEVEL=debug']);
@@ -60,6 +61,7 @@ test('"Delete unused" deletes only the chosen volumes that are still unused', as
   await page.getByRole('button', { name: 'Delete 2 volumes' }).click();
   await page.getByText('1 of 2 volumes deleted.').waitFor();
   await page.getByText('shelf-late: A container uses it now').waitFor();
+  assert.ok(await hasFocus(page.getByRole('dialog')));
   assert.equal(await docker('node1', 'volume', 'ls', '-qf', 'name=shelf'), 'shelf-kept\nshelf-late\nshelf-used');
   await page.close();
 });

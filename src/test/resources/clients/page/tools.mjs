@@ -113,6 +113,11 @@ export function row(page, name) {
   return page.getByRole('row').filter({ has: page.getByRole('link', { name, exact: true }) });
 }
 
+/** Whether the keyboard's focus is on an element, or inside it. */
+export function hasFocus(locator) {
+  return locator.evaluate((element) => element.contains(document.activeElement));
+}
+
 /** Returns what axe-core says against WCAG 2.2 AA. */
 export async function barriers(page) {
   await page.evaluate(`(() => { ${AXE} })(); undefined`).catch(() => undefined);
