@@ -62,7 +62,12 @@ test('a page at the address of one node moves to another one, and stays signed i
   });
   await ticket;
   await row(page, 'berry').waitFor();
-  await cluster('kill', 'node1');
+  // the node dies just when the page needs another script
+  await page.route('**/assets/UpdatesDialog-*.js', async (request) => {
+    await cluster('kill', 'node1');
+    await request.abort();
+  });
+  await page.getByRole('button', { name: 'Newer images' }).click();
   await eventually(() => assert.ok(!page.url().startsWith(NODES[0]) && page.url().includes('q=berry'), page.url()));
   await row(page, 'berry').waitFor();
   await page.getByText(/so the page moved to node[23]\./).waitFor();
