@@ -146,7 +146,11 @@
         {#if project.run}
           <!-- the button that began the run is disabled or gone, and would drop the focus -->
           <section class="panel" aria-label="Progress" tabindex="-1" {@attach (section) => void (project.isOwnRun && section.focus())}>
-            <h2 aria-live="polite">{project.isRunning ? 'Compose is at work …' : project.run.error ? 'The last run failed' : 'The last run succeeded'}</h2>
+            <h2 aria-live="polite">
+              {#if project.isRunning}Compose is at work …
+              {:else if project.run.isCutOff}The result of the last run is not known
+              {:else}The last run {project.run.error ? 'failed' : 'succeeded'}{/if}
+            </h2>
             <pre>{project.run.lines.filter((line) => line !== project.run?.error).join('\n')}</pre>
             {#if project.run.error}<p class="bad" role="alert">{project.run.error}</p>{/if}
             {#if project.canGoBack}<p><button onclick={goBack}>Go back to the files before</button></p>{/if}

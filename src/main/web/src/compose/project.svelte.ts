@@ -22,6 +22,8 @@ interface Run {
   lines: string[];
   isOver: boolean;
   error?: string;
+  /** Whether the page has lost the run, which may still succeed. */
+  isCutOff?: boolean;
 }
 
 /** A compose project in the editor. */
@@ -137,11 +139,11 @@ export class Project {
     } catch {
       // the same as an early end
     }
-    this.end(`The connection to ${this.host} broke. Compose goes on unless the node of this host has stopped: then apply the files again.`);
+    this.end(`The connection to ${this.host} broke. Compose goes on unless the node of this host has stopped: then apply the files again.`, true);
   }
 
-  private end(error: string | undefined): void {
-    this.run = { lines: this.run?.lines ?? [], isOver: true, error };
+  private end(error: string | undefined, isCutOff = false): void {
+    this.run = { lines: this.run?.lines ?? [], isOver: true, error, isCutOff };
   }
 }
 
