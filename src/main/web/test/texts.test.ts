@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Container } from '../src/api/types';
 import { type Inspected, needsReason, reasonOf } from '../src/container/inspect';
 import { readJson } from '../src/logs/json';
-import { age, bytes, count, percent } from '../src/shared/format';
+import { age, bytes, count, percent, tally } from '../src/shared/format';
 import { describe as describeState } from '../src/shared/state';
 
 test('numbers are short', () => {
@@ -10,6 +10,10 @@ test('numbers are short', () => {
   expect([percent(0), percent(3.14), percent(97.6)]).toEqual(['0 %', '3.1 %', '98 %']);
   expect([age(0, 5_000), age(0, 200_000), age(0, 9e8)]).toEqual(['now', '3 min', '10 d']);
   expect([count(1, 'container'), count(5000, 'container')]).toEqual(['1 container', '5,000 containers']);
+});
+
+test('the same failure is told once', () => {
+  expect(tally(['lost', 'full', 'lost'])).toEqual(['lost (2 times)', 'full']);
 });
 
 test('a line of JSON shows its message first', () => {

@@ -8,7 +8,7 @@
   import type { Container } from '../api/types';
   import { containers } from '../data/containers.svelte';
   import { copy } from '../shared/copy';
-  import { count } from '../shared/format';
+  import { count, tally } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
   import { route } from '../shared/route.svelte';
   import ContainerForm from './ContainerForm.svelte';
@@ -85,7 +85,7 @@
   </div>
   <ContainerForm bind:draft {errors} {isBusy} onsubmit={create}>
     <Preview {message} obstacle={summaryOf(errors) || 'Choose an image first.'} onresult={(isPossible) => (canCreate = isPossible)} />
-    {#each failures as failure, i (i)}<p class="bad" role="alert">{failure}</p>{/each}
+    {#each tally(failures) as failure, i (i)}<p class="bad" role="alert">{failure}</p>{/each}
     {#if isMade}<p role="status">Created: {made.names}. Change the form to create more.</p>{/if}
     <div class="bar">
       <button class="main" disabled={!message || !canCreate || isBusy || isMade}>

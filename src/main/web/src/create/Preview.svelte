@@ -1,5 +1,6 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
+  import { nodes } from '../data/nodes.svelte';
 
   interface Props {
     /** The message of POST / that would create the containers; undefined while the form is not complete. */
@@ -25,9 +26,11 @@
   let error = $state('');
 
   const body = $derived(message && JSON.stringify(message));
+  /** A text, so that it changes only when a node comes or goes. */
+  const usable = $derived(nodes.all.flatMap(({ dockerInstance, state }) => (state === 'up' ? [dockerInstance] : [])).join());
 
   $effect(() => {
-    void node.returns;
+    void [node.returns, usable];
     onresult(false);
     error = '';
     if (!body) {

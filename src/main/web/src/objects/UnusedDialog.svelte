@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
   import { node } from '../api/node.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import Dialog from '../shared/Dialog.svelte';
   import { bytes, count, number } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
@@ -24,7 +25,7 @@
   const ticked = new SvelteSet<string>();
 
   let isReady = $state(false);
-  let work = $state<{ total: number; deleted: number; failures: string[]; isOver: boolean }>();
+  let work = $state<{ total: number; deleted: number; failures: string[]; skipped: number; isOver: boolean }>();
   let isOpen = true;
 
   const { noun, loss } = $derived(KINDS[inventory.kind]);
@@ -49,7 +50,7 @@
 
   async function removeChosen(): Promise<void> {
     const [rows, from] = [chosen, inventory];
-    work = { total: rows.length, deleted: 0, failures: [], isOver: false };
+    work = { total: rows.length, deleted: 0, failures: [], skipped: 0, isOver: false };
     // a daemon would delete the network of a stopped container, or a tag that has moved to another image
     await from.load();
     if (from.doubt) {
@@ -60,6 +61,10 @@
     for (const row of rows) {
       if (!isOpen || node.brokenSince !== undefined) {
         break;
+      }
+      if (!row.nodes.some((name) => nodes.isUp(name))) {
+        work.skipped++;
+        continue;
       }
       const reason = stillUnused.has(row.id) ? await remove(row) : 'A container uses it now, or it has changed.';
       if (reason) {
@@ -85,6 +90,7 @@
   {#if work}
     <!-- the button that had the focus is gone -->
     <p role="status" tabindex="-1" {@attach (text) => text.focus()}>{number(work.deleted)} of {count(work.total, noun)} deleted{work.isOver ? '.' : ' …'}</p>
+    {#if work.skipped > 0}<p class="warn">The page left out {count(work.skipped, noun)} on nodes that do not answer. Repeat this when they are back.</p>{/if}
     {#each work.failures as failure, i (i)}<p class="bad">{failure}</p>{/each}
   {:else if !isReady}
     <p class="soft">The nodes are asked …</p>

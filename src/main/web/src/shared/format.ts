@@ -57,3 +57,10 @@ export function count(value: number, noun: string): string {
 export function percent(value: number): string {
   return `${value < 9.95 ? value.toFixed(value < 0.05 ? 0 : 1) : Math.round(value)} %`;
 }
+
+/** Returns each text once, with its number if it is there several times. */
+export function tally(texts: string[]): string[] {
+  const totals = new Map<string, number>();
+  texts.forEach((text) => totals.set(text, (totals.get(text) ?? 0) + 1));
+  return [...totals].map(([text, total]) => (total > 1 ? `${text} (${number(total)} times)` : text));
+}
