@@ -1,12 +1,14 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { node } from '../api/node.svelte';
+  import { containers } from '../data/containers.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import Dialog from '../shared/Dialog.svelte';
   import { bytes, count } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
   import { route } from '../shared/route.svelte';
   import Entries from './Entries.svelte';
-  import { download, type Entry, inside, LARGEST_UPLOAD, LONGEST_TEXT, open, type Opened, type Source, upload } from './files';
+  import { download, type Entry, HostLost, inside, LARGEST_UPLOAD, LONGEST_TEXT, open, type Opened, type Source, upload } from './files';
 
   let { source, name }: { source: Source; name: string } = $props();
 
@@ -44,6 +46,14 @@
     return () => leaving.abort();
   });
 
+  /** A browser that still sends an upload does not read the node's error, and would wait. */
+  $effect(() => {
+    const host = 'node' in source ? source.node : containers.get(source.container)?.dockerInstance;
+    if (transfer && host && nodes.find(host)?.state === 'lost') {
+      transfer.abort(new HostLost(`${host} is lost. Try it again when it is back.`));
+    }
+  });
+
   onDestroy(() => transfer && notices.say('The transfer goes on while this tab is open'));
 
   /** Runs one transfer at a time, and returns whether it succeeded. */
@@ -59,7 +69,9 @@
       await work(signal);
       return true;
     } catch (failure) {
-      if (!signal.aborted) {
+      if (signal.reason instanceof HostLost) {
+        notices.fail(`${title}: ${signal.reason.message}`);
+      } else if (!signal.aborted) {
         notices.fail(`${title}: ${(failure as Error).message}`);
       }
       return false;

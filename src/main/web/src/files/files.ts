@@ -25,6 +25,9 @@ export interface Opened {
   text?: string | undefined;
 }
 
+/** Ends a transfer whose host is gone. */
+export class HostLost extends Error {}
+
 export const LONGEST_TEXT = 256 * 1024;
 
 export const LARGEST_UPLOAD = 100 * 1024 ** 2;
