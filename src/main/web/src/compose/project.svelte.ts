@@ -22,6 +22,8 @@ interface Run {
   lines: string[];
   isOver: boolean;
   error?: string;
+  /** Whether the page has lost the run, which may still succeed. */
+  isCutOff?: boolean;
 }
 
 /** A compose project in the editor. */
@@ -36,6 +38,8 @@ export class Project {
   lastGood = $state.raw<Files>({});
   opened = $state.raw<Opened>();
   run = $state<Run>();
+  /** Whether a run is under way that the person began on this page. */
+  isOwnRun = $state(false);
 
   private versions: Files = {};
 
@@ -89,6 +93,7 @@ export class Project {
   async start(verb: 'up' | 'down', onaccepted?: () => void): Promise<void> {
     const files = { ...this.files };
     this.run = { lines: [], isOver: false };
+    this.isOwnRun = true;
     try {
       const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? this.draft : undefined });
       if (verb === 'up') {
@@ -100,6 +105,7 @@ export class Project {
     } catch (failure) {
       this.end((failure as Error).message);
     }
+    this.isOwnRun = false;
     if (!this.run.error) {
       this.lastGood = this.saved;
     }
@@ -133,11 +139,11 @@ export class Project {
     } catch {
       // the same as an early end
     }
-    this.end(`The connection to ${this.host} broke. Compose goes on unless the node of this host has stopped: then apply the files again.`);
+    this.end(`The connection to ${this.host} broke. Compose goes on unless the node of this host has stopped: then apply the files again.`, true);
   }
 
-  private end(error: string | undefined): void {
-    this.run = { lines: this.run?.lines ?? [], isOver: true, error };
+  private end(error: string | undefined, isCutOff = false): void {
+    this.run = { lines: this.run?.lines ?? [], isOver: true, error, isCutOff };
   }
 }
 
