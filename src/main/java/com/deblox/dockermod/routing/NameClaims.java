@@ -96,7 +96,11 @@ public final class NameClaims {
 		Claim own = new Claim(claimant.node(), "", context.id().value());
 		Claim other = putIfAbsent(key, own, patient);
 		while (other != null) {
-			checkClaim(name, other, context, patient);
+			// Hazelcast repeats a write whose member died, which then meets its own
+			// result
+			if (!other.container().isEmpty() || !other.request().equals(own.request())) {
+				checkClaim(name, other, context, patient);
+			}
 			this.claims.remove(key, other);
 			other = putIfAbsent(key, own, patient);
 		}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.IndexFixtures;
@@ -59,6 +60,15 @@ class NameClaimsTests {
 		assertThat(taken).as("Docker's own words, which clients match on")
 			.hasMessageStartingWith(
 					"Conflict. The container name \"/web\" is already in use by container (being made) on b");
+	}
+
+	@Test
+	void claimWhenItMeetsItsOwnWriteSucceeds() {
+		RequestContext request = RequestContext.ofNode();
+		this.cluster.claimed.set("web", new Claim(RoutingCluster.B, "", request.id().value()));
+		NameClaims.Claimed claimed = this.cluster.names.claim("web", new NameClaims.Claimant(RoutingCluster.B, "", null),
+				request);
+		assertThat(this.cluster.claimed.get("web")).isEqualTo(claimed.claim());
 	}
 
 	@Test
@@ -206,7 +216,7 @@ class NameClaimsTests {
 
 	private EngineException claim(NameClaims.Claimant claimant) {
 		return catchThrowableOfType(EngineException.class,
-				() -> this.cluster.names.claim("web", claimant, Requests.ORIGIN));
+				() -> this.cluster.names.claim("web", claimant, RequestContext.ofNode()));
 	}
 
 	private static EngineRequest rename(String reference, String name) {
