@@ -52,9 +52,8 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.operation.response.thread.count", "0"),
 			// the time for moving data to other members before this one stops
 			Map.entry("hazelcast.graceful.shutdown.max.wait", "3"),
-			// timers that wake an idle node for nothing
+			// a timer that wakes an idle node for nothing
 			Map.entry("hazelcast.health.monitoring.level", "OFF"),
-			Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
 			// listen at the chosen address only
 			Map.entry("hazelcast.socket.bind.any", "false"), Map.entry("hazelcast.socket.server.bind.any", "false"),
 			Map.entry("hazelcast.phone.home.enabled", "false"), Map.entry("hazelcast.logging.type", "slf4j"),
