@@ -121,7 +121,8 @@ record Holders(ClusterRequests requests) {
 	 * thing.
 	 */
 	private List<NodeResponse> show(DockerPath thing, EngineRequest request) {
-		List<NodeResponse> responses = this.requests.getFromAll(thing, request.withDeadline(Deadline.in(SLOW)));
+		List<NodeResponse> responses = this.requests.getFromAll(thing,
+				request.withDeadline(Deadline.in(SLOW).skippable()));
 		boolean isFound = responses.stream().anyMatch((response) -> !response.isError());
 		return (isFound || responses.stream().noneMatch(NodeResponse::isSlow)) ? responses
 				: this.requests.getFromAll(thing, request);

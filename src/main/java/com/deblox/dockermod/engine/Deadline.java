@@ -23,7 +23,10 @@ public final class Deadline {
 
 	private final @Nullable Duration idleTimeout;
 
-	private Deadline(long at, @Nullable Duration idleTimeout) {
+	private final boolean isSkippable;
+
+	private Deadline(long at, @Nullable Duration idleTimeout, boolean isSkippable) {
+		this.isSkippable = isSkippable;
 		this.at = at;
 		this.idleTimeout = idleTimeout;
 	}
@@ -81,7 +84,20 @@ public final class Deadline {
 	 * @return the deadline
 	 */
 	public static Deadline of(Duration remaining, @Nullable Duration idleTimeout) {
-		return new Deadline(System.nanoTime() + remaining.toNanos(), idleTimeout);
+		return new Deadline(System.nanoTime() + remaining.toNanos(), idleTimeout, false);
+	}
+
+	/**
+	 * Creates the same deadline for a question that only helps to choose a node. The
+	 * asked node does not send it to a daemon that hangs.
+	 * @return the deadline
+	 */
+	public Deadline skippable() {
+		return new Deadline(this.at, this.idleTimeout, true);
+	}
+
+	public boolean isSkippable() {
+		return this.isSkippable;
 	}
 
 	public Duration remaining() {

@@ -155,7 +155,7 @@ public final class Placement implements MeterBinder {
 			return nodes;
 		}
 		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", image, "json"),
-				order.context().privileged(), this.deadlines.quick());
+				order.context().privileged(), this.deadlines.quick().skippable());
 		List<NodeName> holders = this.fanOut.askNames(nodes, inspect)
 			.stream()
 			.filter((response) -> !response.isError())

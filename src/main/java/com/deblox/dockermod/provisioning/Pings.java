@@ -38,7 +38,7 @@ final class Pings {
 
 	private boolean isSlow(NodeName node) {
 		EngineRequest ping = EngineRequest.of("GET", DockerPath.of("_ping"), this.order.context().privileged(),
-				Deadline.in(TIMEOUT));
+				Deadline.in(TIMEOUT).skippable());
 		return this.fanOut.askOne(node, ping).isSlow();
 	}
 

@@ -33,6 +33,8 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	private final ExecutorService threads = Executors
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("fan-out-", 0).factory());
 
+	private final HangingDaemons hanging = new HangingDaemons(this::execute, this.threads);
+
 	private final LongAdder fanOuts = new LongAdder();
 
 	private final LongAdder answered = new LongAdder();
@@ -82,10 +84,16 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	 * @return the responses, in the order of the nodes
 	 */
 	public List<NodeResponse> find(List<NodeName> nodes, EngineRequest request, @Nullable Deadline patience) {
-		List<NodeResponse> responses = askNames(nodes, request);
-		boolean isFound = responses.stream().anyMatch((response) -> !response.isError());
-		return (patience == null || isFound || responses.stream().noneMatch(NodeResponse::isSlow)) ? responses
-				: askNames(nodes, request.withDeadline(patience));
+		boolean skipsOne = nodes.stream().anyMatch(this.hanging::contains);
+		List<NodeResponse> responses = askNames(nodes, request.withDeadline(request.deadline().skippable()));
+		if (responses.stream().anyMatch((response) -> !response.isError())
+				|| responses.stream().noneMatch(NodeResponse::isSlow)) {
+			return responses;
+		}
+		if (patience != null) {
+			return askNames(nodes, request.withDeadline(patience));
+		}
+		return (skipsOne && !request.deadline().isExpired()) ? askNames(nodes, request) : responses;
 	}
 
 	/**
@@ -107,6 +115,10 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	}
 
 	public NodeResponse askOne(NodeName node, EngineRequest request) {
+		return this.hanging.ask(node, request);
+	}
+
+	private NodeResponse execute(NodeName node, EngineRequest request) {
 		try (LogContext _ = LogContext.of(request.id())) {
 			return NodeResponse.Answered.of(this.engines.of(node).execute(request.withNode(node)));
 		}
