@@ -111,7 +111,14 @@ final class Hang {
 				"?filters="
 						+ URLEncoder.encode("{\"label\":[\"" + StandIn.SAMPLE + "=true\"]}", StandardCharsets.UTF_8),
 				5);
-		measureList("all containers", "", 1);
+		this.victim.setDelay(Duration.ZERO);
+		Answer all = this.asked.get("/containers/json");
+		if (all.status() == 502) {
+			Out.line("The list of all containers is refused: " + all);
+		}
+		else {
+			measureList("all containers", "", 1);
+		}
 	}
 
 	private void measureList(String name, String query, int rounds) throws IOException {

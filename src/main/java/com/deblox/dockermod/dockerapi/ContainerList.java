@@ -32,8 +32,8 @@ final class ContainerList implements Engine {
 	/** The most containers of one second that are inspected to sort them exactly. */
 	private static final int MAX_INSPECTED = 32;
 
-	/** The estimated size of a row, in bytes. */
-	private static final int ROW_SIZE = 1024;
+	/** The estimated number of bytes that this class adds to a row. */
+	private static final int ADDED = 64;
 
 	private final ClusterRequests requests;
 
@@ -114,7 +114,8 @@ final class ContainerList implements Engine {
 		Map<String, Integer> uses = new HashMap<>();
 		rows.forEach((row) -> row.names.forEach((name) -> uses.merge(name, 1, Integer::sum)));
 		uses.values().removeIf((count) -> count < 2);
-		ByteArrayOutputStream list = new ByteArrayOutputStream(ROW_SIZE * rows.size() + 2);
+		ByteArrayOutputStream list = new ByteArrayOutputStream(
+				rows.stream().mapToInt((row) -> row.sent.end() - row.sent.start() + ADDED).sum() + 2);
 		list.write('[');
 		for (Row row : rows) {
 			if (list.size() > 1) {
@@ -150,7 +151,7 @@ final class ContainerList implements Engine {
 		private @Nullable JsonSlice labels;
 
 		/** The members that may have to change, in the order of the bytes. */
-		private final Map<String, JsonSlice> changeable = new LinkedHashMap<>();
+		private final Map<String, JsonSlice> changeable = new LinkedHashMap<>(4);
 
 		Row(NodeName node, JsonSlice sent) {
 			this.node = node;

@@ -20,6 +20,7 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.routing.Resolver;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -102,10 +103,11 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, ContainerOrder
 	/**
 	 * Lists the running containers of each node, whomever they belong to, without those
 	 * that the order replaces. Nodes that did not answer are missing.
+	 * @param filters Docker's filters, or {@code null} for all containers
 	 */
-	Map<NodeName, List<JsonNode>> runningContainers(List<Node> nodes) {
+	Map<NodeName, List<JsonNode>> runningContainers(List<Node> nodes, @Nullable String filters) {
 		Map<NodeName, List<JsonNode>> running = new HashMap<>();
-		for (NodeResponse response : find(nodes, privileged(DockerPath.of("containers", "json")))) {
+		for (NodeResponse response : find(nodes, privileged(DockerPath.of("containers", "json").with("filters", filters)))) {
 			NodeName node = response.node();
 			JsonNode containers = response.json();
 			if (node != null && containers != null) {

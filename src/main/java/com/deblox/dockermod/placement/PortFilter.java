@@ -8,8 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.settings.Ranges;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Prefers nodes where no running container has a port that the order publishes: it
@@ -18,6 +20,9 @@ import tools.jackson.databind.JsonNode;
  * container of such an order. Only orders with fixed ports cause requests.
  */
 final class PortFilter implements PlacementFilter {
+
+	/** Limits the length of a URL. */
+	private static final int MOST_FILTERED = 100;
 
 	private final Set<HostPort> ports;
 
@@ -43,8 +48,18 @@ final class PortFilter implements PlacementFilter {
 	public void prepare(List<Node> nodes) {
 		this.hasChoice = !this.ports.isEmpty() && nodes.size() > 1;
 		if (this.hasChoice) {
-			this.running = this.daemons.runningContainers(nodes);
+			this.running = this.daemons.runningContainers(nodes, filters());
 		}
+	}
+
+	/** Without a filter, each create would read all containers of the cluster. */
+	private @Nullable String filters() {
+		if (this.ports.size() > MOST_FILTERED || !this.ports.stream().allMatch(HostPort::isValid)) {
+			return null;
+		}
+		return JsonMapper.shared()
+			.writeValueAsString(
+					Map.of("publish", this.ports.stream().map((port) -> port.port() + "/" + port.protocol()).toList()));
 	}
 
 	@Override
@@ -120,6 +135,11 @@ final class PortFilter implements PlacementFilter {
 				}
 			}
 			return ports;
+		}
+
+		/** A daemon refuses a filter with any other port. */
+		boolean isValid() {
+			return this.port <= Ranges.MAX_PORT && Set.of("tcp", "udp", "sctp").contains(this.protocol);
 		}
 
 		boolean conflictsWith(HostPort other) {

@@ -109,7 +109,7 @@ final class ReservationFilter implements PlacementFilter {
 	private Map<NodeName, Reservation> runningReservations(List<Node> nodes) {
 		Map<NodeName, Reservation> sums = new HashMap<>();
 		Map<NodeName, Deque<String>> remaining = new HashMap<>();
-		this.daemons.runningContainers(nodes).forEach((node, containers) -> {
+		this.daemons.runningContainers(nodes, null).forEach((node, containers) -> {
 			sums.put(node, Reservation.NONE);
 			remaining.put(node, new ArrayDeque<>(
 					containers.stream().map((container) -> container.path("Id").asString("")).toList()));

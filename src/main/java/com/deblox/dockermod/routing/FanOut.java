@@ -2,16 +2,19 @@ package com.deblox.dockermod.routing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.LogContext;
 import com.deblox.dockermod.engine.NodeName;
@@ -28,7 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FanOut implements MeterBinder, AutoCloseable {
 
+	/** The merged answer needs several times the memory of its parts. */
+	private static final int PART_OF_HEAP = 6;
+
+	private static final int MEGABYTE = 1024 * 1024;
+
 	private final Engines engines;
+
+	/** Limits the sum of the answers to one read. */
+	private final long mostBytes;
 
 	private final ExecutorService threads = Executors
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("fan-out-", 0).factory());
@@ -42,6 +53,11 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	private final LongAdder missing = new LongAdder();
 
 	FanOut(Engines engines) {
+		this(engines, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+	}
+
+	FanOut(Engines engines, long mostBytes) {
+		this.mostBytes = mostBytes;
 		this.engines = engines;
 	}
 
@@ -103,15 +119,30 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	 */
 	public List<NodeResponse> askEach(List<EngineRequest> requests) {
 		List<CompletableFuture<NodeResponse>> pending = new ArrayList<>(requests.size());
+		AtomicLong bytes = new AtomicLong();
 		for (EngineRequest request : requests) {
 			NodeName node = Objects.requireNonNull(request.node());
-			pending.add(CompletableFuture.supplyAsync(() -> askOne(node, request), this.threads));
+			pending.add(CompletableFuture.supplyAsync(() -> counted(askOne(node, request), request, bytes), this.threads));
 		}
 		List<NodeResponse> responses = pending.stream().map(CompletableFuture::join).toList();
 		this.fanOuts.increment();
 		responses.forEach(
 				(response) -> ((response instanceof NodeResponse.Failed) ? this.missing : this.answered).increment());
+		if (bytes.get() > this.mostBytes) {
+			throw new EngineException(ErrorCode.ANSWER_TOO_LARGE, null,
+					"The answers of all Docker engines have " + bytes.get() / MEGABYTE + " MB, and this node merges at most "
+							+ this.mostBytes / MEGABYTE + " MB: use a filter, ask one node, or give this node a larger heap (-Xmx)");
+		}
 		return responses;
+	}
+
+	/** Lets go of an answer beyond the limit at once, or the node could end. */
+	private NodeResponse counted(NodeResponse response, EngineRequest request, AtomicLong bytes) {
+		if (request.isRead() && response instanceof NodeResponse.Answered answered
+				&& bytes.addAndGet(answered.body().length) > this.mostBytes) {
+			return NodeResponse.Answered.of(EngineResponse.of(answered.node(), answered.status(), Map.of(), new byte[0]));
+		}
+		return response;
 	}
 
 	public NodeResponse askOne(NodeName node, EngineRequest request) {
