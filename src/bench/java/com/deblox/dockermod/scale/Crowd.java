@@ -19,6 +19,9 @@ final class Crowd {
 	/** With more nodes in one heap, its pauses would come near the allowed silence. */
 	static final int SIZE = 12;
 
+	/** The lists of all stand-ins, each ten seconds, would fill a small machine. */
+	private static final String SELDOM = "--dockermod.tracking-interval=10m";
+
 	private static final List<String> OPTIONS = List.of("-XX:+UseG1GC", "-Xmx3g", "-Xss512k",
 			"-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=200m",
 			"-XX:+ExitOnOutOfMemoryError", "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + SIZE,
@@ -66,7 +69,7 @@ final class Crowd {
 
 			@Override
 			void launch() throws IOException {
-				command(name + "\t" + String.join("\t", settings));
+				command(name + "\t" + String.join("\t", settings) + "\t" + SELDOM);
 			}
 
 			@Override

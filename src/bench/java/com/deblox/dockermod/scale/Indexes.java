@@ -69,8 +69,7 @@ final class Indexes {
 				compareAll(node, truth);
 			}
 			else {
-				compareCounts(node, "", truth.stream());
-				compareCounts(node, "&state=running", truth.stream().filter(Container::isRunning));
+				compareCounts(node, truth);
 			}
 			return null;
 		}
@@ -110,14 +109,22 @@ final class Indexes {
 		compare(describe(truth), found);
 	}
 
-	private void compareCounts(Node node, String filter, Stream<Container> truth) throws IOException {
-		Map<String, Long> found = new HashMap<>();
-		for (JsonNode one : page(node, "limit=0" + filter).path("nodes")) {
-			if (hasStandIn(one) && one.path("count").asLong() > 0) {
-				found.put(host(one), one.path("count").asLong());
+	/** A node has these numbers ready, and need not walk through its index. */
+	private void compareCounts(Node node, List<Container> truth) throws IOException {
+		Map<String, String> found = new HashMap<>();
+		for (JsonNode one : read(node, "/cluster/nodes").path("nodes")) {
+			if (hasStandIn(one) && one.path("containers").asLong() > 0) {
+				found.put(host(one), one.path("running").asLong() + " of " + one.path("containers").asLong());
 			}
 		}
-		compare(truth.collect(Collectors.groupingBy(Container::node, Collectors.counting())), found);
+		compare(counts(truth), found);
+	}
+
+	private static Map<String, String> counts(List<Container> truth) {
+		return truth.stream()
+			.collect(Collectors.groupingBy(Container::node,
+					Collectors.teeing(Collectors.filtering(Container::isRunning, Collectors.counting()),
+							Collectors.counting(), (running, all) -> running + " of " + all)));
 	}
 
 	private static Map<String, String> describe(List<Container> containers) {
@@ -158,7 +165,11 @@ final class Indexes {
 	}
 
 	private static JsonNode page(Node node, String query) throws IOException {
-		Answer answer = node.get("/cluster/containers?" + query);
+		return read(node, "/cluster/containers?" + query);
+	}
+
+	private static JsonNode read(Node node, String path) throws IOException {
+		Answer answer = node.get(path);
 		if (!answer.isOk()) {
 			throw new IOException("it answers " + answer);
 		}
