@@ -23,6 +23,12 @@ import com.deblox.dockermod.rights.RightsFilter;
  * daemon, also if a peer sent it. Each filter names the operations that need it; a
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code imageIds} and
  * {@code networkIds}.
+ * <p>
+ * The reasons for the order: the first three turn one request into several, which must
+ * all pass {@code rights}. {@code rights} comes before the filters that ask the daemon or
+ * change a request, so that none of them works for a caller who may not ask. The ids come
+ * late, because all filters before them work with the ids of the cluster, and only the
+ * daemon with its own.
  *
  * @param compose runs compose, whose requests come back with the rights of its caller
  * @param recreation replaces a container. The requests that it sends pass the others

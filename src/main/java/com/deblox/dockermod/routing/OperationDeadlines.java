@@ -56,7 +56,9 @@ public final class OperationDeadlines {
 	}
 
 	/**
-	 * For stopping a container.
+	 * For the action that stops a container: its timeout, and
+	 * {@code dockermod.task-timeout} (2.5 s by default). {@code docker stop} has no
+	 * limit.
 	 * @param timeout the time in seconds after which the daemon kills the container;
 	 * {@code null} for Docker's default, negative for no limit
 	 * @return the deadline
