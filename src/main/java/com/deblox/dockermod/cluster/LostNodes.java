@@ -58,6 +58,7 @@ final class LostNodes {
 	 * lists no longer contain.
 	 */
 	void checkRetention() {
+		this.pool.unforget(this.nodes.self());
 		for (NodeRecord node : this.records.values()) {
 			boolean isLostForLong = this.nodes.isLostForLong(node);
 			if (this.nodes.isForgotten(node) || isRenamed(node) || (isLostForLong && isGoneForGood(node))) {

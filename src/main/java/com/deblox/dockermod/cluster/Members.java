@@ -62,6 +62,15 @@ public record Members(Member self, Set<Member> all) {
 		return null;
 	}
 
+	/**
+	 * Whether this member is the one that serves under a name.
+	 * @param node the name
+	 * @return {@code false} also if an earlier member has the same name
+	 */
+	public boolean isSelf(NodeName node) {
+		return this.self.equals(of(node));
+	}
+
 	public Set<NodeName> names() {
 		return this.all.stream().map(Members::nameOf).collect(Collectors.toSet());
 	}

@@ -108,6 +108,17 @@ public final class Pool {
 		}
 	}
 
+	/**
+	 * Removes the mark of a forgotten node that has returned. With it, the node would
+	 * count as forgotten wherever its record is missing for a moment.
+	 */
+	void unforget(NodeName name) {
+		PoolEntry own = this.entries.get(name.value());
+		if (own != null && own.forgotten() != null && this.nodes.member(name) != null) {
+			update(name, (entry) -> new PoolEntry(entry.registered(), entry.draining(), null, after(entry)));
+		}
+	}
+
 	/** After a merge or a loss: writes the entries that are missing or older there. */
 	void restore() {
 		Map.copyOf(this.entries.all())

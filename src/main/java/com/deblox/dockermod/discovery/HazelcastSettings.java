@@ -44,7 +44,9 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.tcp.join.previously.joined.member.address.retention.seconds", "0"),
 			Map.entry("hazelcast.socket.connect.timeout.seconds", "1"),
 			Map.entry("hazelcast.wait.seconds.before.join", "1"),
-			Map.entry("hazelcast.operation.call.timeout.millis", "10000"),
+			// each member tells each other its running calls four times in this time, and
+			// older nodes need to hear of them every 10 s
+			Map.entry("hazelcast.operation.call.timeout.millis", "20000"),
 			// a cut can swallow the end of a migration, and its part of the maps is
 			// locked until then
 			Map.entry("hazelcast.partition.migration.timeout", "10"),

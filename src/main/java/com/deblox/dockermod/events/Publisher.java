@@ -106,6 +106,9 @@ final class Publisher implements AutoCloseable {
 		catch (InterruptedException ex) {
 			// this node stops
 		}
+		if (!this.batch.isEmpty()) {
+			sendBatch();
+		}
 	}
 
 	private void tryToPublish(Entry next) {

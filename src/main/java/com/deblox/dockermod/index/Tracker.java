@@ -27,7 +27,6 @@ import com.deblox.dockermod.rights.ContainerOwners;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -112,7 +111,7 @@ final class Tracker implements MeterBinder {
 	 */
 	Map<String, StateChange> refresh(Map<String, StateChange> changes) {
 		Set<String> ids = changes.keySet();
-		Set<String> known = ids.stream().filter((id) -> isMine(this.map.get(id))).collect(Collectors.toSet());
+		Set<String> known = ids.stream().filter((id) -> this.map.own(id) != null).collect(Collectors.toSet());
 		String filters = this.json.writeValueAsString(Map.of("id", List.copyOf(ids)));
 		Map<String, ContainerEntry> actual = list(
 				DockerPath.of("containers", "json").with("all", "1").with("filters", filters), changes);
@@ -146,12 +145,8 @@ final class Tracker implements MeterBinder {
 			.tag(tag, value);
 	}
 
-	private boolean isMine(@Nullable ContainerEntry entry) {
-		return entry != null && entry.node().equals(this.self);
-	}
-
 	private Map<String, ContainerEntry> list(DockerPath path, Map<String, StateChange> changes) {
-		StateTimes times = new StateTimes(this.map::get, changes, this.clock.instant().getEpochSecond());
+		StateTimes times = new StateTimes(this.map::own, changes, this.clock.instant().getEpochSecond());
 		EngineRequest request = EngineRequest.of("GET", path, RequestContext.ofNode(), Deadline.in(LIST_TIME));
 		try (EngineResponse response = this.engine.execute(request); InputStream body = response.body()) {
 			if (response.isError()) {

@@ -107,7 +107,8 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, ContainerOrder
 	 */
 	Map<NodeName, List<JsonNode>> runningContainers(List<Node> nodes, @Nullable String filters) {
 		Map<NodeName, List<JsonNode>> running = new HashMap<>();
-		for (NodeResponse response : find(nodes, privileged(DockerPath.of("containers", "json").with("filters", filters)))) {
+		for (NodeResponse response : find(nodes,
+				privileged(DockerPath.of("containers", "json").with("filters", filters)))) {
 			NodeName node = response.node();
 			JsonNode containers = response.json();
 			if (node != null && containers != null) {

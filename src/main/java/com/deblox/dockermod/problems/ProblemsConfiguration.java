@@ -55,9 +55,10 @@ class ProblemsConfiguration {
 
 	@Bean
 	ContainerWatch containerWatch(NodeName self, DockerEngine daemon, ShardedMap<ContainerEntry> containers,
-			ShardedMap<Problem> reported, DaemonSubscription events, Clock clock) {
+			ShardedMap<Problem> reported, DaemonSubscription events, Identity identity, Clock clock) {
 		ContainerWatch watch = new ContainerWatch(self, new DaemonReader(daemon), containers, reported, clock);
 		events.addListener(watch);
+		identity.onServingAgain(watch::shareAgain);
 		reported.onEdited((key) -> watch.shareAgain());
 		return watch;
 	}

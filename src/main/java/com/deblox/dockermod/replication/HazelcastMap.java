@@ -67,6 +67,8 @@ final class HazelcastMap<V> {
 	/** The version of this node's shard that the map has. */
 	private volatile Version written = Version.NONE;
 
+	private volatile boolean isFirst;
+
 	HazelcastMap(Channel channel, Shards<V> shards, Writes<V> writes) {
 		this.channel = channel;
 		this.map = channel.hazelcast().getMap(channel.map());
@@ -101,6 +103,7 @@ final class HazelcastMap<V> {
 		this.channel.hazelcast().getLifecycleService().addLifecycleListener((event) -> {
 			if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
 				// Hazelcast has discarded the map of this side
+				this.olderNodes.readSoon();
 				compareSoon();
 			}
 		});
@@ -110,10 +113,13 @@ final class HazelcastMap<V> {
 
 	/**
 	 * Follows the members. Does not block.
-	 * @param changed the lost nodes whose shards have another version than before
+	 * @param lost the lost nodes whose shards have a version
+	 * @param changed those whose version is new, and the nodes that were just forgotten
 	 */
-	void follow(Members members, Set<NodeName> changed) {
-		if (members.isFirst() && this.lostNodes.addAll(changed)) {
+	void follow(Members members, Set<NodeName> lost, Set<NodeName> changed) {
+		boolean wasFirst = this.isFirst;
+		this.isFirst = members.isFirst();
+		if (this.isFirst && this.lostNodes.addAll(wasFirst ? changed : lost)) {
 			this.worker.wake();
 		}
 		if (this.olderNodes.follow(members)) {
@@ -231,7 +237,7 @@ final class HazelcastMap<V> {
 			Members members = this.channel.members();
 			PartitionService partitions = this.channel.hazelcast().getPartitionService();
 			for (NodeName node : this.shards.nodes()) {
-				if ((members.of(node) != null) ? members.self().equals(members.of(node)) : members.isFirst()) {
+				if ((members.of(node) != null) ? members.isSelf(node) : members.isFirst()) {
 					store(this.shards.since(node, Version.NONE)
 						.changes()
 						.stream()

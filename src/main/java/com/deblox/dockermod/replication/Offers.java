@@ -3,13 +3,16 @@ package com.deblox.dockermod.replication;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 
+import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.engine.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node offers to its peers: its own shard, the shards of lost nodes, and its
- * edits of their shards. Thread-safe.
+ * What this node offers to its peers: its own shard, and its edits of theirs. The shards
+ * of lost nodes go to the first member, and from there to all. Thread-safe.
  *
  * @param <V> the type of the values
  */
@@ -24,6 +27,9 @@ final class Offers<V> {
 	private volatile Map<NodeName, Version> lost = Map.of();
 
 	private volatile boolean isOwner;
+
+	/** The id of the first member, or {@code null} if it is this one. */
+	private volatile @Nullable UUID first;
 
 	/** Most peers need the same delta. */
 	private @Nullable WireDelta last;
@@ -42,21 +48,35 @@ final class Offers<V> {
 
 	/**
 	 * Chooses the shards to offer.
-	 * @param isOwner whether this is the oldest member with its name
 	 * @param lost the versions of the shards of lost nodes
 	 * @return whether this is a change
 	 */
-	boolean update(boolean isOwner, Map<NodeName, Version> lost) {
-		boolean isChange = isOwner != this.isOwner || !lost.equals(this.lost);
+	boolean update(Members members, Map<NodeName, Version> lost) {
+		boolean isOwner = members.isSelf(self());
+		UUID first = (members.isFirst() || members.peers().isEmpty()) ? null : members.peers().getFirst().getUuid();
+		boolean isChange = isOwner != this.isOwner || !lost.equals(this.lost) || !Objects.equals(first, this.first);
+		this.first = first;
 		this.isOwner = isOwner;
 		this.lost = lost;
 		return isChange;
 	}
 
-	Map<NodeName, Version> versions() {
-		Map<NodeName, Version> versions = new HashMap<>(this.lost);
-		if (this.isOwner && this.writes.isClaimed()) {
-			versions.put(self(), this.shards.version(self()));
+	Map<NodeName, Version> lost() {
+		return this.lost;
+	}
+
+	/** Returns {@code null} while another member with this node's name serves. */
+	@Nullable Version own() {
+		return (this.isOwner && this.writes.isClaimed()) ? this.shards.version(self()) : null;
+	}
+
+	/** Returns the shards for a peer, with their versions. */
+	Map<NodeName, Version> versions(UUID peer) {
+		UUID first = this.first;
+		Map<NodeName, Version> versions = new HashMap<>((first == null || first.equals(peer)) ? this.lost : Map.of());
+		Version own = own();
+		if (own != null) {
+			versions.put(self(), own);
 		}
 		return versions;
 	}

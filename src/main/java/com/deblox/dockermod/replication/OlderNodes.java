@@ -2,6 +2,7 @@ package com.deblox.dockermod.replication;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -12,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.WriteBarrier;
@@ -136,24 +136,34 @@ final class OlderNodes<V> {
 		}
 	}
 
+	/** Reads the shards without a version: those of older nodes, also of lost ones. */
 	private void read() {
-		Set<NodeName> nodes = this.members.stream().map(Members::nameOf).collect(Collectors.toSet());
-		if (nodes.isEmpty()) {
-			return;
-		}
+		Members before = this.channel.members();
+		Set<NodeName> others = new HashSet<>(before.names());
+		others.addAll(this.shards.nodes().stream().filter((node) -> !hasNoVersion(node)).toList());
 		Map<NodeName, List<Change<V>>> found = new HashMap<>();
-		nodes.forEach((node) -> found.put(node, new ArrayList<>()));
-		this.map.entrySet(of(nodes))
+		before.older().forEach((member) -> found.put(Members.nameOf(member), new ArrayList<>()));
+		others.removeAll(found.keySet());
+		others.add(this.shards.self);
+		this.map.entrySet(Predicates.not(of(others)))
 			.forEach((entry) -> found.computeIfAbsent(this.shards.nodeOf(entry.getValue()), (node) -> new ArrayList<>())
 				.add(new Change<>(entry.getKey(), entry.getValue())));
 		found.forEach((node, entries) -> {
 			synchronized (this.shards) {
-				// a node that is lost meanwhile can have taken a part of the map along
-				if (isOlder(this.channel.members().of(node))) {
+				Member member = this.channel.members().of(node);
+				if (isOlder(member)) {
 					this.shards.apply(new Delta<>(node, Version.NONE, Version.NONE, entries));
+				}
+				else if (member == null && hasNoVersion(node)) {
+					// a lost node can have taken a part of the map along, so nothing goes
+					this.shards.setAll(this.shards.of(node), entries);
 				}
 			}
 		});
+	}
+
+	private boolean hasNoVersion(NodeName node) {
+		return this.shards.version(node).equals(Version.NONE);
 	}
 
 	private static boolean isOlder(@Nullable Member member) {
@@ -169,7 +179,7 @@ final class OlderNodes<V> {
 			NodeName node = this.shards.nodeOf(value);
 			Member member = this.channel.members().of(node);
 			Shard<V> shard = this.shards.of(node);
-			if (isOlder(member) || (member == null && shard.log.version().equals(Version.NONE))) {
+			if (isOlder(member) || (member == null && hasNoVersion(node))) {
 				this.shards.set(shard, change.key(), change.value());
 				shard.log.reset(Version.NONE);
 			}

@@ -134,7 +134,7 @@ final class Peer<V> {
 	}
 
 	private boolean offerQuietly() throws InterruptedException {
-		Map<NodeName, Version> versions = this.offers.versions();
+		Map<NodeName, Version> versions = this.offers.versions(this.member.getUuid());
 		boolean isAnswered = false;
 		setAskedAt(System.nanoTime());
 		try {

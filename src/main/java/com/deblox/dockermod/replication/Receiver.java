@@ -75,6 +75,12 @@ final class Receiver<V> {
 		return versions;
 	}
 
+	private void settle(NodeName lost) {
+		if (!this.writes.settle(lost, true).isEmpty()) {
+			this.lostShardChanged.run();
+		}
+	}
+
 	/**
 	 * Applies a delta if it fits.
 	 * @return this node's version, or {@code null} if the sender must ask again, because
@@ -86,8 +92,13 @@ final class Receiver<V> {
 			Members members = this.channel.members();
 			NodeName sender = members.nameOf(offer.sender);
 			Member member = members.of(node);
+			if (member == null && !this.shards.version(node).equals(Version.NONE)) {
+				// the version of another node must not wipe out this one's edits
+				settle(node);
+			}
 			Version own = this.shards.version(node);
 			if (member != null && member.getUuid().equals(offer.sender)) {
+				this.shards.of(node).added.clear();
 				// an offer that took too long can come after the next one
 				if (own.series() != delta.to().series() || delta.to().isAfter(own)) {
 					this.shards.apply(delta);

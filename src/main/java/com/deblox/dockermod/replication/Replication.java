@@ -95,25 +95,24 @@ final class Replication<V> implements AutoCloseable {
 		}
 		Members members = this.channel.members();
 		this.shards.setMembers(members.names());
-		boolean isOwner = members.self().equals(members.of(this.shards.self));
-		if (isOwner) {
+		if (members.isSelf(this.shards.self)) {
 			this.writes.claim();
 		}
 		Set<NodeName> changed = new HashSet<>(this.shards.nodes());
 		changed.removeIf((node) -> !dropIfForgotten(node));
-		Map<NodeName, Version> before = this.offers.versions();
+		Map<NodeName, Version> before = this.offers.lost();
 		Map<NodeName, Version> lost = settle(members);
 		lost.keySet()
 			.stream()
 			.filter((node) -> !Objects.equals(lost.get(node), before.get(node)))
 			.forEach(changed::add);
-		boolean isChange = this.offers.update(isOwner, lost);
+		boolean isChange = this.offers.update(members, lost);
 		connect(members);
 		this.peers.values()
 			.stream()
 			.filter((peer) -> isChange || !this.offers.edits(peer.node()).isEmpty())
 			.forEach(Peer::wake);
-		this.hazelcastMap.follow(members, changed);
+		this.hazelcastMap.follow(members, lost.keySet(), changed);
 	}
 
 	/**
@@ -172,7 +171,7 @@ final class Replication<V> implements AutoCloseable {
 	private void awaitPeers() {
 		long start = System.nanoTime();
 		Duration patience = WriteBarrier.PATIENCE;
-		Version version = this.offers.versions().get(this.shards.self);
+		Version version = this.offers.own();
 		if (version == null) {
 			return;
 		}

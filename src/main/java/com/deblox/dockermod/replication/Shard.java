@@ -24,6 +24,12 @@ final class Shard<V> {
 	 */
 	final Map<String, Change<V>> edits = new HashMap<>();
 
+	/**
+	 * The entries that this node has added while their node is lost. A version of another
+	 * node can lack them.
+	 */
+	final Map<String, Change<V>> added = new HashMap<>();
+
 	final ChangeLog log;
 
 	Shard(NodeName node, int loggedKeys) {

@@ -53,6 +53,18 @@ public final class ShardedMap<V> {
 	}
 
 	/**
+	 * Gets an entry of this node. It takes a lock, but is faster than {@link #get} in a
+	 * large cluster.
+	 * @param key the key
+	 * @return the value, or {@code null}
+	 */
+	public @Nullable V own(String key) {
+		synchronized (this.shards) {
+			return this.shards.of(this.shards.self).entries.get(key);
+		}
+	}
+
+	/**
 	 * Gets the keys of this node's entries.
 	 * @return a copy
 	 */

@@ -139,6 +139,10 @@ final class Shards<V> {
 	synchronized void setMembers(Set<NodeName> members) {
 		if (!members.equals(this.members)) {
 			this.members = members;
+			this.shards.values()
+				.stream()
+				.filter((shard) -> members.contains(shard.node))
+				.forEach((shard) -> shard.added.clear());
 			List.copyOf(this.contested).forEach(this::choose);
 		}
 	}

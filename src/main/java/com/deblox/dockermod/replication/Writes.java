@@ -56,7 +56,7 @@ final class Writes<V> {
 		synchronized (this.shards) {
 			if (!isClaimed()) {
 				ChangeLog log = this.shards.of(this.shards.self).log;
-				this.series = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+				this.series = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
 				long number = Math.max(log.version().number() + 1, System.currentTimeMillis() * 1000);
 				log.add(new Version(number, this.series), List.of());
 				this.ownListeners.forEach((listener) -> listener.accept(List.of()));
@@ -73,6 +73,9 @@ final class Writes<V> {
 
 	void write(NodeName node, List<Change<V>> changes) {
 		synchronized (this.shards) {
+			if (changes.isEmpty()) {
+				return;
+			}
 			Shard<V> shard = this.shards.of(node);
 			if (node.equals(this.shards.self)) {
 				writeOwn(shard, changes);
@@ -86,9 +89,6 @@ final class Writes<V> {
 	}
 
 	private void writeOwn(Shard<V> shard, List<Change<V>> changes) {
-		if (changes.isEmpty()) {
-			return;
-		}
 		List<String> keys = this.shards.setAll(shard, changes);
 		if (isClaimed()) {
 			shard.log.add(shard.log.version().next(), keys);
@@ -129,11 +129,21 @@ final class Writes<V> {
 	List<Change<V>> settle(NodeName node, boolean isLost) {
 		synchronized (this.shards) {
 			Shard<V> shard = this.shards.of(node);
+			if (isLost) {
+				write(node,
+						shard.added.values()
+							.stream()
+							.filter((edit) -> !shard.entries.containsKey(edit.key()))
+							.toList());
+			}
 			List<Change<V>> edits = edits(node);
 			if (isLost && !edits.isEmpty()) {
+				// the same number, so that a last change of the node itself comes later
 				Version last = shard.log.version();
-				long series = 31 * last.series() + shard.edits.keySet().hashCode();
-				shard.log.add(new Version(last.number() + 1, series), shard.edits.keySet());
+				long series = last.series() + 1 + Integer.toUnsignedLong(shard.edits.keySet().hashCode());
+				shard.log.add(new Version(last.number(), series), shard.edits.keySet());
+				edits.forEach((edit) -> shard.added.compute(edit.key(),
+						(key, before) -> (edit.value() != null) ? edit : null));
 			}
 			shard.edits.clear();
 			return edits;

@@ -122,7 +122,8 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 		AtomicLong bytes = new AtomicLong();
 		for (EngineRequest request : requests) {
 			NodeName node = Objects.requireNonNull(request.node());
-			pending.add(CompletableFuture.supplyAsync(() -> counted(askOne(node, request), request, bytes), this.threads));
+			pending
+				.add(CompletableFuture.supplyAsync(() -> counted(askOne(node, request), request, bytes), this.threads));
 		}
 		List<NodeResponse> responses = pending.stream().map(CompletableFuture::join).toList();
 		this.fanOuts.increment();
@@ -130,8 +131,9 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 				(response) -> ((response instanceof NodeResponse.Failed) ? this.missing : this.answered).increment());
 		if (bytes.get() > this.mostBytes) {
 			throw new EngineException(ErrorCode.ANSWER_TOO_LARGE, null,
-					"The answers of all Docker engines have " + bytes.get() / MEGABYTE + " MB, and this node merges at most "
-							+ this.mostBytes / MEGABYTE + " MB: use a filter, ask one node, or give this node a larger heap (-Xmx)");
+					"The answers of all Docker engines have " + bytes.get() / MEGABYTE
+							+ " MB, and this node merges at most " + this.mostBytes / MEGABYTE
+							+ " MB: use a filter, ask one node, or give this node a larger heap (-Xmx)");
 		}
 		return responses;
 	}
@@ -140,7 +142,8 @@ public final class FanOut implements MeterBinder, AutoCloseable {
 	private NodeResponse counted(NodeResponse response, EngineRequest request, AtomicLong bytes) {
 		if (request.isRead() && response instanceof NodeResponse.Answered answered
 				&& bytes.addAndGet(answered.body().length) > this.mostBytes) {
-			return NodeResponse.Answered.of(EngineResponse.of(answered.node(), answered.status(), Map.of(), new byte[0]));
+			return NodeResponse.Answered
+				.of(EngineResponse.of(answered.node(), answered.status(), Map.of(), new byte[0]));
 		}
 		return response;
 	}

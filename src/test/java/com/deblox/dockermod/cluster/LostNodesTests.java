@@ -213,6 +213,8 @@ class LostNodesTests {
 		await().untilAsserted(() -> assertThat(node.records.shared().keySet()).doesNotContain(name));
 		try (TestNode back = TestNode.start(name, node, clock)) {
 			assertThat(back.nodes.isForgotten(new NodeName(name))).as("the node has a new member id").isFalse();
+			await().untilAsserted(
+					() -> assertThat(node.poolEntries.get(name)).isNotNull().extracting(PoolEntry::forgotten).isNull());
 		}
 	}
 

@@ -158,6 +158,8 @@ class ReplicationTests {
 		this.c.deafen();
 		this.a.map.put("c/new", Item.of("c", "its node never heard of it"));
 		this.c.own.put("c/new", Item.of("c", "its node never heard of it"));
+		this.b.map.put("c/other", Item.of("c", "nor of this"));
+		this.c.own.put("c/other", Item.of("c", "nor of this"));
 		kill(this.c);
 		allAreRight();
 		this.b.map.remove("c/3");

@@ -36,7 +36,8 @@ class FanOutTests {
 			assertThat(fanOut.askNames(all.subList(0, 2), Requests.request("GET", list))).hasSize(2);
 			assertThatExceptionOfType(EngineException.class)
 				.isThrownBy(() -> fanOut.askNames(all, Requests.request("GET", list)))
-				.withMessageStartingWith("The answers of all Docker engines have 3 MB, and this node merges at most 2 MB");
+				.withMessageStartingWith(
+						"The answers of all Docker engines have 3 MB, and this node merges at most 2 MB");
 			assertThat(fanOut.askNames(all, Requests.request("POST", DockerPath.of("containers", "prune")))).hasSize(3);
 		}
 	}

@@ -66,8 +66,8 @@ class NameClaimsTests {
 	void claimWhenItMeetsItsOwnWriteSucceeds() {
 		RequestContext request = RequestContext.ofNode();
 		this.cluster.claimed.set("web", new Claim(RoutingCluster.B, "", request.id().value()));
-		NameClaims.Claimed claimed = this.cluster.names.claim("web", new NameClaims.Claimant(RoutingCluster.B, "", null),
-				request);
+		NameClaims.Claimed claimed = this.cluster.names.claim("web",
+				new NameClaims.Claimant(RoutingCluster.B, "", null), request);
 		assertThat(this.cluster.claimed.get("web")).isEqualTo(claimed.claim());
 	}
 
