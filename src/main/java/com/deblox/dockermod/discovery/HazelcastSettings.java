@@ -24,8 +24,12 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 	/** The member attribute with the port at which a node accepts streams. */
 	public static final String STREAM_PORT = "dockermod.streams";
 
-	/** The longest time without a heartbeat before a member is lost. */
-	public static final Duration SILENCE = Duration.ofSeconds(8);
+	/**
+	 * The longest time without a heartbeat before a member is lost. After a cut of a few
+	 * seconds, TCP sends again 6.2 s after its first attempt, and the last heartbeat can
+	 * be 2 s older than that.
+	 */
+	public static final Duration SILENCE = Duration.ofSeconds(9);
 
 	private static final Map<String, String> PROPERTIES = Map.ofEntries(
 			// for hung processes: a killed one closes its connection. Each member sends

@@ -30,7 +30,7 @@ class TrackingTests {
 	void trackedAsOfWhenNodeIsUpSubtractsTheGreatestAge() {
 		assertThat(node(NodeState.UP, NOW, this.current.published(true)).isTracked()).isTrue();
 		assertThat(node(NodeState.UP, NOW, this.current.published(true)).trackedAsOf(NOW))
-			.isEqualTo(NOW.minusSeconds(23));
+			.isEqualTo(NOW.minusSeconds(24));
 	}
 
 	@Test
@@ -44,7 +44,7 @@ class TrackingTests {
 	void trackedAsOfWhenNodeIsLostSubtractsTheGreatestAgeFromItsLoss() {
 		Node node = node(NodeState.LOST, NOW.minusSeconds(100), this.current.published(true));
 		assertThat(node.isTracked()).isFalse();
-		assertThat(node.trackedAsOf(NOW)).isEqualTo(NOW.minusSeconds(123));
+		assertThat(node.trackedAsOf(NOW)).isEqualTo(NOW.minusSeconds(124));
 	}
 
 	@Test
