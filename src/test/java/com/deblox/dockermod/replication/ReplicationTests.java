@@ -19,7 +19,8 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * That all copies of a sharded map become equal, and that a node reads only what it
- * lacks. Hazelcast's map has no backups here, so each loss takes a part of it along.
+ * lacks. Hazelcast's map has no backups here, so each loss takes a part of it along. The
+ * first member, {@code a}, reads that map to complete the shard of a lost node.
  */
 class ReplicationTests {
 
@@ -59,30 +60,30 @@ class ReplicationTests {
 		d.write(0, 3, "new");
 		allAreRight();
 		assertThat(read(d)).isBetween(3 * ITEMS, 3 * ITEMS + 10);
-		assertThat(read(this.a)).isBetween(3, 10);
+		assertThat(read(this.b)).isBetween(3, 10);
 
 		kill(this.c);
 		allAreRight();
-		assertThat(read(this.a)).isZero();
+		assertThat(read(this.b)).isZero();
 
 		Host back = start("c");
 		assertThat(back.own).as("what its last process left").isEqualTo(this.c.own);
 		back.write(0, 2, "changed");
 		back.remove(7);
 		allAreRight();
-		assertThat(read(this.a)).isBetween(2, 10);
+		assertThat(read(this.b)).isBetween(2, 10);
 	}
 
 	@Test
 	void lossWhenOnlyOneNodeHasTheLastChangesSpreadsThem() throws InterruptedException {
-		Runnable hear = this.a.deafen();
+		Runnable hear = this.b.deafen();
 		this.c.write(0, 5, "last");
 		this.c.remove(9);
-		await().until(() -> this.b.map.all().equals(truth()));
+		await().until(() -> this.a.map.all().equals(truth()));
 		kill(this.c);
 		hear.run();
 		allAreRight();
-		assertThat(read(this.a)).isBetween(5, 10);
+		assertThat(read(this.b)).isBetween(5, 10);
 		assertThat(start("d").map.all()).isEqualTo(truth());
 
 		this.owners.remove(this.c);
@@ -119,7 +120,7 @@ class ReplicationTests {
 			.until(() -> this.live.stream()
 				.allMatch((host) -> host.node.hazelcast.getCluster().getMembers().size() == 3));
 		allAreRight();
-		assertThat(read(this.a)).isLessThan(ITEMS / 10);
+		assertThat(read(this.b)).isLessThan(ITEMS / 10);
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package com.deblox.dockermod.routing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,6 +33,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 class NameClaimsTests {
 
 	private final RoutingCluster cluster;
+
+	/** The id of the last request that got the name for a node. */
+	private final Map<NodeName, String> requests = new ConcurrentHashMap<>();
 
 	NameClaimsTests(RoutingCluster cluster) {
 		this.cluster = cluster;
@@ -134,8 +138,8 @@ class NameClaimsTests {
 		this.cluster.names.confirm(claimOf(RoutingCluster.B), RoutingCluster.B, "abc");
 	}
 
-	private static NameClaims.Claimed claimOf(NodeName node) {
-		return new NameClaims.Claimed("web", new Claim(node, "", Requests.ORIGIN.id().value()));
+	private NameClaims.Claimed claimOf(NodeName node) {
+		return new NameClaims.Claimed("web", new Claim(node, "", this.requests.getOrDefault(node, "")));
 	}
 
 	@Test
@@ -215,8 +219,11 @@ class NameClaimsTests {
 	}
 
 	private EngineException claim(NameClaims.Claimant claimant) {
-		return catchThrowableOfType(EngineException.class,
-				() -> this.cluster.names.claim("web", claimant, RequestContext.ofNode()));
+		RequestContext request = RequestContext.ofNode();
+		return catchThrowableOfType(EngineException.class, () -> {
+			this.cluster.names.claim("web", claimant, request);
+			this.requests.put(claimant.node(), request.id().value());
+		});
 	}
 
 	private static EngineRequest rename(String reference, String name) {
