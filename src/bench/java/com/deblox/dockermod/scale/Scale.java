@@ -17,8 +17,8 @@ final class Scale {
 
 	private static final String TABLE = "scale.table";
 
-	/** The list of all containers comes last, because it can be too much for a node. */
-	private static final List<String> PARTS = List.of(TABLE, "scale.upgrade", "scale.burst", "scale.hang");
+	/** The upgrade comes last, because it leaves the shared processes with full heaps. */
+	private static final List<String> PARTS = List.of(TABLE, "scale.burst", "scale.hang", "scale.upgrade");
 
 	/** With 47 stand-ins, this makes 100,000. */
 	private static final int CONTAINERS = 2128;
