@@ -126,7 +126,7 @@ class CreatePreviewerTests {
 
 	private static void runs(FakeDocker docker, String containers) {
 		docker.engine()
-			.answers((request) -> request.path().toString().equals("/containers/json")
+			.answers((request) -> request.path().toString().startsWith("/containers/json")
 					? docker.engine().answer(200, containers) : docker.execute(request));
 	}
 
