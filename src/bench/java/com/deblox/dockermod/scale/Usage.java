@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What each node has used, by the counters of the kernel: since its start, or between two
- * readings.
+ * The resource usage of each node, by the counters of the kernel: since its start, or
+ * between two readings.
  *
  * @param seconds the moment of the reading, or the time between two readings
  * @param nodes the usage of each node

@@ -13,7 +13,7 @@ import com.hazelcast.nio.serialization.compact.CompactWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What two nodes tell each other about a {@link ShardedMap}. As a task, it runs the
+ * A message between two nodes about a {@link ShardedMap}. As a task, it runs the
  * {@link Receiver} of the other node. Its result is the reply, or {@code null} if that
  * node does not have the map yet.
  */

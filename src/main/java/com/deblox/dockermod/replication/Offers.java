@@ -11,8 +11,8 @@ import com.deblox.dockermod.engine.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node offers to its peers: its own shard, and its edits of theirs. The shards
- * of lost nodes go to the first member, and from there to all. Thread-safe.
+ * This node offers its peers its own shard, and its edits of their shards. The shards of
+ * lost nodes go to the first member, and from there to all. Thread-safe.
  *
  * @param <V> the type of the values
  */

@@ -50,7 +50,7 @@ final class OlderNodes<V> {
 	/** The last event of each key. */
 	private final Map<String, Change<V>> events = new ConcurrentHashMap<>();
 
-	/** What older nodes ask this one to read before they answer their callers. */
+	/** Older nodes wait for these reads before they answer their callers. */
 	private final Queue<Runnable> barriers = new ArrayBlockingQueue<>(100);
 
 	private final AtomicBoolean isUnread = new AtomicBoolean();

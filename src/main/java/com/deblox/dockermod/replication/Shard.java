@@ -19,8 +19,8 @@ final class Shard<V> {
 	final Map<String, V> entries = new HashMap<>();
 
 	/**
-	 * What this node has changed in the shard of another one, until that node has sent
-	 * these entries itself.
+	 * The edits of this node in the shard of another one. They stay until that node has
+	 * sent these entries itself.
 	 */
 	final Map<String, Change<V>> edits = new HashMap<>();
 
