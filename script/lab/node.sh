@@ -33,8 +33,13 @@ launch_node() {
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
   # These are variables, because an older build refuses unknown settings in its file.
-  DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
+  DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "$java" "@$application/jvm.options" "$faster" -jar "$application/dockermod.jar" "$@"
+}
+
+# Without it, the networks that span the hosts of the lab have no encryption.
+has_wireguard() {
+  unshare --net ip link add type wireguard 2>/dev/null
 }
 
 await_node() {

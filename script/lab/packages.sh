@@ -40,6 +40,11 @@ need_nginx() {
   has nginx || install_packages nginx-light
 }
 
+# Measures the speed of networks. Its service does not start.
+need_iperf() {
+  has iperf3 || install_packages iperf3
+}
+
 # Docker clients that the tests run unmodified.
 need_clients() {
   local missing=()

@@ -13,6 +13,7 @@ my $program = $ARGV[0];
 my ($PRCTL, $PRLIMIT) = $processor eq 'amd64' ? (157, 302) : (167, 261);
 my ($CREATE_RULESET, $ADD_RULE, $RESTRICT_SELF) = (444, 445, 446);
 my ($EXECUTE, $WRITE, $READ, $LIST, $ALL_FILE_ACCESS, $TRUNCATE, $ALL_TCP_ACCESS) = (1, 2, 4, 8, 0x1fff, 0x4000, 3);
+my ($AMBIENT, $CLEAR_ALL) = (47, 4);
 my ($ASK_VERSION, $PATH_BENEATH, $NO_NEW_PRIVILEGES, $DATA, $STACK) = (1, 1, 38, 2, 3);
 
 sub fail {
@@ -51,6 +52,8 @@ if (open my $score, '>', '/proc/self/oom_score_adj') {
 limit $DATA, $memory;
 # the stacks of the threads count as data
 limit $STACK, 2 << 20;
+# the program must not inherit the node's capabilities
+syscall($PRCTL, $AMBIENT, $CLEAR_ALL, 0, 0, 0) == 0 or fail 'prctl';
 syscall($PRCTL, $NO_NEW_PRIVILEGES, 1, 0, 0, 0) == 0 or fail 'prctl';
 syscall($RESTRICT_SELF, $ruleset, 0) == 0 or fail 'Landlock';
 exec {$program} @ARGV or fail $program;

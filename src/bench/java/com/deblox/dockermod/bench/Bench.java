@@ -28,8 +28,9 @@ final class Bench {
 			ListMeasurements.index(1500, 0.1), ProcessMeasurements.startTime(), ProcessMeasurements.memory(),
 			ProcessMeasurements.packageSize(), ProcessMeasurements.imageSize(), FailureMeasurements.killedNode(),
 			FailureMeasurements.hungNode(), FailureMeasurements.cutNode(), FailureMeasurements.deadHost(),
-			FailureMeasurements.engine(), UpgradeMeasurement.create(), LargeMap.create(),
-			InspectMeasurements.metricsCost(), PageMeasurements.create());
+			FailureMeasurements.engine(), NetworkMeasurements.speed(), NetworkMeasurements.names(),
+			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
+			PageMeasurements.create());
 
 	private Bench() {
 	}

@@ -78,6 +78,11 @@ final class BenchLab {
 		return value("SOCKETS", host);
 	}
 
+	/** The address of the daemon's unix socket, which also works during a cut. */
+	String engineSocket(BenchHost host) throws IOException {
+		return socketAddress(host).replace("/api/docker.sock", "/docker.sock");
+	}
+
 	private static String value(String variable, BenchHost host) throws IOException {
 		String value = pairs(env().getOrDefault(variable, "")).get(host.name());
 		if (value == null) {

@@ -55,7 +55,8 @@ final class ProcessorTime {
 			.sum();
 	}
 
-	private static double machine() throws IOException {
+	/** Returns the processor time of the whole machine, in milliseconds. */
+	static double machine() throws IOException {
 		String[] columns = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
 		return IntStream.of(BUSY).mapToDouble((column) -> Double.parseDouble(columns[column])).sum() * MILLIS_OF_TICK;
 	}

@@ -9,12 +9,13 @@ import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.provisioning.ContainerCreator;
+import com.deblox.dockermod.provisioning.NetworkSupply;
 import com.deblox.dockermod.routing.Cluster;
-import com.deblox.dockermod.routing.NetworkUse;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.OpenStreams;
 import com.deblox.dockermod.web.ShutdownFilter;
+
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,10 +38,11 @@ class DockerApiConfiguration {
 
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, Placement placement,
-			Locations locations, NetworkUse networks, ImageIndex images, SupportedVersions versions) {
+			Locations locations, NetworkSupply networks, ImageIndex images, SupportedVersions versions) {
 		ClusterRequests requests = new ClusterRequests(cluster, deadlines::quick);
-		return RouteTable.of(requests, creator::create, new ImageRoutes(requests, new NetworkNames(requests, networks),
-				placement::choose, images::isOutdated, images::onlyHolders), locations, networks, versions);
+		return RouteTable.of(requests, creator::create, new ImageRoutes(requests,
+				new NetworkNames(requests, networks.use()), placement::choose, images::isOutdated, images::onlyHolders),
+				locations, networks, versions);
 	}
 
 	@Bean

@@ -2,6 +2,7 @@ package com.deblox.dockermod.dockerapi;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -17,7 +18,7 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.placement.ComposeProject;
 import com.deblox.dockermod.placement.Locations;
-import com.deblox.dockermod.routing.NetworkUse;
+import com.deblox.dockermod.provisioning.NetworkSupply;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,10 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
  * there.
  *
  * @param requests the cluster
- * @param use knows the networks of all nodes
+ * @param supply makes the network, and knows those of all nodes
  * @param locations knows the compose projects
  */
-record NetworkCreate(ClusterRequests requests, NetworkUse use, Locations locations) implements Engine {
+record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations locations) implements Engine {
 
 	private static final String LABELS = "Labels";
 
@@ -44,11 +45,11 @@ record NetworkCreate(ClusterRequests requests, NetworkUse use, Locations locatio
 		}
 		if (spec.get(LABELS) instanceof ObjectNode labels) {
 			// only nodes may say which network this is
-			labels.remove(List.of(Labels.NETWORK_ID, Labels.HOME));
+			labels.remove(List.of(Labels.NETWORK_ID, Labels.HOME, Labels.OVERLAY));
 		}
 		if (ClusterRequests.namesNode(request)) {
 			addLabels(spec, null);
-			return this.requests.execute(addressed.withBody(DaemonJson.write(spec)));
+			return create(spec, addressed);
 		}
 		NodeName self = this.requests.cluster().self();
 		NodeName home = this.locations.home(spec, self, request);
@@ -86,7 +87,7 @@ record NetworkCreate(ClusterRequests requests, NetworkUse use, Locations locatio
 		String config = spec.path("ConfigFrom").path("Network").asString("");
 		if (!config.isEmpty()) {
 			// the daemon reads the settings of another network
-			return this.use.nearestHolder(config, self);
+			return this.supply.use().nearestHolder(config, self);
 		}
 		List<NodeName> up = this.requests.nodesUp();
 		return up.contains(self) ? self : up.getFirst();
@@ -94,22 +95,27 @@ record NetworkCreate(ClusterRequests requests, NetworkUse use, Locations locatio
 
 	private EngineResponse createAlone(ObjectNode spec, NodeName node, EngineRequest request) {
 		String name = spec.path("Name").asString("");
-		return this.use.createAlone(name, () -> {
+		return this.supply.use().createAlone(name, () -> {
 			checkFree(name, node, request);
-			EngineResponse response = this.requests.execute(request.withNode(node).withBody(DaemonJson.write(spec)));
+			EngineResponse response = create(spec, request.withNode(node));
 			if (!response.isError()) {
-				this.use.created(name, node);
+				this.supply.use().created(name, node);
 			}
 			return response;
 		});
+	}
+
+	private EngineResponse create(ObjectNode spec, EngineRequest addressed) {
+		return this.supply.createFirst(spec, Objects.requireNonNull(addressed.node()), addressed.context(),
+				() -> this.requests.execute(addressed.withBody(DaemonJson.write(spec))));
 	}
 
 	/**
 	 * Other nodes can have a network of this name. The daemon of the node checks its own.
 	 */
 	private void checkFree(String name, NodeName target, EngineRequest request) {
-		Set<NodeName> holders = this.use.holders(name);
-		Set<NodeName> users = this.use.users(name);
+		Set<NodeName> holders = this.supply.use().holders(name);
+		Set<NodeName> users = this.supply.use().users(name);
 		for (Node node : this.requests.cluster().nodes()) {
 			boolean isHolder = holders.contains(node.name());
 			if (node.state() == NodeState.UP) {

@@ -23,8 +23,10 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.provisioning.OverlayPlanner;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NetworkUse;
 import tools.jackson.databind.JsonNode;
@@ -62,7 +64,10 @@ final class NetworkRoutes {
 
 	private final NetworkNames names;
 
-	NetworkRoutes(ClusterRequests requests, NetworkUse use, Locations locations) {
+	private final NetworkSupply supply;
+
+	NetworkRoutes(ClusterRequests requests, NetworkUse use, Locations locations, OverlayPlanner overlays) {
+		this.supply = new NetworkSupply(requests.cluster()::executeOn, use, requests.quick(), overlays);
 		this.requests = requests;
 		this.cluster = requests.cluster();
 		this.use = use;
@@ -75,7 +80,7 @@ final class NetworkRoutes {
 		return Map.of("GET /networks", this::list, "POST /networks/prune",
 				new ProjectFilter(this.locations, this.cluster.self())
 					.prune(new NetworkPrune(this.requests, this.use, Clock.systemUTC()), this.requests),
-				"POST /networks/create", new NetworkCreate(this.requests, this.use, this.locations),
+				"POST /networks/create", new NetworkCreate(this.requests, this.supply, this.locations),
 				"GET /networks/{id}", this::inspect, "POST /networks/{id}/connect", this::connect,
 				"POST /networks/{id}/disconnect", this::connect, "DELETE /networks/{id}",
 				new NetworkRemoval(this.names, this.locations, new LateRemovals(this.requests, MISSING_INTERVAL)));
@@ -96,11 +101,11 @@ final class NetworkRoutes {
 					String id = row.path("Id").asString("");
 					ObjectNode first = rows.putIfAbsent(id, row);
 					if (first == null) {
-						hideLabels(row);
+						hideInternals(row);
 						row.putArray(NODES).add(part.node().value());
 					}
 					else if (part.node().equals(this.cluster.self())) {
-						hideLabels(row);
+						hideInternals(row);
 						row.set(NODES, first.withArray(NODES).add(part.node().value()));
 						rows.put(id, row);
 					}
@@ -127,7 +132,11 @@ final class NetworkRoutes {
 		return row.path(NODES).valueStream().noneMatch((node) -> users.contains(new NodeName(node.asString(""))));
 	}
 
-	private static void hideLabels(ObjectNode network) {
+	private static void hideInternals(ObjectNode network) {
+		Overlay overlay = Overlay.of(network);
+		if (overlay != null) {
+			overlay.showWhole(network);
+		}
 		if (network.get("Labels") instanceof ObjectNode labels) {
 			labels.remove(HIDDEN_LABELS);
 		}
@@ -148,7 +157,7 @@ final class NetworkRoutes {
 	private EngineResponse show(NetworkUse.MissingNetwork missing) {
 		ObjectNode network = missing.definition().json();
 		network.putObject(CONTAINERS);
-		hideLabels(network);
+		hideInternals(network);
 		return ResponseMerger.withIncomplete(EngineResponse.of(this.cluster.self(), 200,
 				Map.of("Content-Type", List.of("application/json")), DaemonJson.write(network)),
 				this.requests.nodesDown());
@@ -164,7 +173,7 @@ final class NetworkRoutes {
 			if (!ClusterRequests.namesNode(request)) {
 				errors.addAll(addContainers(network, response.node(), request));
 			}
-			hideLabels(network);
+			hideInternals(network);
 		});
 		return ResponseMerger.withIncomplete(complete, ResponseMerger.describe(errors));
 	}
@@ -247,8 +256,7 @@ final class NetworkRoutes {
 			throw ex;
 		}
 		if (operation.equals("connect")) {
-			new NetworkSupply(this.cluster::executeOn, this.use, this.requests.quick()).ensure(network.name(),
-					container.node(), network.inspected(), request.context());
+			this.supply.ensure(network.name(), container.node(), network.inspected(), request.context());
 		}
 		body.put(CONTAINER, container.id());
 		EngineResponse response = this.cluster

@@ -13,7 +13,7 @@ import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.engine.Operations;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.placement.Locations;
-import com.deblox.dockermod.routing.NetworkUse;
+import com.deblox.dockermod.provisioning.NetworkSupply;
 
 /**
  * The handler of each operation of the Docker Engine API. Most operations need none of
@@ -53,15 +53,17 @@ final class RouteTable {
 	 * @param creator creates containers on the nodes that it chooses
 	 * @param images the routes of images and builds
 	 * @param locations knows the nodes of volumes and compose projects
-	 * @param networks knows the nodes that use a network
+	 * @param networks makes networks, and knows the nodes that use them
 	 * @param versions the supported API versions
 	 * @return the table
 	 */
 	static RouteTable of(ClusterRequests requests, Function<ContainerOrder, List<NodeResponse>> creator,
-			ImageRoutes images, Locations locations, NetworkUse networks, SupportedVersions versions) {
+			ImageRoutes images, Locations locations, NetworkSupply networks, SupportedVersions versions) {
 		return new RouteTable(List.of(
-				new ContainerRoutes(requests, creator, locations, new NetworkNames(requests, networks)).handlers(),
-				images.handlers(), new NetworkRoutes(requests, networks, locations).handlers(),
+				new ContainerRoutes(requests, creator, locations, new NetworkNames(requests, networks.use()))
+					.handlers(),
+				images.handlers(),
+				new NetworkRoutes(requests, networks.use(), locations, networks.overlays()).handlers(),
 				new VolumeRoutes(requests, locations).handlers(),
 				new SystemRoutes(requests.cluster(), locations, versions).handlers()), requests.cluster());
 	}

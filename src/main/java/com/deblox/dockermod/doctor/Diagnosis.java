@@ -40,6 +40,7 @@ final class Diagnosis {
 			diagnosis.clock(answer);
 			diagnosis.users(answer.report());
 			diagnosis.access(answer.report());
+			diagnosis.overlays(answer.report());
 		});
 		diagnosis.versions();
 		diagnosis.templates();
@@ -109,6 +110,16 @@ final class Diagnosis {
 			.forEach((program, fix) -> warning("access", node.node(),
 					"On " + node.node() + ", " + program + " can use the node without a token",
 					"That gives root access to every host of the cluster.", "on " + node.node() + ": " + fix));
+	}
+
+	private void overlays(NodeReport node) {
+		for (String problem : node.overlays()) {
+			int colon = problem.lastIndexOf(": ");
+			error("overlay", node.node(),
+					"On " + node.node() + ", " + ((colon < 0) ? problem : problem.substring(0, colon)),
+					"Networks that span hosts do not work there.",
+					(colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2));
+		}
 	}
 
 	private void clock(ClusterReport.Answer answer) {

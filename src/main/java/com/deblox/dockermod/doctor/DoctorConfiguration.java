@@ -10,10 +10,12 @@ import com.deblox.dockermod.docker.DockerUsers;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.deblox.dockermod.images.ImageIndex;
 import com.deblox.dockermod.linux.ControlGroups;
+import com.deblox.dockermod.overlay.OverlayCheck;
 import com.deblox.dockermod.security.LocalCallers;
 import com.deblox.dockermod.templates.Templates;
 import com.deblox.dockermod.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,9 +45,9 @@ class DoctorConfiguration {
 
 	@Bean(initMethod = "open")
 	SelfCheck selfCheck(Nodes nodes, Identity identity, DaemonMonitor engine, Templates templates,
-			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights) {
+			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights, OverlayCheck overlays) {
 		return new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast, clock,
-				rights);
+				rights, overlays::findProblems);
 	}
 
 	@Bean

@@ -32,10 +32,12 @@ import org.jspecify.annotations.Nullable;
  * @param sharesRoot whether root in the containers of users is root on its host
  * @param openTo the programs of its host that can use it without a token and without
  * Docker's rights: program → way to keep it out
+ * @param overlays the problems of networks that span hosts, each with its remedy after
+ * the last colon
  */
 record NodeReport(String node, String member, String version, String engineId, String conflict, Instant clock,
 		Duration busy, Map<String, String> templates, List<String> unreadable, Map<String, String> unreachable,
-		boolean sharesRoot, Map<String, String> openTo) {
+		boolean sharesRoot, Map<String, String> openTo, List<String> overlays) {
 
 	/**
 	 * Serializes a report.
@@ -49,7 +51,8 @@ record NodeReport(String node, String member, String version, String engineId, S
 					CompactFields.text(reader, "conflict"), Instant.ofEpochMilli(reader.readInt64("clock")),
 					Duration.ofMillis(reader.readInt64("busy")), CompactFields.map(reader, "templates"),
 					CompactFields.list(reader, "unreadable"), CompactFields.map(reader, "unreachable"),
-					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"));
+					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"),
+					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of());
 		}
 
 		@Override
@@ -66,6 +69,7 @@ record NodeReport(String node, String member, String version, String engineId, S
 			CompactFields.map(writer, "unreachable", nodeReport.unreachable());
 			writer.writeBoolean("sharesRoot", nodeReport.sharesRoot());
 			CompactFields.map(writer, "openTo", nodeReport.openTo());
+			CompactFields.list(writer, "overlays", nodeReport.overlays());
 		}
 
 		@Override

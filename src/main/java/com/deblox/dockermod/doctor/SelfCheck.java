@@ -2,8 +2,10 @@ package com.deblox.dockermod.doctor;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -39,8 +41,11 @@ final class SelfCheck {
 
 	private final Rights rights;
 
+	private final Supplier<List<String>> overlays;
+
 	SelfCheck(String version, Nodes nodes, Identity identity, Supplier<@Nullable DaemonInfo> engine,
-			Templates templates, HazelcastInstance hazelcast, Clock clock, Rights rights) {
+			Templates templates, HazelcastInstance hazelcast, Clock clock, Rights rights,
+			Supplier<List<String>> overlays) {
 		this.version = version;
 		this.nodes = nodes;
 		this.identity = identity;
@@ -49,6 +54,7 @@ final class SelfCheck {
 		this.hazelcast = hazelcast;
 		this.clock = clock;
 		this.rights = rights;
+		this.overlays = overlays;
 	}
 
 	void open() {
@@ -61,11 +67,13 @@ final class SelfCheck {
 		Address member = this.hazelcast.getCluster().getLocalMember().getAddress();
 		DaemonInfo engine = this.engine.get();
 		TemplateDigests digests = TemplateDigests.of(this.templates);
+		CompletableFuture<List<String>> overlays = CompletableFuture.supplyAsync(this.overlays,
+				Thread::startVirtualThread);
 		Map<String, String> unreachable = PortProbe.failures(others());
 		return new NodeReport(this.nodes.self().value(), member.getHost() + ":" + member.getPort(), this.version,
 				(engine != null) ? engine.id() : "", conflict(), this.clock.instant(),
 				Duration.ofNanos(System.nanoTime() - start), digests.byName(), digests.unreadable(), unreachable,
-				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get());
+				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlays.join());
 	}
 
 	private Map<String, String> others() {

@@ -30,6 +30,12 @@ public final class Labels {
 	/** Chooses how the node of a new compose project is found. */
 	public static final String PLACEMENT = "dockermod.placement";
 
+	/** With this value of {@link #PLACEMENT}, a new network spans hosts. */
+	public static final String SPREAD = "spread";
+
+	/** The addresses of a network that spans hosts, and those of this host, as JSON. */
+	public static final String OVERLAY = "dockermod.overlay";
+
 	/**
 	 * The data about the container that this one replaced. The label has a meaning only
 	 * as long as the old container exists.

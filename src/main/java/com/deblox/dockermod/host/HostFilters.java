@@ -14,6 +14,7 @@ import com.deblox.dockermod.measures.TakenPorts;
 import com.deblox.dockermod.networks.NetworkGuardFilter;
 import com.deblox.dockermod.networks.NetworkIdFilter;
 import com.deblox.dockermod.networks.SubnetFilter;
+import com.deblox.dockermod.overlay.OverlayFilter;
 import com.deblox.dockermod.problems.FailedStarts;
 import com.deblox.dockermod.recreation.RecreationFilter;
 import com.deblox.dockermod.rights.RightsFilter;
@@ -21,8 +22,8 @@ import com.deblox.dockermod.rights.RightsFilter;
 /**
  * The filters of a host. Each request passes them in this order before it reaches the
  * daemon, also if a peer sent it. Each filter names the operations that need it; a
- * {@code GET /containers/{id}/json} needs {@code rights}, {@code imageIds} and
- * {@code networkIds}.
+ * {@code GET /containers/{id}/json} needs {@code rights}, {@code overlays},
+ * {@code imageIds} and {@code networkIds}.
  * <p>
  * The reasons for the order: the first three turn one request into several, which must
  * all pass {@code rights}. {@code rights} comes before the filters that ask the daemon or
@@ -40,6 +41,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
  * @param ports names the program that has a port
+ * @param overlays makes the networks that span hosts, and puts containers into them
  * @param imageTags lets a tag mean the newest image of the cluster
  * @param imageIds gives an image the same id on all hosts
  * @param networkIds gives a network the same id on all hosts
@@ -48,12 +50,14 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code subnets} or the daemon chose it
  */
 record HostFilters(ComposeFilter compose, RecreationFilter recreation, FilesFilter files, IndexFilter index,
-		RightsFilter rights, MeasuresFilter measures, FailedStarts starts, TakenPorts ports, ImageTagFilter imageTags,
-		ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		RightsFilter rights, MeasuresFilter measures, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
+		ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets,
+		NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.compose, this.recreation, this.files, this.index, this.rights, this.measures, this.starts,
-				this.ports, this.imageTags, this.imageIds, this.networkIds, this.subnets, this.networkGuard);
+				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+				this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

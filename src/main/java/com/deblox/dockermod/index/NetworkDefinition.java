@@ -2,6 +2,8 @@ package com.deblox.dockermod.index;
 
 import java.util.List;
 
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.networks.Overlay;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -68,6 +70,14 @@ public record NetworkDefinition(String id, String name, String text) {
 	 */
 	public boolean isBoundToHost() {
 		return !json().path("Driver").asString(BRIDGE).equals(BRIDGE);
+	}
+
+	/**
+	 * Returns the host's part of a network that spans hosts.
+	 * @return the overlay, or {@code null} for other networks
+	 */
+	public @Nullable Overlay overlay() {
+		return this.text.contains(Labels.OVERLAY) ? Overlay.of(json()) : null;
 	}
 
 }

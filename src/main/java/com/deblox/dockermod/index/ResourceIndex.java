@@ -3,12 +3,15 @@ package com.deblox.dockermod.index;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +82,34 @@ public final class ResourceIndex {
 	public List<ResourceEntry> networks(String name) {
 		String prefix = ResourceEntry.prefix(ResourceEntry.Kind.NETWORK, name);
 		return List.copyOf(this.map.all().subMap(prefix, true, prefix + Character.MAX_VALUE, false).values());
+	}
+
+	/**
+	 * Finds a network that spans hosts.
+	 * @param name its name
+	 * @return the network as each node has it, in a new map; empty for other networks
+	 */
+	public Map<NodeName, Overlay> overlays(String name) {
+		Map<NodeName, Overlay> copies = new TreeMap<>();
+		for (ResourceEntry entry : networks(name)) {
+			Overlay overlay = (entry.network() != null) ? entry.network().overlay() : null;
+			if (overlay != null) {
+				copies.put(entry.node(), overlay);
+			}
+		}
+		return copies;
+	}
+
+	/**
+	 * Adds a listener for the networks of all nodes.
+	 * @param listener runs after each change, and must not block
+	 */
+	public void onNetworkChange(Runnable listener) {
+		this.map.addListener((key, before, now) -> {
+			if (key.startsWith(ResourceEntry.prefix(ResourceEntry.Kind.NETWORK))) {
+				listener.run();
+			}
+		});
 	}
 
 	/**

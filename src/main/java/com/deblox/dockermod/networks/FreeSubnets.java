@@ -8,12 +8,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.docker.DockerBridges;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.Labels;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param ranges where to look
  * @param routes the kernel's table of IPv4 routes
  */
-record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
+public record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FreeSubnets.class);
 
@@ -48,14 +52,23 @@ record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 	 */
 	@Nullable Subnet find(Collection<Subnet> refused, EngineRequest request) {
 		List<Subnet> taken = new ArrayList<>(refused);
-		taken.addAll(ofNetworks(request));
-		taken.addAll(ofRoutes());
+		taken.addAll(taken(Set.of(), request));
 		taken.sort(Comparator.comparingLong(Subnet::first));
 		return this.ranges.stream()
 			.map((range) -> find(range, taken))
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Lists the subnets of this host's networks and routes.
+	 * @param without the ids in the cluster of networks that do not count
+	 * @param request the request that needs them
+	 * @return the subnets
+	 */
+	public List<Subnet> taken(Collection<String> without, EngineRequest request) {
+		return Stream.concat(ofNetworks(without, request).stream(), ofRoutes().stream()).toList();
 	}
 
 	private static @Nullable Subnet find(Subnet range, List<Subnet> taken) {
@@ -70,12 +83,13 @@ record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 		return (candidate.first() < range.end()) ? candidate : null;
 	}
 
-	private List<Subnet> ofNetworks(EngineRequest request) {
+	private List<Subnet> ofNetworks(Collection<String> without, EngineRequest request) {
 		EngineRequest list = EngineRequest.of("GET", DockerPath.of("networks"), request.context(), request.deadline());
 		try (EngineResponse response = this.daemon.execute(list)) {
 			return JsonMapper.shared()
 				.readTree(response.readBody())
 				.valueStream()
+				.filter((network) -> !without.contains(network.path("Labels").path(Labels.NETWORK_ID).asString("-")))
 				.flatMap((network) -> Subnet.of(network).stream())
 				.toList();
 		}
@@ -93,7 +107,8 @@ record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 			for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
 				List<String> fields = BLANKS.splitAsStream(line).toList();
 				int length = Integer.bitCount(Integer.parseUnsignedInt(fields.get(MASK), HEXADECIMAL));
-				if (length > 0) {
+				// the daemon lists the subnets of its bridges itself
+				if (length > 0 && !DockerBridges.isBridge(fields.getFirst())) {
 					int destination = Integer
 						.reverseBytes(Integer.parseUnsignedInt(fields.get(DESTINATION), HEXADECIMAL));
 					subnets.add(new Subnet(Integer.toUnsignedLong(destination), length));

@@ -18,10 +18,11 @@ import com.deblox.dockermod.engine.Operation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.security.web.util.matcher.IpAddressMatcher;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.security.web.util.matcher.IpAddressMatcher;
 
 /**
  * Refuses networks that would cut this host off from other nodes. A host routes a
@@ -133,7 +134,12 @@ public final class NetworkGuardFilter implements EngineFilter {
 		}
 	}
 
-	static JsonNode read(byte @Nullable [] json) {
+	/**
+	 * Reads the body of a request. The daemon words the error if it is no JSON.
+	 * @param json the body
+	 * @return its content, or something empty
+	 */
+	public static JsonNode read(byte @Nullable [] json) {
 		try {
 			return JsonMapper.shared().readTree((json != null) ? json : new byte[0]);
 		}

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
  * Declares the beans of this package.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(NetworksProperties.class)
+@EnableConfigurationProperties({ NetworksProperties.class, OverlayProperties.class })
 class NetworksConfiguration {
 
 	@Bean
@@ -22,8 +23,13 @@ class NetworksConfiguration {
 	}
 
 	@Bean
-	SubnetFilter subnets(DockerEngine daemon, NetworksProperties properties) {
-		return new SubnetFilter(new FreeSubnets(daemon, properties.ranges(), Path.of("/proc/net/route")));
+	FreeSubnets freeSubnets(DockerEngine daemon, NetworksProperties properties) {
+		return new FreeSubnets(daemon, properties.ranges(), Path.of("/proc/net/route"));
+	}
+
+	@Bean
+	SubnetFilter subnets(FreeSubnets free) {
+		return new SubnetFilter(free);
 	}
 
 	@Bean

@@ -2,7 +2,6 @@ package com.deblox.dockermod.networks;
 
 import java.util.List;
 
-import com.deblox.dockermod.settings.WrongSettingException;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -21,14 +20,7 @@ record NetworksProperties(@DefaultValue("198.18.0.0/15") List<String> subnets) {
 	static final int LENGTH = 24;
 
 	NetworksProperties {
-		for (String range : subnets) {
-			Subnet subnet = Subnet.parse(range.strip());
-			if (subnet == null || subnet.length() > LENGTH) {
-				throw new WrongSettingException("dockermod.networks.subnets has '" + range
-						+ "': write a range of at least 256 IPv4 addresses, such as 10.100.0.0/16");
-			}
-		}
-		subnets = subnets.stream().map(String::strip).toList();
+		subnets = Subnet.checkRanges("dockermod.networks.subnets", subnets, LENGTH);
 	}
 
 	List<Subnet> ranges() {

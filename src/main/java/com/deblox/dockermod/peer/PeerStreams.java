@@ -2,6 +2,7 @@ package com.deblox.dockermod.peer;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.security.ClusterSecret;
 import com.deblox.dockermod.transport.SecureConnection;
 import com.hazelcast.cluster.Member;
@@ -54,7 +56,7 @@ public final class PeerStreams implements MembershipListener {
 		TrackingDialer dialer = new TrackingDialer(member,
 				() -> SecureConnection.connect(address, this.secret, Dialer.TIMEOUT));
 		try {
-			return check(node, this.transport.send(node.name(), dialer, request.path().toString(),
+			return check(node.name(), this.transport.send(node.name(), dialer, request.path().toString(),
 					streamRequest.headers(), request, dialer::forget));
 		}
 		catch (StreamTransport.UnsentException ex) {
@@ -69,14 +71,32 @@ public final class PeerStreams implements MembershipListener {
 		}
 	}
 
+	/**
+	 * Runs a request on a node that need not be a member. Only silence ends its stream.
+	 * @param node the node
+	 * @param address the address of its port for streams
+	 * @param request the request
+	 * @param timeout the longest time for connecting
+	 * @param silence the longest time for each read
+	 * @return the response
+	 * @throws IOException if the node does not answer
+	 */
+	public EngineResponse executeAt(NodeName node, InetSocketAddress address, EngineRequest request, Duration timeout,
+			Duration silence) throws IOException {
+		return check(node, this.transport.send(node,
+				() -> SecureConnection.connect(address, this.secret, timeout, silence), request.path().toString(),
+				new PeerStreamRequest(node, TimeLeft.of(request.deadline()), request).headers(), request, () -> {
+				}));
+	}
+
 	/** Throws the failure if the peer itself answered, and not its daemon. */
-	private static EngineResponse check(Node node, EngineResponse response) {
+	private static EngineResponse check(NodeName node, EngineResponse response) {
 		String errorCode = response.header(PeerStreamRequest.ERROR_CODE);
 		if (errorCode == null) {
 			return response;
 		}
 		try (response) {
-			throw PeerReply.failure(node.name(), errorCode, response.status(), response.readBody(64 * 1024));
+			throw PeerReply.failure(node, errorCode, response.status(), response.readBody(64 * 1024));
 		}
 	}
 

@@ -32,7 +32,8 @@ public final class Assignments implements AutoCloseable {
 		this.candidates = candidates;
 		this.spread = spread;
 		for (List<NodeName> nodes : List.of(candidates.preferred(), candidates.others())) {
-			this.assigned.addAll(spread.assign(nodes, order.count() - this.assigned.size(), this::reserve));
+			this.assigned.addAll(
+					spread.assign(nodes, order.count() - this.assigned.size(), this::reserve, candidates.service()));
 		}
 	}
 
@@ -50,6 +51,14 @@ public final class Assignments implements AutoCloseable {
 	 */
 	public @Nullable NodeName home() {
 		return this.candidates.home();
+	}
+
+	/**
+	 * Whether the containers should go to their nodes even if these lack the image.
+	 * @return whether they belong to a project that spans hosts
+	 */
+	public boolean isSpread() {
+		return this.candidates.service() != null;
 	}
 
 	/** Returns the volumes and networks that the order claimed for its node. */
@@ -87,7 +96,7 @@ public final class Assignments implements AutoCloseable {
 	 * @param assigned the node that it was assigned to
 	 */
 	public void done(NodeName assigned) {
-		this.spread.done(assigned);
+		this.spread.done(assigned, this.candidates.service());
 	}
 
 	/**

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param unclaimed the volumes and networks that nobody used before
  * @param spare the nodes that could take the containers, and do not get them, since a new
  * volume or network needs one node
+ * @param service the service of a compose project whose containers spread over the hosts,
+ * or {@code null} for other orders
  */
 record Candidates(List<NodeName> preferred, List<NodeName> others, Map<NodeName, String> refusals,
-		List<PlacementFilter> filters, @Nullable NodeName home, List<NewThing> unclaimed, List<NodeName> spare) {
+		List<PlacementFilter> filters, @Nullable NodeName home, List<NewThing> unclaimed, List<NodeName> spare,
+		SpreadStrategy.@Nullable Service service) {
 
 	/** Returns no candidates, for these reasons. */
 	static Candidates none(Map<NodeName, String> refusals) {
-		return new Candidates(List.of(), List.of(), refusals, List.of(), null, List.of(), List.of());
+		return new Candidates(List.of(), List.of(), refusals, List.of(), null, List.of(), List.of(), null);
 	}
 
 	/** Returns all candidates, the preferred ones first. */
@@ -37,7 +40,7 @@ record Candidates(List<NodeName> preferred, List<NodeName> others, Map<NodeName,
 	/** Returns the same order with one candidate only. */
 	Candidates only(NodeName node) {
 		return new Candidates(List.of(node), List.of(), this.refusals, this.filters, this.home, this.unclaimed,
-				all().stream().filter((other) -> !other.equals(node)).toList());
+				all().stream().filter((other) -> !other.equals(node)).toList(), this.service);
 	}
 
 	/**

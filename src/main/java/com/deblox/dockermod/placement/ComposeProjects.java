@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
@@ -151,6 +152,18 @@ final class ComposeProjects {
 				|| spec.path("Labels").path(Labels.PLACEMENT).asString("").equals(LOAD);
 		return this.claims.claim(PlaceClaims.Kind.PROJECT, project,
 				(asked == null || isByLoad) ? leastLoaded.get() : asked, context);
+	}
+
+	/** Implements {@link Placement#spreads}. */
+	boolean spreads(JsonNode spec, Caller caller) {
+		String project = ComposeProject.of(spec, caller);
+		if (project.isEmpty() || this.properties.newProjects() != PlacementProperties.NewProjects.SPREAD) {
+			return false;
+		}
+		return this.containers.homes(project).isEmpty() || this.resources.networks()
+			.stream()
+			.anyMatch((entry) -> entry.project().equals(project) && entry.network() != null
+					&& entry.network().overlay() != null);
 	}
 
 	/**

@@ -77,15 +77,14 @@ public record ContainerOrder(ObjectNode spec, @Nullable String name, @Nullable I
 		return names;
 	}
 
-	/** Whether the containers need a certain address in a network. */
-	boolean hasAddressIn(String network) {
-		return !this.spec.path("NetworkingConfig")
+	/** Returns the fixed address of the containers in a network, or an empty text. */
+	String addressIn(String network) {
+		return this.spec.path("NetworkingConfig")
 			.path("EndpointsConfig")
 			.path(network)
 			.path("IPAMConfig")
 			.path("IPv4Address")
-			.asString("")
-			.isEmpty();
+			.asString("");
 	}
 
 	/**

@@ -53,16 +53,23 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, ContainerOrder
 		return find(nodes, request(path, this.order.context()));
 	}
 
+	/** The same for an answer that the caller must not see. */
+	List<NodeResponse> getPrivileged(List<Node> nodes, DockerPath path) {
+		return find(nodes, privileged(path));
+	}
+
 	private List<NodeResponse> find(List<Node> nodes, EngineRequest request) {
 		return this.fanOut.find(nodes.stream().map(Node::name).toList(), request,
 				(this.order.asked() != null) ? this.deadlines.waiting() : null);
 	}
 
 	/**
-	 * Returns the networks of the order. For users, the networks of others do not exist.
+	 * Returns the networks of the order that end at their host. For users, the networks
+	 * of others do not exist.
 	 */
-	Set<String> networks(List<Node> nodes) {
+	Set<String> networks(List<Node> nodes, Set<String> overlays) {
 		Set<String> networks = new LinkedHashSet<>(this.order.networks());
+		networks.removeAll(overlays);
 		if (!this.order.caller().isAdmin()) {
 			networks.removeIf(
 					(name) -> get(nodes, DockerPath.of("networks", name)).stream().allMatch(NodeResponse::isError));
@@ -107,8 +114,8 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, ContainerOrder
 	 */
 	Map<NodeName, List<JsonNode>> runningContainers(List<Node> nodes, @Nullable String filters) {
 		Map<NodeName, List<JsonNode>> running = new HashMap<>();
-		for (NodeResponse response : find(nodes,
-				privileged(DockerPath.of("containers", "json").with("filters", filters)))) {
+		for (NodeResponse response : getPrivileged(nodes,
+				DockerPath.of("containers", "json").with("filters", filters))) {
 			NodeName node = response.node();
 			JsonNode containers = response.json();
 			if (node != null && containers != null) {

@@ -30,7 +30,14 @@ final class DependencyFilter implements PlacementFilter {
 
 	private final Map<String, NodeName> locations = new LinkedHashMap<>();
 
-	DependencyFilter(ContainerOrder order, Resolver resolver, DaemonQueries daemons) {
+	private final boolean spansHosts;
+
+	/**
+	 * Creates the filter.
+	 * @param spansHosts whether links reach other hosts, since all networks do
+	 */
+	DependencyFilter(ContainerOrder order, Resolver resolver, DaemonQueries daemons, boolean spansHosts) {
+		this.spansHosts = spansHosts;
 		this.hostConfig = order.spec().path("HostConfig");
 		this.resolver = resolver;
 		this.daemons = daemons;
@@ -74,7 +81,7 @@ final class DependencyFilter implements PlacementFilter {
 		for (JsonNode source : this.hostConfig.path("VolumesFrom")) {
 			references.add(source.asString("").replaceFirst(":[^:]*$", ""));
 		}
-		for (JsonNode link : this.hostConfig.path("Links")) {
+		for (JsonNode link : this.spansHosts ? List.<JsonNode>of() : this.hostConfig.path("Links")) {
 			references.add(link.asString("").replaceFirst("^/", "").replaceFirst(":[^:]*$", ""));
 		}
 		references.remove("");

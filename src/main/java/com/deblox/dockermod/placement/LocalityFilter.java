@@ -118,7 +118,7 @@ final class LocalityFilter implements PlacementFilter {
 	}
 
 	private Set<NodeName> nodesOf(String network) {
-		return this.index.nodesOfNetwork(network, this.order.hasAddressIn(network));
+		return this.index.nodesOfNetwork(network, !this.order.addressIn(network).isEmpty());
 	}
 
 	private @Nullable Location ofPaths() {

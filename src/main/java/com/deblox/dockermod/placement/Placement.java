@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -170,8 +171,8 @@ public final class Placement implements MeterBinder {
 		if (candidates.isEmpty()) {
 			return this.nodes.self();
 		}
-		NodeName node = this.spread.assign(candidates, 1, (candidate) -> true).getFirst();
-		this.spread.done(node);
+		NodeName node = this.spread.assign(candidates, 1, (candidate) -> true, null).getFirst();
+		this.spread.done(node, null);
 		return node;
 	}
 
@@ -194,6 +195,16 @@ public final class Placement implements MeterBinder {
 			}
 		}
 		return leastLoaded(candidates);
+	}
+
+	/**
+	 * Whether the settings let a new network span hosts.
+	 * @param spec the spec of the network
+	 * @param caller its creator
+	 * @return whether it belongs to a compose project that is new, or spans hosts
+	 */
+	public boolean spreads(JsonNode spec, Caller caller) {
+		return this.projects.spreads(spec, caller);
 	}
 
 	/** Implements {@link Locations#home}. */
@@ -235,12 +246,14 @@ public final class Placement implements MeterBinder {
 				this.projects.copy(order.project(), order.asked()), this.nodes::isLost,
 				(volume) -> daemons.nodesOfVolume(this.nodes.allKnown(), volume), this.properties);
 		AffinityFilter affinities = new AffinityFilter(rules.affinities(), daemons);
+		OverlayHostFilter overlays = new OverlayHostFilter(order, this.index.resources(), daemons);
 		ContainerEntry original = this.originals.find(order, this.nodes.allKnown(), daemons);
 		// first the rules of the client, and what the container shares
 		remaining.apply(NodeStateFilter.requested(order.node()), new ConstraintFilter(rules.constraints()),
 				new HostLabelFilter(order, this.properties, (original != null) ? original.node() : this.nodes.self()));
 		List<Node> chosen = remaining.nodes();
-		remaining.apply(new DependencyFilter(order, this.resolver, daemons), volumes);
+		remaining.apply(new DependencyFilter(order, this.resolver, daemons, overlays.spansHosts()), volumes,
+				overlays.addresses());
 		List<Node> allowed = remaining.nodes();
 		if (!rules.affinities().isEmpty()) {
 			remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING, affinities);
@@ -251,33 +264,40 @@ public final class Placement implements MeterBinder {
 		ContainerEntry replaced = (original != null) ? original
 				: new Predecessor(order, this.index, this.properties, home).find();
 		boolean hasAffinity = rules.affinities().stream().anyMatch((affinity) -> !affinity.isSoft());
+		ProjectTies ties = ProjectTies.of(order, home, replaced, overlays, volumes, this.properties);
 		LocalityFilter locality = new LocalityFilter(order, hasAffinity ? allowed : chosen, allowed, this.index,
-				this.properties, replaced, home, (home == null) ? daemons.networks(remaining.nodes()) : Set.of());
+				this.properties, (original != null) ? original : ties.replaced(), ties.home(),
+				(home == null) ? daemons.networks(remaining.nodes(), overlays.networks()) : Set.of());
 		remaining.apply(locality);
 		volumes.checkUnambiguous(remaining.nodes());
 		// the state comes last: a container must not leave its files because their node
 		// is full
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
-				new PlatformFilter(order), new PortFilter(order, daemons),
+				new PlatformFilter(order), overlays, new PortFilter(order, daemons),
 				new ReservationFilter(order, daemons, this.reservations));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();
 			throw new NoNodeException(order.node(), remaining.refusals());
 		}
-		List<NodeName> preferred = volumes.prefer(remaining.preferred(rules, affinities));
+		List<NodeName> preferred = ties.prefer(volumes.prefer(remaining.preferred(rules, affinities)),
+				this.index.containers());
 		List<NodeName> others = remaining.nodes()
 			.stream()
 			.map(Node::name)
 			.filter((node) -> !preferred.contains(node))
 			.toList();
 		this.metrics.placed();
-		List<Candidates.NewThing> unclaimed = Stream
+		return new Candidates(preferred, others, remaining.refusals(), remaining.filters(), home,
+				unclaimed(volumes, locality), List.of(), ties.service());
+	}
+
+	private static List<Candidates.NewThing> unclaimed(VolumeFilter volumes, LocalityFilter locality) {
+		return Stream
 			.concat(volumes.unknown().stream().map((name) -> new Candidates.NewThing(PlaceClaims.Kind.VOLUME, name)),
 					locality.unusedNetworks()
 						.stream()
 						.map((name) -> new Candidates.NewThing(PlaceClaims.Kind.NETWORK, name)))
 			.toList();
-		return new Candidates(preferred, others, remaining.refusals(), remaining.filters(), home, unclaimed, List.of());
 	}
 
 	/** A constraint can choose between copies of a project that hosts began apart. */

@@ -6,9 +6,10 @@ import java.util.Map;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The settings of placement. They apply to requests of Docker's own API, and must be
@@ -16,7 +17,9 @@ import tools.jackson.databind.JsonNode;
  *
  * @param newProjects the node of a new compose project: {@code asked-node} is the node
  * that the client is connected to, because the files of a project are usually on this
- * host. {@code least-loaded} is for projects that mount no files of a host
+ * host. {@code least-loaded} is for projects that mount no files of a host. With
+ * {@code spread}, the networks of a new project span hosts, and its containers leave the
+ * home unless they need its files or ports
  * @param sharedFolders the folders that are the same on all hosts, such as a network file
  * system. A container that mounts only these folders can go to any node
  * @param hostLabels the labels of tools that look for their containers on this host only,
@@ -97,7 +100,7 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 	 */
 	public enum NewProjects {
 
-		ASKED_NODE, LEAST_LOADED
+		ASKED_NODE, LEAST_LOADED, SPREAD
 
 	}
 

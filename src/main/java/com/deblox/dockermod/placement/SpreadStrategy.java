@@ -10,19 +10,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerIndex;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads new containers evenly. The numbers that the nodes get of one order differ by at
  * most one, unless a node is full, and the least loaded nodes get the remainder. The load
- * of a node is the number of its containers, with the creates in flight. Thread-safe.
+ * of a node is the number of its containers, with the creates in flight. In a project
+ * that spans hosts, the containers of the same service count first. Thread-safe.
  */
 final class SpreadStrategy {
 
 	private final ContainerIndex index;
 
 	private final Map<NodeName, Integer> inFlight = new HashMap<>();
+
+	private final Map<Replica, Integer> replicasInFlight = new HashMap<>();
 
 	SpreadStrategy(ContainerIndex index) {
 		this.index = index;
@@ -32,6 +37,7 @@ final class SpreadStrategy {
 	synchronized SpreadStrategy copy() {
 		SpreadStrategy copy = new SpreadStrategy(this.index);
 		copy.inFlight.putAll(this.inFlight);
+		copy.replicasInFlight.putAll(this.replicasInFlight);
 		return copy;
 	}
 
@@ -41,15 +47,18 @@ final class SpreadStrategy {
 	 * @param containers the number of containers
 	 * @param reserve reserves room for one container on a node, and returns false if the
 	 * node is full
+	 * @param service the service of the containers if they spread, or {@code null}
 	 * @return a node for each container; fewer if all nodes are full
 	 */
-	synchronized List<NodeName> assign(List<NodeName> nodes, int containers, Predicate<NodeName> reserve) {
+	synchronized List<NodeName> assign(List<NodeName> nodes, int containers, Predicate<NodeName> reserve,
+			@Nullable Service service) {
 		List<NodeName> sorted = new ArrayList<>(nodes);
 		// equal loads come in random order, since several nodes assign at the same time
 		Collections.shuffle(sorted);
 		Map<NodeName, Integer> loads = new HashMap<>();
 		sorted.forEach((node) -> loads.put(node, load(node)));
-		sorted.sort(Comparator.comparing(loads::get));
+		Map<NodeName, Integer> replicas = replicas(service);
+		sorted.sort(Comparator.comparing((NodeName node) -> replicas.getOrDefault(node, 0)).thenComparing(loads::get));
 		List<NodeName> assigned = new ArrayList<>(containers);
 		Deque<NodeName> round = new ArrayDeque<>(sorted);
 		while (assigned.size() < containers && !round.isEmpty()) {
@@ -57,6 +66,7 @@ final class SpreadStrategy {
 			if (reserve.test(node)) {
 				assigned.add(node);
 				this.inFlight.merge(node, 1, Integer::sum);
+				this.replicasInFlight.merge(new Replica(node, service), 1, Integer::sum);
 				round.addLast(node);
 			}
 		}
@@ -64,12 +74,49 @@ final class SpreadStrategy {
 	}
 
 	/** One create in flight has ended, successful or not. */
-	synchronized void done(NodeName assigned) {
-		this.inFlight.computeIfPresent(assigned, (name, count) -> (count > 1) ? Integer.valueOf(count - 1) : null);
+	synchronized void done(NodeName assigned, @Nullable Service service) {
+		subtract(this.inFlight, assigned);
+		subtract(this.replicasInFlight, new Replica(assigned, service));
+	}
+
+	private static <K> void subtract(Map<K, Integer> counts, K key) {
+		counts.computeIfPresent(key, (same, count) -> (count > 1) ? Integer.valueOf(count - 1) : null);
+	}
+
+	private Map<NodeName, Integer> replicas(@Nullable Service service) {
+		Map<NodeName, Integer> replicas = new HashMap<>();
+		if (service != null) {
+			this.index.all()
+				.stream()
+				.filter((container) -> service.name().equals(container.labels().get(Labels.SERVICE))
+						&& service.project().equals(container.project()))
+				.forEach((container) -> replicas.merge(container.node(), 1, Integer::sum));
+			this.replicasInFlight.forEach((replica, count) -> replicas.merge(replica.node(),
+					service.equals(replica.service()) ? count : 0, Integer::sum));
+		}
+		return replicas;
 	}
 
 	private int load(NodeName node) {
 		return this.index.load(node).containers() + this.inFlight.getOrDefault(node, 0);
+	}
+
+	/**
+	 * A service of a compose project.
+	 *
+	 * @param project the project
+	 * @param name the name of the service
+	 */
+	record Service(String project, String name) {
+	}
+
+	/**
+	 * The containers of a service on a node.
+	 *
+	 * @param node the node
+	 * @param service the service, or {@code null} for all other containers
+	 */
+	private record Replica(NodeName node, @Nullable Service service) {
 	}
 
 }

@@ -146,6 +146,11 @@ final class VolumeFilter implements PlacementFilter {
 		return preferred.isEmpty() ? nodes : preferred;
 	}
 
+	/** Whether each node can have all volumes. */
+	boolean allowsAll() {
+		return this.locations.isEmpty() && this.unknown.isEmpty();
+	}
+
 	/** Returns the volumes that no node has: the create will make them. */
 	Set<String> unknown() {
 		return this.unknown;

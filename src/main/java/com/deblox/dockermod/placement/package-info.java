@@ -1,7 +1,7 @@
 /**
  * Chooses the nodes for new containers.
  */
-@ApplicationModule(allowedDependencies = { "routing", "index", "cluster", "docker", "settings", "engine" })
+@ApplicationModule(allowedDependencies = { "routing", "index", "networks", "cluster", "docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.placement;
 

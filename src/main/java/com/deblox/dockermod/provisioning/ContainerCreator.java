@@ -132,7 +132,7 @@ public final class ContainerCreator implements AutoCloseable {
 			List<NodeName> alternatives = assignments.alternatives(first);
 			if (missing != null) {
 				// an image without a registry (built, committed) is on some nodes only
-				alternatives = shared.images().holders(alternatives);
+				alternatives = assignments.isSpread() ? List.of() : shared.images().holders(alternatives);
 			}
 			for (int i = 0; i < alternatives.size() && mayTryAnother(shared, response); i++) {
 				if (assignments.reserve(alternatives.get(i))) {

@@ -12,13 +12,17 @@ import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.index.NetworkDefinition;
+import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.routing.NetworkUse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,15 +34,45 @@ import tools.jackson.databind.node.ObjectNode;
  * @param ask sends one request to several nodes
  * @param use knows the networks of all nodes
  * @param quick creates the deadline for each question
+ * @param overlays chooses the addresses of networks that span hosts
  */
 public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeResponse>> ask, NetworkUse use,
-		Supplier<Deadline> quick) {
+		Supplier<Deadline> quick, OverlayPlanner overlays) {
 
 	/** A daemon sets up the firewall, too. */
 	private static final Duration CREATE_TIME = Duration.ofSeconds(15);
 
 	private static final List<String> COPIED_FIELDS = List.of("Name", "Driver", "EnableIPv4", "EnableIPv6", "Internal",
 			"Attachable", "Options", "Labels", "IPAM");
+
+	private static final Logger logger = LoggerFactory.getLogger(NetworkSupply.class);
+
+	/**
+	 * Creates a new network. If it spans hosts, a second host gets it at once.
+	 * @param spec the spec with the labels of the cluster, which this method can change
+	 * @param node the first host
+	 * @param context the context of the client's request
+	 * @param create sends the spec to the first host
+	 * @return the answer of the first host
+	 */
+	public EngineResponse createFirst(ObjectNode spec, NodeName node, RequestContext context,
+			Supplier<EngineResponse> create) {
+		OverlayPlanner.Created created = this.overlays.create(spec, node, context, create);
+		if (created.second() != null) {
+			try {
+				// the first host adds to the spec of a user, as the owner
+				String name = spec.path("Name").asString("");
+				JsonNode inspected = askOne(node, inspect(name, context.privileged())).json();
+				if (inspected != null) {
+					create(name, created.second(), inspected, context.privileged());
+				}
+			}
+			catch (EngineException ex) {
+				logger.warn("No second host answers for the names of a new network: {}", ex.getMessage());
+			}
+		}
+		return created.response();
+	}
 
 	/**
 	 * Creates a network on a node that lacks it.
@@ -67,7 +101,7 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 
 	private void create(String name, NodeName node, JsonNode inspected, RequestContext context) {
 		String reason = "";
-		for (ObjectNode spec : specs(inspected)) {
+		for (ObjectNode spec : specs(inspected, node, context)) {
 			EngineRequest create = EngineRequest
 				// the caller may use the network: an inspection has shown it
 				.of("POST", DockerPath.of("networks", "create"), context.privileged(), Deadline.in(CREATE_TIME))
@@ -88,6 +122,16 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 		}
 		throw new EngineException(ErrorCode.CONFLICT, node,
 				"The network " + name + " is not on " + node + ", and cannot be made there: " + reason);
+	}
+
+	private List<ObjectNode> specs(JsonNode inspected, NodeName node, RequestContext context) {
+		List<ObjectNode> specs = specs(inspected);
+		Overlay overlay = Overlay.of(inspected);
+		if (overlay == null) {
+			return specs;
+		}
+		this.overlays.chooseSlice(specs.getFirst(), overlay, node, context);
+		return List.of(specs.getFirst());
 	}
 
 	/**

@@ -6,6 +6,7 @@ import com.deblox.dockermod.images.ImageIndex;
 import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.networks.OverlayProperties;
 import com.deblox.dockermod.peer.Engines;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.routing.AccessCheck;
@@ -13,6 +14,8 @@ import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.NameClaims;
 import com.deblox.dockermod.routing.NetworkUse;
 import com.deblox.dockermod.routing.OperationDeadlines;
+import com.deblox.dockermod.routing.PlaceClaims;
+
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -48,8 +51,16 @@ class ProvisioningConfiguration {
 	}
 
 	@Bean
-	NetworkSupply networkSupply(FanOut fanOut, NetworkUse networks, OperationDeadlines deadlines) {
-		return new NetworkSupply(fanOut::askNames, networks, deadlines::quick);
+	OverlayPlanner overlayPlanner(Nodes nodes, FanOut fanOut, OperationDeadlines deadlines, ResourceIndex resources,
+			NetworkUse networks, PlaceClaims claims, OverlayProperties properties, Placement placement) {
+		return new OverlayPlanner(new OverlayPlanner.Hosts(nodes, fanOut, deadlines), resources, networks, claims,
+				properties, placement::spreads);
+	}
+
+	@Bean
+	NetworkSupply networkSupply(FanOut fanOut, NetworkUse networks, OperationDeadlines deadlines,
+			OverlayPlanner overlays) {
+		return new NetworkSupply(fanOut::askNames, networks, deadlines::quick, overlays);
 	}
 
 	@Bean

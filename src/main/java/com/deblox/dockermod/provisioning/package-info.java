@@ -2,7 +2,8 @@
  * Creates containers on the chosen nodes, with the image, the networks and the name that
  * each one needs.
  */
-@ApplicationModule(allowedDependencies = { "placement", "routing", "index", "peer", "images", "cluster", "engine" })
+@ApplicationModule(
+		allowedDependencies = { "placement", "routing", "index", "peer", "images", "networks", "cluster", "engine" })
 @NullMarked
 package com.deblox.dockermod.provisioning;
 

@@ -24,7 +24,7 @@ final class OwnerLabel {
 	 * counts only between containers of the same owner.
 	 */
 	private static final Set<String> OF_NODES = Set.of(RequestId.LABEL, Labels.HOME, Labels.NETWORK_ID,
-			Labels.PLACEMENT, Labels.REPLACES);
+			Labels.PLACEMENT, Labels.OVERLAY, Labels.REPLACES);
 
 	private OwnerLabel() {
 	}

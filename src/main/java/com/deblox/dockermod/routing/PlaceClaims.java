@@ -124,7 +124,7 @@ public final class PlaceClaims {
 	 */
 	public enum Kind {
 
-		VOLUME, NETWORK, PROJECT;
+		VOLUME, NETWORK, PROJECT, SLICE;
 
 		/** The name of a container, the other kind of key in this map, has no slash. */
 		private String key(String name) {

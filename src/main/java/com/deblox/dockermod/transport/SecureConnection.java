@@ -51,17 +51,32 @@ public final class SecureConnection implements Connection {
 	 */
 	public static SecureConnection connect(InetSocketAddress address, ClusterSecret secret, Duration timeout)
 			throws IOException {
+		SecureConnection connection = connect(address, secret, timeout, timeout);
+		connection.socket.setSoTimeout(0);
+		return connection;
+	}
+
+	/**
+	 * Connects to another node that must never be silent for long.
+	 * @param address the address of its port for streams
+	 * @param secret the cluster's secret
+	 * @param timeout the longest time for connecting
+	 * @param silence the longest time for the handshake, and for each later read
+	 * @return the connection
+	 * @throws IOException if there is no connection
+	 */
+	public static SecureConnection connect(InetSocketAddress address, ClusterSecret secret, Duration timeout,
+			Duration silence) throws IOException {
 		Socket socket = new Socket();
 		try {
 			configure(socket);
 			socket.connect(address, (int) timeout.toMillis());
-			socket.setSoTimeout((int) timeout.toMillis());
+			socket.setSoTimeout((int) silence.toMillis());
 			NodeHandshake handshake = NodeHandshake.connect(secret.connectionKeys().getFirst(), Purpose.STREAMS);
 			socket.getOutputStream().write(handshake.hello());
 			byte[] answer = message(socket);
 			LocalPeers.check(secret, socket);
 			Session session = handshake.finish(answer);
-			socket.setSoTimeout(0);
 			return new SecureConnection(socket, session, () -> {
 			});
 		}

@@ -12,6 +12,8 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.observability.Observations;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.provisioning.OverlayPlanners;
 import com.deblox.dockermod.routing.FakeCluster;
 import com.deblox.dockermod.security.CurrentCaller;
 import com.deblox.dockermod.security.RoleRights;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -218,7 +221,9 @@ class HostileRequestsTests {
 			cluster.engine(SELF.value()).answers(SecuredApplication::answer);
 			ClusterRequests requests = new ClusterRequests(cluster, Deadline::untilCallerLeaves);
 			RouteTable routes = RouteTable.of(requests, (order) -> List.of(), ThreeNodes.imageRoutes(requests),
-					new FakeLocations(), new FakeNetworkUse(), new SupportedVersions(new FakeCluster("a")));
+					new FakeLocations(), new NetworkSupply(requests.cluster()::executeOn, new FakeNetworkUse(),
+							requests.quick(), OverlayPlanners.idle()),
+					new SupportedVersions(new FakeCluster("a")));
 			FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
 					new DockerApiFilter(new DockerPathReader("node1"::equals), routes,
 							new SupportedVersions(new FakeCluster("a")), new RequestReader(), new RoleRights(),

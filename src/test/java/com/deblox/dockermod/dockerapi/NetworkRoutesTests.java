@@ -13,6 +13,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.NetworkDefinition;
+import com.deblox.dockermod.provisioning.OverlayPlanners;
 import com.deblox.dockermod.routing.NetworkUse;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +40,8 @@ class NetworkRoutesTests {
 
 	private final FakeNetworkUse use = new FakeNetworkUse();
 
-	private final RouteTable table = new RouteTable(
-			List.of(new NetworkRoutes(this.nodes.requests, this.use, this.nodes.locations).handlers()),
+	private final RouteTable table = new RouteTable(List
+		.of(new NetworkRoutes(this.nodes.requests, this.use, this.nodes.locations, OverlayPlanners.idle()).handlers()),
 			this.nodes.cluster);
 
 	@Test

@@ -17,6 +17,8 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.engine.Operations;
 import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.provisioning.OverlayPlanners;
 import com.deblox.dockermod.routing.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +39,8 @@ class RouteTableTests {
 	private static final ClusterRequests REQUESTS = new ClusterRequests(CLUSTER, Deadline::untilCallerLeaves);
 
 	private static final RouteTable TABLE = RouteTable.of(REQUESTS, (order) -> List.of(),
-			ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(), new FakeNetworkUse(),
+			ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
+			new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
 			new SupportedVersions(CLUSTER));
 
 	@Test

@@ -2,11 +2,13 @@ package com.deblox.dockermod.doctor;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.images.ImageFixtures;
 import com.deblox.dockermod.templates.Templates;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -32,7 +34,7 @@ public final class DoctorFixtures {
 	 */
 	public static ClusterCheck on(TestNode node) {
 		new SelfCheck("1.2.3", node.nodes, node.identity, () -> null, new Templates(Path.of("templates")),
-				node.hazelcast, Clock.systemUTC(), new SelfCheck.Rights(() -> false, Map::of))
+				node.hazelcast, Clock.systemUTC(), new SelfCheck.Rights(() -> false, Map::of), List::of)
 			.open();
 		return new ClusterCheck(node.nodes, ImageFixtures.index(), node.hazelcast, Clock.systemUTC());
 	}

@@ -6,6 +6,7 @@ import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.Operations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.beans.BeanUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,11 +27,11 @@ class HostFiltersTests {
 				.toArray());
 
 	@ParameterizedTest
-	@CsvSource({ "GET, containers/x/json, RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter RightsFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+	@CsvSource({ "GET, containers/x/json, RightsFilter OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter RightsFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/start, RightsFilter FailedStarts TakenPorts ImageIdFilter NetworkIdFilter",
-			"POST, networks/create, IndexFilter RightsFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
+			"POST, containers/x/start, RightsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, networks/create, IndexFilter RightsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",

@@ -36,6 +36,24 @@ class MixedEnginesLabTests extends LabTests {
 	}
 
 	@Test
+	void overlaysSpanAllEnginesAlsoWhenAHostJoinsLater() {
+		try {
+			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --ipv6 front");
+			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --internal back");
+			OverlayLab.serve("proxy", "node1", "--network front");
+			OverlayLab.serve("db", "node2", "--network back --network-alias store");
+			OverlayLab.serve("old", "node3", "--network name=front,alias=app --network name=back,alias=app");
+			OverlayLab.awaitPage("node1", "proxy", "app", "old");
+			OverlayLab.awaitPage("node2", "db", "app", "old");
+			OverlayLab.awaitPage("node3", "old", "store", "db");
+			OverlayLab.awaitPage("node3", "old", "proxy", "proxy");
+		}
+		finally {
+			OverlayLab.clear();
+		}
+	}
+
+	@Test
 	void containersOfAllEnginesAreServedByEveryNode() {
 		for (String asked : Lab.NODES) {
 			for (String on : Lab.NODES) {

@@ -88,6 +88,42 @@ class ServiceLabTests {
 	}
 
 	@Test
+	void overlayWorksInsideTheSandboxAndIsAnOrdinaryNetworkWithoutItsRights() {
+		String docker = "docker -H unix:///run/dockermod/docker.sock ";
+		String create = docker + "network create --label " + OverlayLab.LABEL + " ";
+		if (host.run("unshare", "--net", "ip", "link", "add", "type", "wireguard").exit() != 0) {
+			assertThat(host.run("bash", "-c", create + "refused").output()).contains("its kernel lacks WireGuard",
+					"set dockermod.overlay.encrypted=false");
+			assertThat(host.run("dockermod", "doctor").output()).contains("its kernel lacks WireGuard");
+		}
+		try {
+			changeUnit("Environment=DOCKERMOD_OVERLAY_ENCRYPTED=false");
+			host.shell(create + "net");
+			assertThat(host.shell(docker + "run --rm --network net --network-alias me busybox nslookup -type=a me"))
+				.containsPattern("Address: 10\\.2\\d\\d\\.");
+			assertThat(host.shell("ip -brief link; iptables-save")).contains("dmv", "DOCKERMOD-INPUT");
+			assertThat(host.shell("systemctl stop dockermod; "
+					+ "unshare --mount sh -c 'mount -t tmpfs none /var/cache; mount -t tmpfs none /run; "
+					+ "/var/lib/dpkg/info/dockermod.postrm remove'; docker network rm net; ip -brief link; iptables-save"))
+				.doesNotContain("dmv", "DOCKERMOD");
+			changeUnit("AmbientCapabilities=");
+			assertThat(host.shell(create + "one && " + create + "two && docker network inspect one two"))
+				.doesNotContain("dockermod.overlay");
+			LabTests.await(30).until(() -> host.shell("journalctl --unit dockermod").contains("do not span hosts"));
+			assertThat(host.shell("journalctl --unit dockermod"))
+				.containsOnlyOnce("lacks the capabilities CAP_NET_ADMIN");
+		}
+		finally {
+			host.shell("systemctl revert dockermod && systemctl stop dockermod");
+		}
+	}
+
+	private static void changeUnit(String line) {
+		host.write("etc/systemd/system/dockermod.service.d/test.conf", "[Service]\n" + line + "\n");
+		host.shell("systemctl daemon-reload && systemctl restart dockermod");
+	}
+
+	@Test
 	void journalLinesHaveLevelsAndNoTime() {
 		List<JsonNode> lines = host.shell("journalctl --unit dockermod --output json _COMM=java")
 			.lines()

@@ -57,8 +57,8 @@ class SpreadStrategyTests {
 		assertThat(assign(NODES, 1)).containsExactly(RoutingCluster.C);
 		addContainers("b", 1);
 		assertThat(assign(List.of(RoutingCluster.B, RoutingCluster.C), 1)).containsExactly(RoutingCluster.C);
-		this.spread.done(RoutingCluster.C);
-		this.spread.done(RoutingCluster.C);
+		this.spread.done(RoutingCluster.C, null);
+		this.spread.done(RoutingCluster.C, null);
 		assertThat(assign(List.of(RoutingCluster.A, RoutingCluster.C), 1)).containsExactly(RoutingCluster.C);
 	}
 
@@ -73,14 +73,14 @@ class SpreadStrategyTests {
 
 	@Test
 	void doneWhenNothingIsInFlightChangesNothing() {
-		this.spread.done(RoutingCluster.A);
+		this.spread.done(RoutingCluster.A, null);
 		addContainers("b", 1);
 		addContainers("c", 1);
 		assertThat(assign(NODES, 1)).containsExactly(RoutingCluster.A);
 	}
 
 	private List<NodeName> assign(List<NodeName> nodes, int containers) {
-		return this.spread.assign(nodes, containers, (node) -> true);
+		return this.spread.assign(nodes, containers, (node) -> true, null);
 	}
 
 	private void addContainers(String node, int containers) {

@@ -24,6 +24,7 @@ import com.deblox.dockermod.provisioning.ContainerCreator;
 import com.deblox.dockermod.provisioning.ImageCopier;
 import com.deblox.dockermod.provisioning.ImageSupply;
 import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.provisioning.OverlayPlanners;
 import com.deblox.dockermod.provisioning.SingleCreate;
 import com.deblox.dockermod.provisioning.VolumeSupply;
 import com.deblox.dockermod.replication.ShardedMap;
@@ -138,7 +139,7 @@ public final class RoutingCluster {
 	public ContainerCreator creator(ImageIndex images) {
 		return new ContainerCreator(this.accessCheck, this.placement, this.deadlines,
 				new ImageSupply.Sources(images, this.nodeA.nodes, this.fanOut, this.deadlines, this.copies),
-				new NetworkSupply(this.fanOut::askNames, networkUse(), this.deadlines::quick),
+				new NetworkSupply(this.fanOut::askNames, networkUse(), this.deadlines::quick, OverlayPlanners.idle()),
 				new SingleCreate(this.fanOut, this.names, this.index, this.deadlines,
 						new VolumeSupply(IndexFixtures.resourceIndex(this.resources), this.fanOut, this.deadlines)));
 	}

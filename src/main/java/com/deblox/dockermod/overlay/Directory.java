@@ -1,0 +1,97 @@
+package com.deblox.dockermod.overlay;
+
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ResourceEntry;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.networks.Overlay;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.core.HazelcastInstance;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The overlays and hosts that the cluster knows. It answers from memory.
+ */
+final class Directory {
+
+	private final Nodes nodes;
+
+	private final ResourceIndex resources;
+
+	private final HazelcastInstance hazelcast;
+
+	Directory(Nodes nodes, ResourceIndex resources, HazelcastInstance hazelcast) {
+		this.nodes = nodes;
+		this.resources = resources;
+		this.hazelcast = hazelcast;
+	}
+
+	NodeName self() {
+		return this.nodes.self();
+	}
+
+	/** Returns the address at which other hosts reach this one. */
+	InetSocketAddress ownAddress() {
+		return Nodes.streamAddress(this.hazelcast.getCluster().getLocalMember());
+	}
+
+	/** Returns the other nodes that have a network, also lost ones. */
+	Set<NodeName> holders(LocalNetwork network) {
+		return this.resources.networks(network.name())
+			.stream()
+			.filter((entry) -> !entry.node().equals(self()) && entry.network() != null
+					&& entry.network().id().equals(network.id()))
+			.map(ResourceEntry::node)
+			.collect(Collectors.toSet());
+	}
+
+	/** Returns a network as each other node has it. */
+	Map<NodeName, Overlay> copies(String name, String id) {
+		Map<NodeName, Overlay> copies = this.resources.overlays(name);
+		copies.entrySet().removeIf((copy) -> copy.getKey().equals(self()) || !copy.getValue().id().equals(id));
+		return copies;
+	}
+
+	/** Returns the overlays of all nodes, by name. */
+	Map<String, Overlay> overlays() {
+		Map<String, Overlay> overlays = new TreeMap<>();
+		this.resources.networks()
+			.stream()
+			.map(ResourceEntry::name)
+			.distinct()
+			.forEach((name) -> this.resources.overlays(name).values().forEach((one) -> overlays.put(name, one)));
+		return overlays;
+	}
+
+	/**
+	 * Finds the address of a node's port for streams.
+	 * @param known the last one, or {@code null}
+	 * @return the address, or {@code null} if the cluster does not know the node
+	 */
+	@Nullable InetSocketAddress address(NodeName name, @Nullable InetSocketAddress known) {
+		Member member = this.nodes.member(name);
+		if (member != null) {
+			return Nodes.streamAddress(member);
+		}
+		Node node = (known == null) ? this.nodes.find(name) : null;
+		return (node != null) ? new InetSocketAddress(node.address().replaceFirst(":\\d+$", ""), ownAddress().getPort())
+				: known;
+	}
+
+	boolean isMember(NodeName name) {
+		return this.nodes.member(name) != null;
+	}
+
+	/** Whether somebody has unregistered a lost node. */
+	boolean isForgotten(NodeName name) {
+		return this.nodes.isForgotten(name);
+	}
+
+}

@@ -1,0 +1,77 @@
+package com.deblox.dockermod.overlay;
+
+import java.nio.file.Path;
+
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.docker.DaemonSubscription;
+import com.deblox.dockermod.docker.DockerEngine;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.networks.FreeSubnets;
+import com.deblox.dockermod.networks.OverlayProperties;
+import com.deblox.dockermod.peer.PeerStreams;
+import com.hazelcast.core.HazelcastInstance;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Declares the beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+class OverlayConfiguration {
+
+	@Bean
+	Signal overlaySignal(Nodes nodes, ResourceIndex resources) {
+		Signal signal = new Signal();
+		nodes.addListener(signal::send);
+		resources.onNetworkChange(signal::send);
+		return signal;
+	}
+
+	@Bean
+	Directory overlayDirectory(Nodes nodes, ResourceIndex resources, HazelcastInstance hazelcast) {
+		return new Directory(nodes, resources, hazelcast);
+	}
+
+	@Bean
+	LocalSegments localSegments(DockerEngine daemon, DaemonSubscription events, Signal signal) {
+		LocalSegments local = new LocalSegments(daemon, signal);
+		events.addListener(local);
+		return local;
+	}
+
+	@Bean
+	PeerWire peerWire(PeerStreams streams) {
+		return new PeerWire(streams);
+	}
+
+	@Bean
+	Neighbours neighbours(Directory directory, PeerWire wire, Signal signal, MemberProperties members) {
+		return new Neighbours(directory, wire, signal, CacheFile.named("neighbours", members));
+	}
+
+	@Bean(initMethod = "start")
+	Overlays overlays(LocalSegments local, Neighbours neighbours, Directory directory, Signal signal) {
+		return new Overlays(local, neighbours, directory, signal);
+	}
+
+	@Bean
+	Attachments attachments(LocalSegments local, Neighbours neighbours, Directory directory) {
+		return new Attachments(local, neighbours, directory, new HostResolvers(Path.of("/")));
+	}
+
+	@Bean
+	OverlayCheck overlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments,
+			Overlays overlays, PeerWire wire) {
+		return new OverlayCheck(subnets, properties, attachments, overlays, wire);
+	}
+
+	@Bean
+	OverlayFilter overlayFilter(Overlays overlays, Attachments attachments, OverlayCheck check,
+			OverlayProperties properties) {
+		return new OverlayFilter(overlays, attachments, check, properties);
+	}
+
+}

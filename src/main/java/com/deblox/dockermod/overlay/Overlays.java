@@ -1,0 +1,273 @@
+package com.deblox.dockermod.overlay;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.NodeName;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this host's part of all overlays right. After each change, one thread
+ * <ol>
+ * <li>follows the hosts that share an overlay ({@link Neighbours}),
+ * <li>brings the kernel into the state that they need ({@link Kernel}),
+ * <li>opens a name server for each overlay ({@link NameServer}),
+ * <li>and writes the report for the neighbours ({@link ReportStream}).
+ * </ol>
+ * It leaves the kernel as it is when the node stops. On a host without overlays, it only
+ * waits.
+ */
+final class Overlays implements AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(Overlays.class);
+
+	/** Other programs can remove links and rules, as a firewall does when it reloads. */
+	private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(10);
+
+	/** The longest wait for neighbours, which are then most likely down. */
+	private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+	private final LocalSegments local;
+
+	private final Neighbours neighbours;
+
+	private final Directory directory;
+
+	private final Signal signal;
+
+	/** Tells the changes of {@link #state}, which the thread itself must not hear. */
+	private final Signal published = new Signal();
+
+	private final Kernel kernel = new Kernel();
+
+	private final Map<LocalNetwork, NameServer> servers = new HashMap<>();
+
+	private final Thread thread = Thread.ofVirtual().name("overlays").unstarted(this::run);
+
+	private volatile State state = new State(-1, null, Map.of());
+
+	private final Map<String, String> logged = new HashMap<>();
+
+	private @Nullable Wiring applied;
+
+	private Kernel.Result result = new Kernel.Result("", Map.of());
+
+	Overlays(LocalSegments local, Neighbours neighbours, Directory directory, Signal signal) {
+		this.local = local;
+		this.neighbours = neighbours;
+		this.directory = directory;
+		this.signal = signal;
+	}
+
+	void start() {
+		this.thread.start();
+	}
+
+	/** Returns the reason for each overlay that does not work here, by its id. */
+	Map<String, String> failures() {
+		return this.state.failures();
+	}
+
+	/** Opens the report for a neighbour, or returns {@code null} if there is none yet. */
+	@Nullable ReportStream follow(Collection<String> networks) {
+		return (this.state.report() == null) ? null
+				: new ReportStream(() -> Objects.requireNonNull(this.state.report()).only(networks), this.published);
+	}
+
+	/** Waits until the kernel and the report show all changes until now. */
+	void awaitChanges(Duration longest) {
+		long changes = this.signal.count();
+		this.published.await(() -> this.state.changes() >= changes, longest);
+	}
+
+	/** Waits until packets and names pass between this host and the other members. */
+	void awaitLinks(LocalNetwork network) {
+		awaitChanges(PATIENCE);
+		this.published.await(() -> this.neighbours.of(network)
+			.stream()
+			.filter((neighbour) -> this.directory.isMember(neighbour.name()))
+			.allMatch((neighbour) -> links(neighbour.report(), network, this.directory.self())
+					&& links(this.state.report(), network, neighbour.name())),
+				PATIENCE);
+	}
+
+	private static boolean links(@Nullable Report report, LocalNetwork network, NodeName node) {
+		Segment segment = (report != null) ? report.segment(network.id()) : null;
+		return segment != null && segment.linked().contains(node.value());
+	}
+
+	private void run() {
+		Deadline repair = Deadline.in(Duration.ZERO);
+		while (!Thread.currentThread().isInterrupted()) {
+			long changes = this.signal.count();
+			boolean repairs = repair.isExpired();
+			repair = repairs ? Deadline.in(REPAIR_INTERVAL) : repair;
+			try {
+				update(changes, repairs);
+			}
+			catch (EngineException | HazelcastInstanceNotActiveException ex) {
+				logger.debug("The overlays stay as they are: {}", ex.getMessage());
+			}
+			catch (RuntimeException ex) {
+				logger.warn("The networks that span hosts could not be updated", ex);
+			}
+			this.signal.await(() -> this.signal.count() != changes, repair.remaining());
+		}
+		this.servers.values().forEach(NameServer::close);
+	}
+
+	private void update(long changes, boolean repairs) {
+		boolean isFirst = this.state.report() == null;
+		try {
+			this.local.catchUp();
+		}
+		catch (EngineException ex) {
+			// the neighbours go on while the daemon is down
+			if (isFirst) {
+				throw ex;
+			}
+		}
+		if (!this.local.isLoaded()) {
+			return;
+		}
+		List<LocalNetwork> networks = this.local.networks();
+		this.neighbours.update(networks);
+		if (isFirst) {
+			// a substitute answers until this node knows the names
+			this.signal.await(
+					() -> this.neighbours.all().stream().allMatch((other) -> other.state() != Neighbour.State.NEW),
+					PATIENCE);
+		}
+		Wiring wiring = new Wiring(networks.isEmpty() ? "" : this.directory.ownAddress().getAddress().getHostAddress(),
+				networks.stream().map(this::wire).toList());
+		if (repairs || !wiring.equals(this.applied)) {
+			apply(wiring);
+			this.neighbours.store();
+		}
+		Map<String, String> failures = new HashMap<>(serve(networks));
+		failures.putAll(this.result.failures());
+		if (repairs) {
+			log(networks, failures);
+		}
+		this.state = new State(changes,
+				Report.of(this.result.key(), wiring.networks().stream().map(this::segment).toList()), failures);
+		this.published.send();
+	}
+
+	/** A failure must last, because a network also fails while the daemon removes it. */
+	private void log(List<LocalNetwork> networks, Map<String, String> failures) {
+		this.logged.entrySet().retainAll(failures.entrySet());
+		for (LocalNetwork network : networks) {
+			String failure = failures.get(network.id());
+			if (failure != null && failure.equals(failures().get(network.id()))
+					&& this.logged.putIfAbsent(network.id(), failure) == null) {
+				logger.warn("The network {} does not work on this host, because {}", network.name(), failure);
+			}
+		}
+	}
+
+	private Wiring.Network wire(LocalNetwork network) {
+		List<Neighbour> others = this.neighbours.of(network);
+		// each host takes the next name, so that no host is the substitute of all
+		String substitute = others.stream()
+			.sorted(Comparator.comparing((Neighbour other) -> other.state() != Neighbour.State.FOLLOWED)
+				.thenComparing((other) -> other.name().compareTo(this.directory.self()) < 0))
+			.map((other) -> other.report().segment(network.id()))
+			.filter(Objects::nonNull)
+			.map(Segment::gateway)
+			.findFirst()
+			.orElse("");
+		return new Wiring.Network(network,
+				others.stream()
+					.map((other) -> new Wiring.Host(other.name().value(), other.address().getAddress().getHostAddress(),
+							other.report().key()))
+					.toList(),
+				substitute, this.local.fixedAddresses(network));
+	}
+
+	private void apply(Wiring wiring) {
+		boolean wasUnused = this.applied != null && this.applied.networks().isEmpty();
+		this.applied = wiring;
+		try {
+			this.result = (wiring.networks().isEmpty() && (wasUnused || !Kernel.hasLinks()))
+					? new Kernel.Result("", Map.of()) : this.kernel.apply(wiring);
+		}
+		catch (IOException ex) {
+			logger.debug("The links of the overlays stay as they are", ex);
+			this.applied = wiring.networks().isEmpty() ? null : wiring;
+			this.result = new Kernel.Result(this.result.key(), wiring.networks()
+				.stream()
+				.collect(Collectors.toMap((network) -> network.local().id(), (network) -> Kernel.describe(ex))));
+		}
+	}
+
+	/** Opens and closes name servers, and returns the failures. */
+	private Map<String, String> serve(List<LocalNetwork> networks) {
+		for (LocalNetwork network : List.copyOf(this.servers.keySet())) {
+			if (!networks.contains(network)) {
+				Objects.requireNonNull(this.servers.remove(network)).close();
+			}
+		}
+		Map<String, String> failures = new HashMap<>();
+		for (LocalNetwork network : networks) {
+			try {
+				if (!this.servers.containsKey(network)) {
+					this.servers.put(network, NameServer.open(new InetSocketAddress(network.gateway(), NameServer.PORT),
+							new Names(network, this.local, this.neighbours, this.signal)));
+				}
+			}
+			catch (IOException ex) {
+				failures.put(network.id(), "the name server cannot listen at " + network.gateway() + ":53 ("
+						+ ex.getMessage() + "): bind other name servers of this host to single addresses");
+			}
+		}
+		return failures;
+	}
+
+	private Segment segment(Wiring.Network network) {
+		String id = network.local().id();
+		List<String> linked = network.hosts()
+			.stream()
+			.filter((host) -> !network.isEncrypted() || !host.key().isEmpty())
+			.map(Wiring.Host::name)
+			.toList();
+		return new Segment(id, network.local().gateway(), linked, this.local.endpoints(id));
+	}
+
+	@Override
+	public void close() {
+		this.thread.interrupt();
+		try {
+			if (this.thread.join(PATIENCE)) {
+				this.neighbours.store();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/**
+	 * The result of the thread's last round.
+	 *
+	 * @param changes the number of changes that it includes
+	 * @param report the report, or {@code null} before the first round
+	 * @param failures the reason for each overlay that does not work, by its id
+	 */
+	private record State(long changes, @Nullable Report report, Map<String, String> failures) {
+	}
+
+}

@@ -1,0 +1,131 @@
+package com.deblox.dockermod.placement;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.NodeResponse;
+import com.deblox.dockermod.index.ResourceEntry;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.networks.Overlay;
+import com.deblox.dockermod.networks.OverlayHost;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Excludes the nodes that cannot have the overlays of a container, or cannot give it its
+ * fixed address there. Only orders with overlays cause requests.
+ */
+final class OverlayHostFilter implements PlacementFilter {
+
+	private final ContainerOrder order;
+
+	private final DaemonQueries daemons;
+
+	/** The overlays of the order by name, as each of their hosts has them. */
+	private final Map<String, Map<NodeName, Overlay>> overlays = new LinkedHashMap<>();
+
+	private final Map<NodeName, OverlayHost> hosts = new HashMap<>();
+
+	OverlayHostFilter(ContainerOrder order, ResourceIndex resources, DaemonQueries daemons) {
+		this.order = order;
+		this.daemons = daemons;
+		for (String network : order.networks()) {
+			Map<NodeName, Overlay> copies = resources.overlays(network);
+			copies.keySet().retainAll(resources.nodes(ResourceEntry.Kind.NETWORK, network, order.caller()));
+			if (!copies.isEmpty()) {
+				this.overlays.put(network, copies);
+			}
+		}
+	}
+
+	/** Returns the networks of the order that tie it to no host. */
+	Set<String> networks() {
+		return this.overlays.keySet();
+	}
+
+	/** Whether the order has networks, and all of them span hosts. */
+	boolean spansHosts() {
+		return !this.overlays.isEmpty() && networks().containsAll(this.order.networks());
+	}
+
+	/**
+	 * Returns the filter for fixed addresses, which comes before the home of a project.
+	 */
+	PlacementFilter addresses() {
+		Map<NodeName, String> owners = new HashMap<>();
+		this.overlays.forEach((network, copies) -> copies.forEach((node, copy) -> {
+			if (copy.addresses().contains(this.order.addressIn(network))) {
+				owners.put(node, "its address " + this.order.addressIn(network) + " belongs to " + node + ", which has "
+						+ copy.addresses() + " of the network " + network);
+			}
+		}));
+		return new PlacementFilter() {
+			@Override
+			public String name() {
+				return "address";
+			}
+
+			@Override
+			public @Nullable String refuse(Node node) {
+				return owners.entrySet()
+					.stream()
+					.filter((owner) -> !owner.getKey().equals(node.name()))
+					.map(Map.Entry::getValue)
+					.findFirst()
+					.orElse(null);
+			}
+		};
+	}
+
+	@Override
+	public String name() {
+		return "overlay";
+	}
+
+	@Override
+	public void prepare(List<Node> nodes) {
+		List<Node> newcomers = nodes.stream().filter((node) -> !hasAll(node)).toList();
+		if (!newcomers.isEmpty()) {
+			String ids = this.overlays.values()
+				.stream()
+				.flatMap((copies) -> copies.values().stream())
+				.map(Overlay::id)
+				.distinct()
+				.collect(Collectors.joining(","));
+			for (NodeResponse response : this.daemons.getPrivileged(newcomers,
+					OverlayHost.PATH.with(OverlayHost.NETWORKS, ids))) {
+				OverlayHost host = OverlayHost.of(response);
+				if (host != null) {
+					this.hosts.put(response.node(), host);
+				}
+			}
+		}
+	}
+
+	private boolean hasAll(Node node) {
+		return this.overlays.values().stream().allMatch((copies) -> copies.containsKey(node.name()));
+	}
+
+	@Override
+	public @Nullable String refuse(Node node) {
+		OverlayHost host = this.hosts.get(node.name());
+		for (Map.Entry<String, Map<NodeName, Overlay>> network : this.overlays.entrySet()) {
+			Map<NodeName, Overlay> copies = network.getValue();
+			if (!copies.containsKey(node.name())) {
+				Overlay overlay = copies.values().iterator().next();
+				String reason = (host != null) ? host.refuse(overlay) : "it did not answer, or runs an older DockerMod";
+				reason = (copies.size() >= overlay.slices()) ? "other hosts have all its addresses" : reason;
+				if (reason != null) {
+					return "it cannot have the network " + network.getKey() + ", because " + reason;
+				}
+			}
+		}
+		return null;
+	}
+
+}
