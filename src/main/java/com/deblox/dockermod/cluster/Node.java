@@ -29,6 +29,14 @@ public record Node(NodeName name, NodeState state, Instant since, boolean regist
 		Map<String, String> labels, @Nullable DaemonInfo engine, String version, Tracking tracking, boolean leaving,
 		String page, @Nullable Disk disk) {
 
+	/**
+	 * Returns the address without its port.
+	 * @return the host
+	 */
+	public String host() {
+		return this.address.replaceFirst(":\\d+$", "");
+	}
+
 	public boolean isLost() {
 		return this.state == NodeState.LOST;
 	}

@@ -34,11 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record OlderDaemon(NodeName node, Engine daemon, ApiVersion newest, ApiVersion requested) implements Engine {
 
-	/**
-	 * The first version with several networks, and a MAC address for each, in a create.
-	 */
-	private static final ApiVersion NETWORKS = new ApiVersion(1, 44);
-
 	/** The first version whose prune keeps the volumes with a name. */
 	private static final ApiVersion VOLUME_PRUNE = new ApiVersion(1, 42);
 
@@ -93,8 +88,8 @@ record OlderDaemon(NodeName node, Engine daemon, ApiVersion newest, ApiVersion r
 		if (!mount.path("VolumeOptions").path("Subpath").asString("").isEmpty() && lacks(SUBPATHS)) {
 			return refuse("cannot mount a part of a volume", SUBPATHS);
 		}
-		return (mount.path("BindOptions").path("ReadOnlyForceRecursive").asBoolean(false) && lacks(NETWORKS))
-				? refuse("cannot make the mounts below a mount read-only", NETWORKS) : null;
+		return (mount.path("BindOptions").path("ReadOnlyForceRecursive").asBoolean(false) && lacks(ApiVersion.NETWORKS))
+				? refuse("cannot make the mounts below a mount read-only", ApiVersion.NETWORKS) : null;
 	}
 
 	private EngineResponse create(EngineRequest request) {
@@ -107,7 +102,8 @@ record OlderDaemon(NodeName node, Engine daemon, ApiVersion newest, ApiVersion r
 				return refusal;
 			}
 		}
-		if (!lacks(NETWORKS) || !(spec.at("/NetworkingConfig/EndpointsConfig") instanceof ObjectNode endpoints)) {
+		if (!lacks(ApiVersion.NETWORKS)
+				|| !(spec.at("/NetworkingConfig/EndpointsConfig") instanceof ObjectNode endpoints)) {
 			return this.daemon.execute(request);
 		}
 		String first = spec.path("HostConfig").path("NetworkMode").asString("");

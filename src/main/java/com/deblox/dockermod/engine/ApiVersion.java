@@ -16,6 +16,21 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
 	private static final Pattern FORMAT = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
 	/**
+	 * The first version with several networks, and a MAC address for each, in a create.
+	 */
+	public static final ApiVersion NETWORKS = new ApiVersion(1, 44);
+
+	/**
+	 * Whether a client names only the first network of a new container, and connects the
+	 * others later.
+	 * @param version the version of its request, or {@code null} for the newest
+	 * @return whether it does
+	 */
+	public static boolean connectsLater(@Nullable ApiVersion version) {
+		return version != null && version.compareTo(NETWORKS) < 0;
+	}
+
+	/**
 	 * Parses a version.
 	 * @param text a version without the {@code v}, as in {@code 1.41}
 	 * @return the version, or {@code null} if the text is not a version

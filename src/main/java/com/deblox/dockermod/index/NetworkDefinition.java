@@ -1,5 +1,7 @@
 package com.deblox.dockermod.index;
 
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 
 import com.deblox.dockermod.engine.Labels;
@@ -17,8 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param id the id in the cluster
  * @param name the name
  * @param text the JSON
+ * @param created the time at which its host got it
+ * @param overlay the host's part of it if it spans hosts, else {@code null}
  */
-public record NetworkDefinition(String id, String name, String text) {
+public record NetworkDefinition(String id, String name, String text, Instant created, @Nullable Overlay overlay) {
 
 	private static final String ID = "Id";
 
@@ -44,7 +48,7 @@ public record NetworkDefinition(String id, String name, String text) {
 				definition.set(field, network.get(field));
 			}
 		}
-		return new NetworkDefinition(id, definition.path(NAME).asString(""), definition.toString());
+		return of(definition, definition.toString());
 	}
 
 	/** Reads what {@link #text()} returned; older nodes write nothing. */
@@ -52,8 +56,19 @@ public record NetworkDefinition(String id, String name, String text) {
 		if (text.isEmpty()) {
 			return null;
 		}
-		JsonNode definition = JsonMapper.shared().readTree(text);
-		return new NetworkDefinition(definition.path(ID).asString(""), definition.path(NAME).asString(""), text);
+		return of(JsonMapper.shared().readTree(text), text);
+	}
+
+	private static NetworkDefinition of(JsonNode definition, String text) {
+		Instant created;
+		try {
+			created = Instant.parse(definition.path("Created").asString(""));
+		}
+		catch (DateTimeParseException ex) {
+			created = Instant.MAX;
+		}
+		return new NetworkDefinition(definition.path(ID).asString(""), definition.path(NAME).asString(""), text,
+				created, Overlay.of(definition));
 	}
 
 	/**
@@ -70,14 +85,6 @@ public record NetworkDefinition(String id, String name, String text) {
 	 */
 	public boolean isBoundToHost() {
 		return !json().path("Driver").asString(BRIDGE).equals(BRIDGE);
-	}
-
-	/**
-	 * Returns the host's part of a network that spans hosts.
-	 * @return the overlay, or {@code null} for other networks
-	 */
-	public @Nullable Overlay overlay() {
-		return this.text.contains(Labels.OVERLAY) ? Overlay.of(json()) : null;
 	}
 
 }

@@ -2,8 +2,10 @@ package com.deblox.dockermod.index;
 
 import java.time.Clock;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -85,15 +87,23 @@ public final class ResourceIndex {
 	}
 
 	/**
-	 * Finds a network that spans hosts.
+	 * Finds a network that spans hosts. Of two hosts with one slice, only the first
+	 * counts: an older node copies the slice with the network, and two sides of a split
+	 * can choose the same one.
 	 * @param name its name
 	 * @return the network as each node has it, in a new map; empty for other networks
 	 */
 	public Map<NodeName, Overlay> overlays(String name) {
+		List<ResourceEntry> entries = networks(name).stream()
+			.filter((entry) -> entry.network() != null && entry.network().overlay() != null)
+			.sorted(Comparator.comparing((entry) -> Objects.requireNonNull(entry.network()).created()))
+			.toList();
 		Map<NodeName, Overlay> copies = new TreeMap<>();
-		for (ResourceEntry entry : networks(name)) {
-			Overlay overlay = (entry.network() != null) ? entry.network().overlay() : null;
-			if (overlay != null) {
+		for (ResourceEntry entry : entries) {
+			Overlay overlay = Objects.requireNonNull(Objects.requireNonNull(entry.network()).overlay());
+			// a host that was lost can have an earlier network of the name
+			copies.values().removeIf((earlier) -> !earlier.id().equals(overlay.id()));
+			if (!copies.containsValue(overlay)) {
 				copies.put(entry.node(), overlay);
 			}
 		}

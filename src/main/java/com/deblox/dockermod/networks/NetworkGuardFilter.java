@@ -114,7 +114,7 @@ public final class NetworkGuardFilter implements EngineFilter {
 		for (JsonNode config : spec.path("IPAM").path("Config")) {
 			String subnet = config.path("Subnet").asString("");
 			for (Node node : this.nodes.get()) {
-				String host = node.address().replaceFirst(":\\d+$", "");
+				String host = node.host();
 				if (contains(subnet, host)) {
 					return "The network's subnet " + subnet + HOLDS_NODE + node.name() + " (" + host + "): " + this.self
 							+ " could not reach that node any more. Choose another one with --subnet";

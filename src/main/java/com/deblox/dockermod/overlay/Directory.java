@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
@@ -44,12 +43,12 @@ final class Directory {
 
 	/** Returns the other nodes that have a network, also lost ones. */
 	Set<NodeName> holders(LocalNetwork network) {
-		return this.resources.networks(network.name())
-			.stream()
-			.filter((entry) -> !entry.node().equals(self()) && entry.network() != null
-					&& entry.network().id().equals(network.id()))
-			.map(ResourceEntry::node)
-			.collect(Collectors.toSet());
+		return copies(network.name(), network.id()).keySet();
+	}
+
+	/** Whether another host had this host's slice of a network first. */
+	boolean isDuplicate(LocalNetwork network) {
+		return copies(network.name(), network.id()).containsValue(network.overlay());
 	}
 
 	/** Returns a network as each other node has it. */
@@ -81,8 +80,7 @@ final class Directory {
 			return Nodes.streamAddress(member);
 		}
 		Node node = (known == null) ? this.nodes.find(name) : null;
-		return (node != null) ? new InetSocketAddress(node.address().replaceFirst(":\\d+$", ""), ownAddress().getPort())
-				: known;
+		return (node != null) ? new InetSocketAddress(node.host(), ownAddress().getPort()) : known;
 	}
 
 	boolean isMember(NodeName name) {

@@ -61,7 +61,8 @@ final class Firewall {
 	private static List<String> arriving(Wiring wiring) {
 		String inner = "-p udp --dport " + Wiring.INNER_PORT;
 		String plain = "-p udp --dport " + Wiring.PLAIN_PORT;
-		String local = " -m addrtype --dst-type LOCAL";
+		// its sockets also get broadcasts
+		String local = " -m addrtype ! --dst-type UNICAST";
 		List<String> rules = new ArrayList<>(
 				List.of("-i " + Kernel.TUNNEL + " " + inner + local + " -j RETURN", "-i " + Kernel.TUNNEL + " -j DROP",
 						inner + local + " -j DROP", inner + " -d " + Wiring.TUNNEL_ADDRESSES + " -j DROP",

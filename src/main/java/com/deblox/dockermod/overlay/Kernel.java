@@ -27,9 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Brings the kernel into the state that the overlays need. The order keeps two promises:
- * no link is up without the firewall, and no rule stays without a link, by which the next
- * process finds the remains. For one thread.
+ * Brings the kernel into the state that the overlays need. No link is up before the
+ * firewall has its rules. For one thread.
  */
 final class Kernel {
 
@@ -42,8 +41,16 @@ final class Kernel {
 
 	private final WireGuardDevice tunnel = new WireGuardDevice(TUNNEL);
 
-	/** Whether a link of ours exists. It needs neither rights nor programs. */
-	static boolean hasLinks() {
+	/**
+	 * Whether an earlier process has left links that no bridge uses. Links in a bridge
+	 * can belong to another daemon.
+	 */
+	static boolean hasRemains() throws IOException {
+		return hasLinks() && links().valueStream().noneMatch((link) -> isOwn(link) && link.has("master"));
+	}
+
+	/** It needs neither rights nor programs. */
+	private static boolean hasLinks() {
 		try {
 			return OWN_LINK.matcher(Files.readString(Path.of("/proc/net/dev"), StandardCharsets.ISO_8859_1)).find();
 		}
@@ -66,15 +73,14 @@ final class Kernel {
 
 	/** Changes what differs. A network that fails does not stop the others. */
 	Result apply(Wiring wiring) throws IOException {
-		Map<String, JsonNode> links = links();
+		JsonNode all = links();
+		Map<String, JsonNode> links = new TreeMap<>();
+		all.valueStream().filter(Kernel::isOwn).forEach((link) -> links.put(link.path("ifname").asString(""), link));
 		Set<String> wanted = wiring.networks().stream().map(Kernel::linkOf).collect(Collectors.toSet());
 		List<String> unused = links.keySet()
 			.stream()
 			.filter((name) -> name.startsWith(VXLAN) && !wanted.contains(name))
 			.toList();
-		if (unused.stream().anyMatch((name) -> links.getOrDefault(name, MissingNode.getInstance()).has("master"))) {
-			throw new IOException("a link belongs to a network that the Docker engine did not list");
-		}
 		Map<String, String> failures = new HashMap<>();
 		for (Wiring.Network network : wiring.networks()) {
 			if (!links.containsKey(linkOf(network))) {
@@ -97,7 +103,19 @@ final class Kernel {
 				flood(network, forwarding);
 			});
 		}
-		return new Result(key, failures);
+		return new Result(key, failures, findDeserted(wiring, all));
+	}
+
+	private static Set<String> findDeserted(Wiring wiring, JsonNode links) {
+		Set<String> used = links.valueStream()
+			.filter((link) -> !isOwn(link))
+			.map((link) -> link.path("master").asString(""))
+			.collect(Collectors.toSet());
+		return wiring.networks()
+			.stream()
+			.filter((network) -> !used.contains(network.local().bridge()))
+			.map((network) -> network.local().id())
+			.collect(Collectors.toSet());
 	}
 
 	private static void attempt(Wiring.Network network, Map<String, String> failures, Step step) {
@@ -120,11 +138,12 @@ final class Kernel {
 		return VXLAN + network.local().id().substring(0, DockerFormat.SHORT_ID);
 	}
 
-	private static Map<String, JsonNode> links() throws IOException {
-		Map<String, JsonNode> links = new TreeMap<>();
-		json("ip", "-json", "link", "show").forEach((link) -> links.put(link.path("ifname").asString(""), link));
-		links.keySet().removeIf(OWN_LINK.asMatchPredicate().negate());
-		return links;
+	private static JsonNode links() throws IOException {
+		return json("ip", "-json", "link", "show");
+	}
+
+	private static boolean isOwn(JsonNode link) {
+		return OWN_LINK.matcher(link.path("ifname").asString("")).matches();
 	}
 
 	private static String addition(Wiring.Network network) {
@@ -217,8 +236,12 @@ final class Kernel {
 	 *
 	 * @param key the public key of this host, or an empty text if it has no tunnel
 	 * @param failures the reason for each network that has no link, by its id
+	 * @param deserted the ids of the networks whose bridges have no container
 	 */
-	record Result(String key, Map<String, String> failures) {
+	record Result(String key, Map<String, String> failures, Set<String> deserted) {
+
+		static final Result NONE = new Result("", Map.of(), Set.of());
+
 	}
 
 	/** A change for one network. */

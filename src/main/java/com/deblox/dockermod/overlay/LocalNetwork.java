@@ -1,6 +1,9 @@
 package com.deblox.dockermod.overlay;
 
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.networks.Overlay;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -11,20 +14,26 @@ import tools.jackson.databind.JsonNode;
  * @param name its name
  * @param idOfDaemon the id that the daemon gave it
  * @param mtu the size of its largest packet
+ * @param project its compose project, or an empty text
  * @param overlay its addresses
  */
-record LocalNetwork(String name, String idOfDaemon, int mtu, Overlay overlay) {
+record LocalNetwork(String name, String idOfDaemon, int mtu, String project, Overlay overlay) {
 
 	/** Reads a network of the daemon, or returns {@code null} if it is no overlay. */
 	static @Nullable LocalNetwork of(JsonNode network) {
 		Overlay overlay = Overlay.of(network);
-		// a node of an older version copies the label with the addresses of another host,
-		// or without any
-		if (overlay == null || !network.path("IPAM").findValuesAsString("Gateway").contains(overlay.gateway())) {
+		if (overlay == null) {
 			return null;
 		}
 		return new LocalNetwork(network.path("Name").asString(""), network.path("Id").asString(""),
-				network.path("Options").path(Overlay.MTU).asInt(overlay.mtu()), overlay);
+				network.path("Options").path(Overlay.MTU).asInt(overlay.mtu()), projectOf(network), overlay);
+	}
+
+	/** Returns the compose project of a network or a container, or an empty text. */
+	static String projectOf(JsonNode object) {
+		JsonNode labels = object.path("Labels");
+		return ContainerEntry.project(labels.path(Labels.PROJECT).asString(""),
+				labels.path(Caller.OWNER).asString(null));
 	}
 
 	String bridge() {

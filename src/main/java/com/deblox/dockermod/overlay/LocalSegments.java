@@ -70,6 +70,13 @@ final class LocalSegments implements EventListener {
 
 	private final AtomicBoolean isOutdated = new AtomicBoolean();
 
+	/** Containers that the daemon did not show. */
+	private final Set<String> failed = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean hasListFailed;
+
+	private volatile boolean isSubscribed;
+
 	LocalSegments(Engine daemon, Signal signal) {
 		this.daemon = daemon;
 		this.signal = signal;
@@ -127,9 +134,15 @@ final class LocalSegments implements EventListener {
 			.toList();
 	}
 
-	/** Reads all networks and their containers again, if events may be missing. */
-	void catchUp() {
-		if (!this.isOutdated.getAndSet(false)) {
+	/**
+	 * Reads all networks and their containers again, if events may be missing.
+	 * @param retries whether to repeat what has failed before
+	 */
+	void catchUp(boolean retries) {
+		if (retries) {
+			this.failed.forEach(this::refreshSoon);
+		}
+		if (!this.isOutdated.getAndSet(false) && !(retries && this.hasListFailed)) {
 			return;
 		}
 		try {
@@ -141,12 +154,22 @@ final class LocalSegments implements EventListener {
 				get(DockerPath.of("containers", "json").with("all", 1).with("filters", filters))
 					.forEach((container) -> ids.add(container.path("Id").asString("")));
 			}
-			ids.forEach(this::inspect);
+			ids.forEach(this::refreshSoon);
+			// the first report must have the names, but one container can hang
+			this.signal.await(() -> this.isLoaded || !isLate(), CALL_TIME);
 			this.isLoaded = true;
+			this.hasListFailed = false;
 		}
 		catch (EngineException ex) {
-			this.isOutdated.set(true);
-			throw ex;
+			logger.debug("The overlays of the daemon are unknown: {}", ex.getMessage());
+			this.hasListFailed = true;
+		}
+	}
+
+	/** A daemon that stops its containers as it ends does not report this any more. */
+	void forgetIfDaemonIsDown(String network) {
+		if (!this.isSubscribed) {
+			this.containers.values().removeIf((endpoints) -> endpoints.containsKey(network));
 		}
 	}
 
@@ -166,14 +189,17 @@ final class LocalSegments implements EventListener {
 		this.signal.send();
 	}
 
-	/** Asks the daemon for a container. After a failure, {@link #catchUp()} does. */
+	/**
+	 * Asks the daemon for a container. After a failure, {@link #catchUp} repeats this.
+	 */
 	void refresh(String id) {
 		try {
 			inspect(id);
+			this.failed.remove(id);
 		}
 		catch (EngineException ex) {
 			logger.debug("The names of the container {} follow later: {}", id, ex.getMessage());
-			this.isOutdated.set(true);
+			this.failed.add(id);
 		}
 	}
 
@@ -215,6 +241,7 @@ final class LocalSegments implements EventListener {
 
 	@Override
 	public void subscribed() {
+		this.isSubscribed = true;
 		missed();
 	}
 
@@ -259,6 +286,7 @@ final class LocalSegments implements EventListener {
 	@Override
 	public void broken(String reason) {
 		// the containers can outlive their daemon, so their names stay
+		this.isSubscribed = false;
 	}
 
 }

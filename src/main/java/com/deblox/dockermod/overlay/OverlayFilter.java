@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.ApiVersion;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.DockerPath;
@@ -190,6 +191,14 @@ public final class OverlayFilter implements EngineFilter {
 			.concat(Stream.of(spec.path("HostConfig").path("NetworkMode").asString("")),
 					spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames().stream())
 			.toList());
+		if (networks.isEmpty() && ApiVersion.connectsLater(request.path().version())) {
+			// the container can get its name servers only now
+			String project = LocalNetwork.projectOf(spec);
+			networks = this.local.networks()
+				.stream()
+				.filter((network) -> !project.isEmpty() && network.project().equals(project))
+				.toList();
+		}
 		if (networks.isEmpty()) {
 			return next.execute(request);
 		}

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Deadline;
@@ -59,11 +60,12 @@ final class Overlays implements AutoCloseable {
 
 	private volatile State state = new State(-1, null, Map.of());
 
-	private final Map<String, String> logged = new HashMap<>();
+	/** The number of repairs in a row that failed, by the id of the network. */
+	private final Map<String, Integer> failedRepairs = new HashMap<>();
 
 	private @Nullable Wiring applied;
 
-	private Kernel.Result result = new Kernel.Result("", Map.of());
+	private Kernel.Result result = Kernel.Result.NONE;
 
 	Overlays(LocalSegments local, Neighbours neighbours, Directory directory, Signal signal) {
 		this.local = local;
@@ -131,19 +133,14 @@ final class Overlays implements AutoCloseable {
 
 	private void update(long changes, boolean repairs) {
 		boolean isFirst = this.state.report() == null;
-		try {
-			this.local.catchUp();
-		}
-		catch (EngineException ex) {
-			// the neighbours go on while the daemon is down
-			if (isFirst) {
-				throw ex;
-			}
-		}
+		this.local.catchUp(repairs);
 		if (!this.local.isLoaded()) {
 			return;
 		}
-		List<LocalNetwork> networks = this.local.networks();
+		Map<Boolean, List<LocalNetwork>> isDuplicate = this.local.networks()
+			.stream()
+			.collect(Collectors.partitioningBy(this.directory::isDuplicate));
+		List<LocalNetwork> networks = isDuplicate.getOrDefault(false, List.of());
 		this.neighbours.update(networks);
 		if (isFirst) {
 			// a substitute answers until this node knows the names
@@ -155,12 +152,16 @@ final class Overlays implements AutoCloseable {
 				networks.stream().map(this::wire).toList());
 		if (repairs || !wiring.equals(this.applied)) {
 			apply(wiring);
+			this.result.deserted().forEach(this.local::forgetIfDaemonIsDown);
 			this.neighbours.store();
 		}
 		Map<String, String> failures = new HashMap<>(serve(networks));
 		failures.putAll(this.result.failures());
+		isDuplicate.getOrDefault(true, List.of())
+			.forEach((network) -> failures.put(network.id(), "the network " + network.name() + " has the addresses of "
+					+ "another host: at the Docker engine of this host, remove its containers and the network"));
 		if (repairs) {
-			log(networks, failures);
+			log(this.local.networks(), failures);
 		}
 		this.state = new State(changes,
 				Report.of(this.result.key(), wiring.networks().stream().map(this::segment).toList()), failures);
@@ -169,11 +170,10 @@ final class Overlays implements AutoCloseable {
 
 	/** A failure must last, because a network also fails while the daemon removes it. */
 	private void log(List<LocalNetwork> networks, Map<String, String> failures) {
-		this.logged.entrySet().retainAll(failures.entrySet());
+		this.failedRepairs.keySet().retainAll(failures.keySet());
 		for (LocalNetwork network : networks) {
 			String failure = failures.get(network.id());
-			if (failure != null && failure.equals(failures().get(network.id()))
-					&& this.logged.putIfAbsent(network.id(), failure) == null) {
+			if (failure != null && this.failedRepairs.merge(network.id(), 1, Integer::sum) == 2) {
 				logger.warn("The network {} does not work on this host, because {}", network.name(), failure);
 			}
 		}
@@ -199,18 +199,21 @@ final class Overlays implements AutoCloseable {
 	}
 
 	private void apply(Wiring wiring) {
-		boolean wasUnused = this.applied != null && this.applied.networks().isEmpty();
+		Wiring before = this.applied;
 		this.applied = wiring;
 		try {
-			this.result = (wiring.networks().isEmpty() && (wasUnused || !Kernel.hasLinks()))
-					? new Kernel.Result("", Map.of()) : this.kernel.apply(wiring);
+			boolean isUnused = wiring.networks().isEmpty()
+					&& ((before != null) ? before.networks().isEmpty() : !Kernel.hasRemains());
+			this.result = isUnused ? Kernel.Result.NONE : this.kernel.apply(wiring);
 		}
 		catch (IOException ex) {
 			logger.debug("The links of the overlays stay as they are", ex);
-			this.applied = wiring.networks().isEmpty() ? null : wiring;
-			this.result = new Kernel.Result(this.result.key(), wiring.networks()
-				.stream()
-				.collect(Collectors.toMap((network) -> network.local().id(), (network) -> Kernel.describe(ex))));
+			this.applied = wiring.networks().isEmpty() ? before : wiring;
+			this.result = new Kernel.Result(this.result.key(),
+					wiring.networks()
+						.stream()
+						.collect(Collectors.toMap((network) -> network.local().id(), (network) -> Kernel.describe(ex))),
+					Set.of());
 		}
 	}
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.engine.ApiVersion;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.index.ResourceEntry;
@@ -24,6 +25,8 @@ final class OverlayHostFilter implements PlacementFilter {
 
 	private final ContainerOrder order;
 
+	private final ResourceIndex resources;
+
 	private final DaemonQueries daemons;
 
 	/** The overlays of the order by name, as each of their hosts has them. */
@@ -33,6 +36,7 @@ final class OverlayHostFilter implements PlacementFilter {
 
 	OverlayHostFilter(ContainerOrder order, ResourceIndex resources, DaemonQueries daemons) {
 		this.order = order;
+		this.resources = resources;
 		this.daemons = daemons;
 		for (String network : order.networks()) {
 			Map<NodeName, Overlay> copies = resources.overlays(network);
@@ -50,7 +54,15 @@ final class OverlayHostFilter implements PlacementFilter {
 
 	/** Whether the order has networks, and all of them span hosts. */
 	boolean spansHosts() {
-		return !this.overlays.isEmpty() && networks().containsAll(this.order.networks());
+		return !this.overlays.isEmpty() && networks().containsAll(this.order.networks())
+				&& !(ApiVersion.connectsLater(this.order.version()) && hasProjectOtherNetworks());
+	}
+
+	private boolean hasProjectOtherNetworks() {
+		return !this.order.project().isEmpty() && this.resources.networks()
+			.stream()
+			.anyMatch((entry) -> entry.project().equals(this.order.project())
+					&& (entry.network() == null || entry.network().overlay() == null));
 	}
 
 	/**
@@ -120,6 +132,10 @@ final class OverlayHostFilter implements PlacementFilter {
 				Overlay overlay = copies.values().iterator().next();
 				String reason = (host != null) ? host.refuse(overlay) : "it did not answer, or runs an older DockerMod";
 				reason = (copies.size() >= overlay.slices()) ? "other hosts have all its addresses" : reason;
+				if (this.resources.nodes(ResourceEntry.Kind.NETWORK, network.getKey()).contains(node.name())
+						&& !this.resources.overlays(network.getKey()).containsKey(node.name())) {
+					reason = "it has another network of this name: remove that one at its Docker engine";
+				}
 				if (reason != null) {
 					return "it cannot have the network " + network.getKey() + ", because " + reason;
 				}

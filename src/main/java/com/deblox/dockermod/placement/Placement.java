@@ -264,7 +264,9 @@ public final class Placement implements MeterBinder {
 		ContainerEntry replaced = (original != null) ? original
 				: new Predecessor(order, this.index, this.properties, home).find();
 		boolean hasAffinity = rules.affinities().stream().anyMatch((affinity) -> !affinity.isSoft());
-		ProjectTies ties = ProjectTies.of(order, home, replaced, overlays, volumes, this.properties);
+		ProjectTies ties = (home != null && overlays.spansHosts())
+				? ProjectTies.of(order, home, replaced, chosen, volumes, this.properties)
+				: ProjectTies.toHome(home, replaced);
 		LocalityFilter locality = new LocalityFilter(order, hasAffinity ? allowed : chosen, allowed, this.index,
 				this.properties, (original != null) ? original : ties.replaced(), ties.home(),
 				(home == null) ? daemons.networks(remaining.nodes(), overlays.networks()) : Set.of());

@@ -2,6 +2,10 @@ package com.deblox.dockermod.placement;
 
 import java.util.List;
 
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
@@ -21,26 +25,38 @@ import org.jspecify.annotations.Nullable;
 record ProjectTies(@Nullable NodeName home, @Nullable ContainerEntry replaced, @Nullable ContainerEntry former,
 		SpreadStrategy.@Nullable Service service) {
 
+	/** Returns the ties of an order that cannot spread. */
+	static ProjectTies toHome(@Nullable NodeName home, @Nullable ContainerEntry replaced) {
+		return new ProjectTies(home, replaced, null, null);
+	}
+
 	/**
-	 * Finds the ties.
-	 * @param home the home of the project, or {@code null} if the order has none
+	 * Finds the ties of a container whose networks all span hosts.
+	 * @param home the home of the project
 	 * @param replaced the container whose name the order takes, or {@code null}
+	 * @param chosen the nodes that the rules of the client allow
 	 */
-	static ProjectTies of(ContainerOrder order, @Nullable NodeName home, @Nullable ContainerEntry replaced,
-			OverlayHostFilter overlays, VolumeFilter volumes, PlacementProperties properties) {
-		if (home == null || !overlays.spansHosts()) {
-			return new ProjectTies(home, replaced, null, null);
+	static ProjectTies of(ContainerOrder order, NodeName home, @Nullable ContainerEntry replaced, List<Node> chosen,
+			VolumeFilter volumes, PlacementProperties properties) {
+		String service = order.spec().path("Labels").path(Labels.SERVICE).asString("");
+		boolean needsHome = !order.hostPaths().stream().allMatch(properties::isShared)
+				|| !PortFilter.HostPort.fixed(order.spec()).isEmpty();
+		if (!needsHome && volumes.allowsAll()
+				&& order.networks().stream().allMatch((network) -> order.addressIn(network).isEmpty())) {
+			return new ProjectTies(null, null, replaced, new SpreadStrategy.Service(order.project(), service));
 		}
-		if (volumes.allowsAll() && order.hostPaths().stream().allMatch(properties::isShared)
-				&& PortFilter.HostPort.fixed(order.spec()).isEmpty()
-				&& overlays.networks().stream().allMatch((network) -> order.addressIn(network).isEmpty())) {
-			return new ProjectTies(null, null, replaced, new SpreadStrategy.Service(order.project(),
-					order.spec().path("Labels").path(Labels.SERVICE).asString("")));
+		if (replaced == null || replaced.files() == null || !replaced.files().stream().allMatch(properties::isShared)) {
+			return toHome(home, replaced);
 		}
 		// a service that gets its first folder or port comes home
-		boolean hadFiles = replaced != null
-				&& (replaced.files() == null || !replaced.files().stream().allMatch(properties::isShared));
-		return new ProjectTies(home, hadFiles ? replaced : null, null, null);
+		if (needsHome && !replaced.node().equals(home) && order.volumes().stream().anyMatch(DockerFormat::isId)
+				&& chosen.stream().anyMatch((node) -> node.name().equals(home))) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"The service " + service + " has anonymous volumes on " + replaced.node()
+							+ ", and now needs the files or ports of " + home + ": add constraint:node=="
+							+ replaced.node() + " to its environment, or give up their data with --renew-anon-volumes");
+		}
+		return toHome(home, null);
 	}
 
 	/** A changed service keeps its hosts, which have its image, if they can take it. */

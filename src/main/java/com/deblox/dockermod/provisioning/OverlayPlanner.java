@@ -96,7 +96,7 @@ public final class OverlayPlanner {
 		}
 		OverlaySpec chosen;
 		try {
-			chosen = OverlaySpec.of(spec);
+			chosen = OverlaySpec.of(spec, label.isEmpty() ? OverlayProperties.LENGTH : Overlay.LONGEST_PREFIX);
 		}
 		catch (EngineException ex) {
 			if (!label.isEmpty()) {
@@ -258,7 +258,7 @@ public final class OverlayPlanner {
 					hosts.put(response.node(), host);
 				}
 				else if (response instanceof NodeResponse.Answered && response.status() == 404) {
-					throw new EngineException(ErrorCode.CONFLICT, response.node(), response.node()
+					throw new EngineException(ErrorCode.NOT_SUPPORTED, response.node(), response.node()
 							+ " runs a version of DockerMod that knows no networks over hosts: upgrade it first");
 				}
 				else if (first.equals(response.node())) {
@@ -284,7 +284,7 @@ public final class OverlayPlanner {
 		List<Subnet> addresses() {
 			return this.nodes.allKnown()
 				.stream()
-				.map((node) -> Subnet.parse(node.address().replaceFirst(":\\d+$", "")))
+				.map((node) -> Subnet.parse(node.host()))
 				.filter(Objects::nonNull)
 				.toList();
 		}

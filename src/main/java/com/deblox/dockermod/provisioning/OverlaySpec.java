@@ -20,9 +20,10 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, String subne
 
 	/**
 	 * Reads a spec.
+	 * @param longestPrefix the length of the smallest range that it may have
 	 * @throws EngineException if such a network cannot span hosts
 	 */
-	static OverlaySpec of(JsonNode spec) {
+	static OverlaySpec of(JsonNode spec, int longestPrefix) {
 		check(Set.of("", "bridge").contains(spec.path("Driver").asString(""))
 				&& Set.of("", "default").contains(spec.path("IPAM").path("Driver").asString("")),
 				"only the driver bridge with Docker's own addresses can: remove the driver");
@@ -35,12 +36,12 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, String subne
 				"it needs a bridge with Docker's own name and an address: remove the option that prevents this");
 		OverlaySpec chosen = new OverlaySpec(null, null, "");
 		for (JsonNode config : spec.path("IPAM").path("Config")) {
-			chosen = chosen.with(config);
+			chosen = chosen.with(config, longestPrefix);
 		}
 		return chosen;
 	}
 
-	private OverlaySpec with(JsonNode config) {
+	private OverlaySpec with(JsonNode config, int longestPrefix) {
 		String text = config.path("Subnet").asString("");
 		if (text.contains(":")) {
 			check(Overlay.prefix6(text) != null && this.subnet6.isEmpty(),
@@ -56,8 +57,8 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, String subne
 		if (subnet == null || range == null || !subnet.contains(range) || this.subnet != null) {
 			throw refusal("it needs one IPv4 subnet that holds its range: write it as in 10.50.0.0/20");
 		}
-		check(range.length() <= Overlay.LONGEST_PREFIX, "the hosts cannot divide " + range + ": use a /"
-				+ Overlay.LONGEST_PREFIX + " at least, or let the node choose the subnet");
+		check(range.length() <= longestPrefix, "the hosts cannot divide " + range + ": use a /" + longestPrefix
+				+ " at least, or let the node choose the subnet");
 		String gateway = config.path("Gateway").asString("");
 		check(gateway.isEmpty() || gateway.equals(range.address(1)),
 				"each host is the gateway of its own containers: remove the gateway " + gateway);

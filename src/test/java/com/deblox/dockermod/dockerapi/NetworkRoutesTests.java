@@ -2,6 +2,7 @@ package com.deblox.dockermod.dockerapi;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -162,9 +163,11 @@ class NetworkRoutesTests {
 
 	private void loseNetwork() {
 		this.nodes.cluster.lose("c");
-		this.use.missing.add(new NetworkUse.MissingNetwork(
-				new NetworkDefinition("12ab", "net", "{\"Id\":\"12ab\",\"Name\":\"net\",\"Labels\":{\"tier\":\"1\"}}"),
-				Set.of(new NodeName("c"))));
+		this.use.missing
+			.add(new NetworkUse.MissingNetwork(
+					new NetworkDefinition("12ab", "net",
+							"{\"Id\":\"12ab\",\"Name\":\"net\",\"Labels\":{\"tier\":\"1\"}}", Instant.EPOCH, null),
+					Set.of(new NodeName("c"))));
 	}
 
 	@Test

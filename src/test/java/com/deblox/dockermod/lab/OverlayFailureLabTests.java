@@ -3,12 +3,14 @@ package com.deblox.dockermod.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.lab.OverlayLab.LABEL;
 import static com.deblox.dockermod.lab.OverlayLab.address;
@@ -73,14 +75,58 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
-	void networkComesBackAfterARebootAndARestartOfTheDaemon() {
+	void networkComesBackAfterARebootAndARestartOfTheDaemon() throws IOException {
 		breaks("kill-host", "node3");
-		lab.run("kill-engine", "node2");
+		// without live-restore, a daemon takes its containers along
+		Path settings = lab.folder().resolve("node2/daemon.json");
+		Files.writeString(settings,
+				Files.readString(settings).replace("\"live-restore\": true", "\"live-restore\": false"));
+		String daemon = Long.toString(lab.enginePid("node2"));
+		Lab.execute(List.of("kill", "-HUP", daemon));
+		await(30).until(() -> !lab.engine("node2").get("/info").json().path("LiveRestoreEnabled").asBoolean());
+		Lab.execute(List.of("kill", "-TERM", daemon));
+		await(60).until(() -> resolve("node1", "on-node1", "web").size() == 1);
+		await(60).until(() -> !Files.exists(Path.of("/proc", daemon, "fd", "1")));
 		lab.repair();
 		awaitWhole();
 		awaitPage("node2", "on-node2", "on-node3", "on-node3");
 		awaitPage("node3", "on-node3", "on-node1", "on-node1");
 		assertThat(resolve("node1", "on-node1", "on-node3")).containsExactly(address("on-node3"));
+	}
+
+	@Test
+	void strangersCannotSendPacketsIntoTheNetwork() {
+		String number = docker("network inspect -f {{.Id}} net").substring(0, 6);
+		// VXLAN, and a frame of an unknown type for everybody
+		String packet = "08000000" + number + "00" + "ffffffffffff" + "02aabbccddee" + "88b5" + "00".repeat(46);
+		String send = "perl -MSocket -e 'socket S, PF_INET, SOCK_DGRAM, 0; setsockopt S, SOL_SOCKET, SO_BROADCAST, 1; "
+				+ "for $to (@ARGV) { send S, pack(\"H*\", \"" + packet + "\"), 0, pack_sockaddr_in($_, inet_aton $to) "
+				+ "for 5703, 5704 }' " + node2.address() + " " + node2.address().replaceFirst("\\d+$", "255");
+		String drops = "iptables-save -c -t mangle | grep DROP | grep -o '^.[0-9]*' | tr -d [ | awk '{ n += $1 } END { print n }'";
+		// each repair of the rules sets their counters to 0
+		await(30).until(() -> Lab.execute(List.of("bash", "-c", send)).isEmpty()
+				&& Integer.parseInt(onHost("node2", drops)) >= 4);
+		assertThat(onHost("node2", "bridge fdb show")).doesNotContain("02:aa:bb:cc:dd:ee");
+		await(30).until(() -> {
+			onHost("node2", "iptables -t mangle -F");
+			Lab.execute(List.of("bash", "-c", send));
+			return onHost("node2", "bridge fdb show").contains("02:aa:bb:cc:dd:ee");
+		});
+	}
+
+	@Test
+	void hostThatGotTheSliceOfAnotherStaysOutside() {
+		docker("network create --label " + LABEL + " copied");
+		// as an older node does
+		ObjectNode copy = ((ObjectNode) lab.engine("node1").get("/networks/copied").json()).retain("Name", "Labels",
+				"IPAM");
+		assertThat(lab.engine("node3").post("/networks/create", copy.toString()).status()).isEqualTo(201);
+		// after the upgrade, the node reads its networks, as for each new overlay
+		done(lab.docker("node3", "network", "create", "--label", LABEL, "next"));
+		await(30).untilAsserted(() -> assertThat(findings())
+			.contains("On node3, the network copied has the addresses of another host"));
+		assertThat(OverlayLab.tried("create --network copied -e constraint:node==node3 busybox").output())
+			.contains("it has another network of this name");
 	}
 
 	@Test

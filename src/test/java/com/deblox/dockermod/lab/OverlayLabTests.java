@@ -89,6 +89,30 @@ class OverlayLabTests extends LabTests {
 	}
 
 	@Test
+	void anonymousVolumesKeepAServiceAwayFromHomeAndOlderClientsKeepMixedProjectsThere() throws IOException {
+		String project = """
+				services:
+				  app: {image: busybox, stop_signal: KILL, command: sleep 1000, scale: 3, volumes: [/data] %s}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""";
+		Files.writeString(this.folder.resolve("compose.yaml"), project.formatted(""));
+		compose("node1", "up -d app");
+		Files.writeString(this.folder.resolve("compose.yaml"), project.formatted(", ports: ['18082:80']"));
+		assertThat(lab.compose("node1", this.folder, "-p", "shop", "create", "app").output())
+			.contains("--renew-anon-volumes");
+		docker("network create --label com.docker.compose.project=shop local");
+		// such a client names one network, and connects the others later
+		String older = "env DOCKER_API_VERSION=1.41 docker run -d --stop-signal KILL -l com.docker.compose.project=shop ";
+		done(Docker.other(lab.socket("node2"),
+				(older + "--name one --network local busybox sleep 1000").split(" ", -1)));
+		done(Docker.other(lab.socket("node2"),
+				(older + "--name two --network shop_default busybox sleep 1000").split(" ", -1)));
+		docker("network connect shop_default one");
+		assertThat(hostsOfContainers()).containsEntry("one", "node1").containsEntry("two", "node1");
+		await(30).until(() -> resolve("node1", "one", "app").size() >= 2);
+	}
+
+	@Test
 	void networksAreIsolatedAsOnOneHost() {
 		docker("network create --label " + LABEL + " one");
 		docker("network create --label " + LABEL + " --internal two");

@@ -40,7 +40,7 @@ class ReportTests {
 
 	private static final Subnet SUBNET = Objects.requireNonNull(Subnet.parse("10.208.0.0/20"));
 
-	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370,
+	private static final LocalNetwork NETWORK = new LocalNetwork("shop", "cd".repeat(32), 1370, "",
 			new Overlay(ID, SUBNET, SUBNET, "", 0, true, 1370));
 
 	/** Nodes keep such lines, so every later version must read them. */
