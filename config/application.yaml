@@ -57,13 +57,16 @@
 #    folder: /srv/compose          # ./data of a new project from the web page is /srv/compose/NAME/data
 #    program: /usr/libexec/docker/cli-plugins/docker-compose
 #  placement:
-#    new-projects: asked-node      # least-loaded: for compose projects that mount no files of a host
+#    new-projects: asked-node      # least-loaded: for compose projects that mount no files of a host; spread: over all hosts
 #    shared-folders: [/mnt/shared] # folders that are the same on all hosts
 #    # labels of tools that look for their containers on this host only
 #    host-labels: [org.testcontainers, devcontainer, com.microsoft.developer.usvc-dev, com.supabase.cli, io.x-k8s.kind,
 #      app=k3d, k3d, created_by.minikube.sigs.k8s.io, name.minikube.sigs.k8s.io]
 #  networks:
 #    subnets: [198.18.0.0/15]      # for new networks, when the address pools of the daemon are used up
+#  overlay:                        # networks that span hosts: see docs/networks.md
+#    subnets: [10.208.0.0/12]
+#    encrypted: true               # false: without WireGuard, for a wire that you trust
 #  audit:
 #    exec-arguments: false         # true: the audit contains the arguments of exec
 #  bus:
