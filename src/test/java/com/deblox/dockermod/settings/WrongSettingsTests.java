@@ -64,8 +64,10 @@ class WrongSettingsTests {
 			dockermod.page.idle-limit | 1s | is 1s: use 1m to 365d
 			dockermod.page.session-limit | 366d | is 366d: use 1m to 365d
 			dockermod.networks.subnets | 10.1.2.0/25 | has '10.1.2.0/25': write a range of at least 256 IPv4 addresses, such as 10.100.0.0/16
+			dockermod.overlay.encrypted | some | is some: use true or false
+			dockermod.overlay.subnets | 10.1.2.0/24 | has '10.1.2.0/24': write a range of at least 4096 IPv4 addresses, such as 10.100.0.0/16
 			dockermod.placement.host-labels | =k3d | has '=k3d': use names of labels, or a name and a value, such as app=k3d
-			dockermod.placement.new-projects | anywhere | is anywhere: use asked-node or least-loaded
+			dockermod.placement.new-projects | anywhere | is anywhere: use asked-node or least-loaded or spread
 			dockermod.placement.shared-folders | data | has 'data': use absolute paths, such as /mnt/shared
 			dockermod.users.folders | /srv/../etc | has '/srv/../etc': use the absolute path of a folder, without a slash at its end
 			dockermod.users.registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
