@@ -41,8 +41,8 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
  * @param ports names the program that has a port
- * @param overlays makes the networks that span hosts, and puts containers into them.
- * It hides their aliases from the daemon, and shows them again in an inspect
+ * @param overlays makes the networks that span hosts, and puts containers into them. It
+ * hides their aliases from the daemon, and shows them again in an inspect
  * @param imageTags lets a tag mean the newest image of the cluster
  * @param imageIds gives an image the same id on all hosts
  * @param networkIds gives a network the same id on all hosts

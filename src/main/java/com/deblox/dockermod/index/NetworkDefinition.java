@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 
-import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.networks.Overlay;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
