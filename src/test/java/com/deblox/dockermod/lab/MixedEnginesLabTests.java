@@ -37,6 +37,7 @@ class MixedEnginesLabTests extends LabTests {
 
 	@Test
 	void overlaysSpanAllEnginesAlsoWhenAHostJoinsLater() {
+		OverlayLab.clear();
 		try {
 			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --ipv6 front");
 			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --internal back");

@@ -31,6 +31,7 @@ class OverlayFailureLabTests extends LabTests {
 
 	@BeforeEach
 	void spanHosts() {
+		OverlayLab.clear();
 		docker("network create --label " + LABEL + " net");
 		Lab.NODES.forEach((node) -> serve("on-" + node, node, "--network net --network-alias web --restart always"));
 		awaitPage("node1", "on-node1", "on-node2", "on-node2");
@@ -55,8 +56,8 @@ class OverlayFailureLabTests extends LabTests {
 		awaitWhole();
 		Files.writeString(folder.resolve("compose.yaml"),
 				"services: {app: {image: busybox, command: sleep 1000, stop_signal: KILL, scale: 3}}");
-		done(lab.compose("node2", folder, "-p", "plain", "up", "-d"));
-		assertThat(docker("inspect -f {{.Node.Name}} plain-app-1 plain-app-2 plain-app-3").lines())
+		done(lab.compose("node2", folder, "-p", "unlabelled", "up", "-d"));
+		assertThat(docker("inspect -f {{.Node.Name}} unlabelled-app-1 unlabelled-app-2 unlabelled-app-3").lines())
 			.containsExactlyInAnyOrderElementsOf(Lab.NODES);
 		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		lab.run("stop", "node2");

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -54,6 +55,8 @@ class OverlayLabTests extends LabTests {
 	@TempDir
 	private Path folder;
 
+	/** Other tests can leave networks of the same names. */
+	@BeforeEach
 	@AfterEach
 	void clear() {
 		OverlayLab.clear();
@@ -64,23 +67,22 @@ class OverlayLabTests extends LabTests {
 		Files.writeString(this.folder.resolve("compose.yaml"), PROJECT);
 		compose("node2", "up -d --scale web=6");
 		Map<String, String> hosts = hostsOfContainers();
-		assertThat(hosts).containsEntry("shop-db-1", "node2").containsEntry("shop-proxy-1", "node2");
+		assertThat(hosts).containsEntry("wide-db-1", "node2").containsEntry("wide-proxy-1", "node2");
 		List<String> replicas = hosts.keySet().stream().filter((name) -> name.contains("web")).toList();
-		assertThat(replicas.stream().map(hosts::get)).containsExactlyInAnyOrder("node1", "node1", "node2", "node2",
-				"node3", "node3");
+		assertThat(replicas.stream().map(hosts::get)).hasSize(6).containsAll(Lab.NODES);
 		List<String> addresses = replicas.stream().map(OverlayLab::address).toList();
 		for (String web : replicas) {
 			await(30).untilAsserted(() -> assertThat(resolve(hosts.getOrDefault(web, ""), web, "web"))
 				.containsExactlyInAnyOrderElementsOf(addresses));
 		}
 		String web = replicas.stream().filter((name) -> "node3".equals(hosts.get(name))).findFirst().orElseThrow();
-		for (String name : List.of("db", "store", "database", "shop-db-1", "db-host", "db.shop_default")) {
+		for (String name : List.of("db", "store", "database", "wide-db-1", "db-host", "db.wide_default")) {
 			awaitPage("node3", web, name, "db-host");
 		}
 		assertThat(done(in("node3", web, "wget -qO- http://db/large | wc -c"))).isEqualTo("3000000");
-		assertThat(done(in("node3", web, "nslookup " + address("shop-db-1")))).contains("shop-db-1.shop_default");
-		assertThat(docker("inspect shop-db-1")).contains("\"store\"").doesNotContain("dockermod-alias");
-		assertThat(docker("network inspect shop_default")).contains(hosts.keySet()).doesNotContain("dockermod.overlay");
+		assertThat(done(in("node3", web, "nslookup " + address("wide-db-1")))).contains("wide-db-1.wide_default");
+		assertThat(docker("inspect wide-db-1")).contains("\"store\"").doesNotContain("dockermod-alias");
+		assertThat(docker("network inspect wide_default")).contains(hosts.keySet()).doesNotContain("dockermod.overlay");
 		assertThat(compose("node3", "up -d --scale web=6")).doesNotContain("Creat", "creat", "WARN", "warn");
 		compose("node1", "up -d --scale web=6 --force-recreate --no-deps web");
 		assertThat(hostsOfContainers()).isEqualTo(hosts);
@@ -96,18 +98,18 @@ class OverlayLabTests extends LabTests {
 				networks: {default: {labels: {dockermod.placement: spread}}}
 				""";
 		Files.writeString(this.folder.resolve("compose.yaml"), project.formatted(""));
-		compose("node1", "up -d app");
+		done(lab.compose("node1", this.folder, "-p", "anon", "up", "-d"));
 		Files.writeString(this.folder.resolve("compose.yaml"), project.formatted(", ports: ['18082:80']"));
-		assertThat(lab.compose("node1", this.folder, "-p", "shop", "create", "app").output())
+		assertThat(lab.compose("node1", this.folder, "-p", "anon", "create", "app").output())
 			.contains("--renew-anon-volumes");
-		docker("network create --label com.docker.compose.project=shop local");
+		docker("network create --label com.docker.compose.project=anon local");
 		// such a client names one network, and connects the others later
-		String older = "env DOCKER_API_VERSION=1.41 docker run -d --stop-signal KILL -l com.docker.compose.project=shop ";
+		String older = "env DOCKER_API_VERSION=1.41 docker run -d --stop-signal KILL -l com.docker.compose.project=anon ";
 		done(Docker.other(lab.socket("node2"),
 				(older + "--name one --network local busybox sleep 1000").split(" ", -1)));
 		done(Docker.other(lab.socket("node2"),
-				(older + "--name two --network shop_default busybox sleep 1000").split(" ", -1)));
-		docker("network connect shop_default one");
+				(older + "--name two --network anon_default busybox sleep 1000").split(" ", -1)));
+		docker("network connect anon_default one");
 		assertThat(hostsOfContainers()).containsEntry("one", "node1").containsEntry("two", "node1");
 		await(30).until(() -> resolve("node1", "one", "app").size() >= 2);
 	}
@@ -182,7 +184,7 @@ class OverlayLabTests extends LabTests {
 	}
 
 	private String compose(String node, String words) {
-		return done(lab.compose(node, this.folder, ("-p shop " + words).split(" ", -1)));
+		return done(lab.compose(node, this.folder, ("-p wide " + words).split(" ", -1)));
 	}
 
 	private static Map<String, String> hostsOfContainers() {
