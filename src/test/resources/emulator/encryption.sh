@@ -113,13 +113,22 @@ traffic_outlasts_a_node() {
   check "the ping lost none of its $sent packets" test "$received" = "$sent"
 }
 
+# Without dmwg, the default route of a real host would take the packets to the wire. The lab has none, so a route replaces it.
 lost_tunnel_gets_a_new_key() {
-  local key
+  local key sender receiver
   key=$(key_of node2)
+  sender=$(netns_of_container node2 c2)
+  receiver=$(address_of_container node1 c1)
+  on node2 ip route add 240.0.0.0/4 via "$SUBNET.1"
+  cluster hang node2
   on node2 ip link delete dmwg
+  echo "$MARKER" | send "$sender" "$receiver" 9
+  expect "node2 drops the packets for the lost tunnel" has_dropped_leaving node2
+  cluster resume node2
   expect "traffic returns after node2 lost dmwg" both_fetch
   check "node2 has a new key" test "$(key_of node2)" != "$key"
   check "node1 has the new key as its only peer" test "$(on node1 wg show dmwg peers)" = "$(key_of node2)"
+  expect "the nodes see each other" all_see_each_other
 }
 
 wire_shows_no_plain_text() {
@@ -149,7 +158,8 @@ plain_packets_are_dropped() {
   host=$(address_of node2)
   tunnel=$((${host%%.*} | 240)).${host#*.}
   in_switch route add "$tunnel" via "$host"
-  ways=("switch-to-host $stranger $host" "switch-to-tunnel-address $stranger $tunnel"
+  in_switch route add 224.0.0.1 dev bridge
+  ways=("switch-to-host $stranger $host" "switch-to-tunnel-address $stranger $tunnel" "switch-to-multicast $stranger 224.0.0.1"
     "container-to-own-host $outsider2 $host" "container-to-own-tunnel-address $outsider2 $tunnel"
     "container-to-other-host $outsider1 $host" "container-to-other-tunnel-address $outsider1 $tunnel")
   capture container "$(netns_of_container node2 c2)" eth0
@@ -273,6 +283,10 @@ arrives_without_rules() {
   on node2 iptables-nft -t mangle -F DOCKERMOD-PREROUTING
   send_vxlan open "$1"
   return 1
+}
+
+has_dropped_leaving() {
+  [[ $(on "$1" iptables-nft -t mangle -v -S DOCKERMOD-POSTROUTING) == *' -c '[1-9]* ]]
 }
 
 both_have_rules() {
