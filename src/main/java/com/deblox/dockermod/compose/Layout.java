@@ -16,15 +16,19 @@ import tools.jackson.databind.JsonNode;
  * project. Empty if the folder has none
  * @param envFiles the files that this person gave to {@code --env-file}
  */
-record Layout(String folder, List<String> composeFiles, List<String> envFiles) {
+public record Layout(String folder, List<String> composeFiles, List<String> envFiles) {
 
 	/** Returns the layout of a project whose files are not on its host. */
 	static Layout of(String folder) {
 		return new Layout(Path.of(folder).normalize().toString(), List.of(), List.of());
 	}
 
-	/** Reads the labels of a container. Returns {@code null} if they name no folder. */
-	static @Nullable Layout ofLabels(JsonNode labels) {
+	/**
+	 * Reads the labels of a container.
+	 * @param labels the labels
+	 * @return the layout, or {@code null} if they name no folder
+	 */
+	public static @Nullable Layout ofLabels(JsonNode labels) {
 		Path folder = Path.of(labels.path(Labels.PROJECT + ".working_dir").asString("")).normalize();
 		return !folder.isAbsolute() ? null
 				: new Layout(folder.toString(), names(labels.path(Labels.PROJECT + ".config_files"), folder),
@@ -39,7 +43,7 @@ record Layout(String folder, List<String> composeFiles, List<String> envFiles) {
 			.toList();
 	}
 
-	boolean hasFilesOnHost() {
+	public boolean hasFilesOnHost() {
 		return !this.composeFiles.isEmpty();
 	}
 

@@ -120,6 +120,24 @@ public final class Projects {
 		}
 	}
 
+	/**
+	 * Lets the files of a project follow it to its new home.
+	 * @param project the project, as the index names it
+	 * @param from its former home
+	 * @param to its new home
+	 */
+	public void moved(String project, NodeName from, NodeName to) {
+		int slash = project.indexOf('/');
+		String name = project.substring(slash + 1);
+		Project old = new Project(name, project.substring(0, Math.max(0, slash)), from.value());
+		StoredProject stored = this.store.find(old);
+		if (stored != null) {
+			Caller by = new Caller(stored.by());
+			this.store.put(new Project(name, old.owner(), to.value()), stored.layout(), stored.files(), by);
+			this.store.put(old, stored.layout(), Map.of(), by);
+		}
+	}
+
 	private Project find(Target target) {
 		this.rights.checkUse(target.context(), USE);
 		Caller caller = target.context().caller();

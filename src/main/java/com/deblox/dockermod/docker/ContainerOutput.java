@@ -48,7 +48,7 @@ public final class ContainerOutput {
 	 * @param in the body of the daemon's response
 	 * @param terminal whether the container has a terminal
 	 */
-	ContainerOutput(InputStream in, boolean terminal) {
+	public ContainerOutput(InputStream in, boolean terminal) {
 		this.in = in;
 		this.plain = terminal;
 	}
@@ -69,10 +69,12 @@ public final class ContainerOutput {
 	}
 
 	/**
-	 * Waits for the next bytes, and gives them to the sink. Returns {@code false} at the
-	 * end.
+	 * Waits for the next bytes.
+	 * @param sink takes them
+	 * @return {@code false} at the end
+	 * @throws IOException if the output breaks off
 	 */
-	boolean next(Sink sink) throws IOException {
+	public boolean next(Sink sink) throws IOException {
 		if (this.plain) {
 			int read = this.in.read(this.buffer);
 			if (read > 0) {

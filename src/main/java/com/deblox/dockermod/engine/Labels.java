@@ -45,6 +45,15 @@ public final class Labels {
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 
+	/** The journal of a move from this host, as JSON. */
+	public static final String MOVE = "dockermod.move";
+
+	/** The id of the move or backup for which a node has made a container or a volume. */
+	public static final String HELPER = "dockermod.helper";
+
+	/** The name of the project, container or volume whose move has left this volume. */
+	public static final String MOVED = "dockermod.moved";
+
 	private Labels() {
 	}
 

@@ -1,8 +1,8 @@
 package com.deblox.dockermod.engine;
 
 /**
- * The names of the two containers during a recreation. They show how far it came, also
- * after a crash.
+ * The names of the two containers during a recreation or a move. They show how far it
+ * came, also after a crash.
  */
 public enum TemporaryName {
 
@@ -13,7 +13,10 @@ public enum TemporaryName {
 	OLD(".dockermod-old"),
 
 	/** The old container, when only its removal is left. */
-	DONE(".dockermod-done");
+	DONE(".dockermod-done"),
+
+	/** The old container of a move, from its stop until its removal. */
+	MOVED(".dockermod-moved");
 
 	private final String suffix;
 

@@ -11,6 +11,7 @@ import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.index.IndexFilter;
 import com.deblox.dockermod.measures.MeasuresFilter;
 import com.deblox.dockermod.measures.TakenPorts;
+import com.deblox.dockermod.moves.MoveFilter;
 import com.deblox.dockermod.networks.NetworkGuardFilter;
 import com.deblox.dockermod.networks.NetworkIdFilter;
 import com.deblox.dockermod.networks.SubnetFilter;
@@ -25,12 +26,14 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code overlays},
  * {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first three turn one request into several, which must
- * all pass {@code rights}. {@code rights} comes before the filters that ask the daemon or
+ * The reasons for the order: the first four turn one request into several, which must all
+ * pass {@code rights}. {@code rights} comes before the filters that ask the daemon or
  * change a request, so that none of them works for a caller who may not ask. The ids come
  * late, because all filters before them work with the ids of the cluster, and only the
  * daemon with its own.
  *
+ * @param moves runs moves and backups for administrators, and freezes the containers that
+ * move
  * @param compose runs compose, whose requests come back with the rights of its caller
  * @param recreation replaces a container. The requests that it sends pass the others
  * @param files lists, reads and writes files. Its requests pass the others, too
@@ -50,14 +53,14 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if
  * {@code subnets} or the daemon chose it
  */
-record HostFilters(ComposeFilter compose, RecreationFilter recreation, FilesFilter files, IndexFilter index,
-		RightsFilter rights, MeasuresFilter measures, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
-		ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets,
-		NetworkGuardFilter networkGuard) {
+record HostFilters(MoveFilter moves, ComposeFilter compose, RecreationFilter recreation, FilesFilter files,
+		IndexFilter index, RightsFilter rights, MeasuresFilter measures, FailedStarts starts, TakenPorts ports,
+		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
+		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.compose, this.recreation, this.files, this.index, this.rights, this.measures, this.starts,
-				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+		return List.of(this.moves, this.compose, this.recreation, this.files, this.index, this.rights, this.measures,
+				this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
 				this.networkGuard);
 	}
 

@@ -156,6 +156,21 @@ public final class ResourceIndex {
 	}
 
 	/**
+	 * Finds the nodes with volumes of the compose projects of a name, whoever owns them.
+	 * @param name the name
+	 * @return the nodes
+	 */
+	public Set<NodeName> nodesOfVolumesOfAnyOwner(String name) {
+		return this.map.all()
+			.values()
+			.stream()
+			.filter((entry) -> entry.kind() == ResourceEntry.Kind.VOLUME
+					&& entry.project().equals(ContainerEntry.project(name, entry.owner())))
+			.map(ResourceEntry::node)
+			.collect(Collectors.toSet());
+	}
+
+	/**
 	 * Finds the nodes that had volumes of a compose project until a short time ago, while
 	 * other nodes had some, too.
 	 * @param project the name of the project

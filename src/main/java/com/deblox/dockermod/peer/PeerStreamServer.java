@@ -205,6 +205,9 @@ public final class PeerStreamServer implements ShutdownParticipant {
 		boolean taken = true;
 		for (int read = in.read(bytes); read >= 0; read = in.read(bytes)) {
 			taken = taken && write(duplex, bytes, read);
+			if (read == SMALL) {
+				bytes = new byte[LARGE];
+			}
 		}
 		if (taken) {
 			duplex.shutdownOutput();

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.placement;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -75,13 +76,15 @@ final class ComposeProjects {
 		if (homes.isEmpty()) {
 			homes.addAll(this.resources.nodesOfNetworks(project));
 		}
-		if (!homes.isEmpty()) {
-			// a client that removed its own copy must not get another one
-			Stream
-				.concat(this.containers.formerHomes(project).stream(),
-						this.resources.formerNodesOfVolumes(project).stream())
-				.filter((home) -> this.nodes.find(home) != null)
-				.forEach(homes::add);
+		List<NodeName> former = Stream
+			.concat(this.containers.formerHomes(project).stream(),
+					this.resources.formerNodesOfVolumes(project).stream())
+			.filter((home) -> !homes.contains(home) && this.nodes.find(home) != null)
+			.toList();
+		// a client that removed its own copy must not get another one, unless a move took
+		// it
+		if (!homes.isEmpty() && !former.isEmpty() && !this.claims.isMoved(project)) {
+			homes.addAll(former);
 		}
 		return homes;
 	}

@@ -55,8 +55,12 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 		hostLabels = List.copyOf(hostLabels);
 	}
 
-	/** Whether a folder or file of a host is the same on all hosts. */
-	boolean isShared(String path) {
+	/**
+	 * Tells whether a folder or file of a host is the same on all hosts.
+	 * @param path its path
+	 * @return {@code true} if it is shared
+	 */
+	public boolean isShared(String path) {
 		return isIn(path, SAME_EVERYWHERE) || isIn(path, this.sharedFolders);
 	}
 

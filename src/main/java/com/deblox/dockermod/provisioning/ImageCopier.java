@@ -91,6 +91,22 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 		}));
 	}
 
+	/**
+	 * Copies an image, and throws if that fails.
+	 * @param image its name or id
+	 * @param source the node that has it
+	 * @param target the node that needs it
+	 * @param context the request that needs it
+	 * @return the name or id by which the target knows the copy
+	 */
+	public String bring(String image, NodeName source, NodeName target, RequestContext context) {
+		Copy copy = copy(image, source, target, context);
+		if (copy.failure() != null) {
+			throw copy.failure();
+		}
+		return Objects.requireNonNullElse(copy.id(), image);
+	}
+
 	private Copy run(String image, NodeName source, NodeName target, RequestContext context) {
 		String failed = "The image " + image + " could not be copied from " + source + " to " + target + ": ";
 		try {

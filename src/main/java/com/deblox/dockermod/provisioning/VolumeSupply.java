@@ -52,8 +52,12 @@ public record VolumeSupply(ResourceIndex resources, FanOut fanOut, OperationDead
 		}
 	}
 
-	/** Describes a volume for another daemon. */
-	private static ObjectNode spec(JsonNode shown) {
+	/**
+	 * Describes a volume for another daemon.
+	 * @param shown the inspected volume
+	 * @return its spec
+	 */
+	public static ObjectNode spec(JsonNode shown) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("Name", shown.path("Name"));
 		spec.set("Driver", shown.path("Driver"));

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.docker.LogReader;
 import com.deblox.dockermod.engine.ApiVersion;
@@ -25,10 +26,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The containers of this host, for one caller. Each method waits for the daemon, and
+ * The containers of one host, for one caller. Each method waits for the daemon, and
  * throws a {@link DaemonError} if the daemon refuses.
  */
-final class Containers {
+public final class Containers {
 
 	/**
 	 * In later versions, daemons ignore the address of the network card in the place
@@ -51,7 +52,7 @@ final class Containers {
 
 	private final Sleeper sleeper;
 
-	Containers(Engine engine, RequestContext context) {
+	public Containers(Engine engine, RequestContext context) {
 		this(engine, context, Thread::sleep);
 	}
 
@@ -61,8 +62,11 @@ final class Containers {
 		this.sleeper = sleeper;
 	}
 
-	/** Waits until a container can have another state. */
-	void pause(Duration time) {
+	/**
+	 * Waits until a container can have another state.
+	 * @param time the time
+	 */
+	public void pause(Duration time) {
 		try {
 			this.sleeper.sleep(time);
 		}
@@ -72,43 +76,51 @@ final class Containers {
 		}
 	}
 
-	RequestContext context() {
+	public RequestContext context() {
 		return this.context;
 	}
 
-	JsonNode inspect(String reference) {
+	public JsonNode inspect(String reference) {
 		return get(DockerPath.of("containers", reference, "json"));
 	}
 
-	/** Returns the container, or {@code null} if there is none. */
-	@Nullable JsonNode find(String reference) {
-		try {
-			return inspect(reference);
-		}
-		catch (DaemonError ex) {
-			if (ex.status() == NOT_FOUND) {
-				return null;
-			}
-			throw ex;
-		}
+	/**
+	 * Inspects a container that may be missing.
+	 * @param reference its id or name
+	 * @return the container, or {@code null} if there is none
+	 */
+	public @Nullable JsonNode find(String reference) {
+		return executeIfFound("GET", DockerPath.of("containers", reference, "json"));
 	}
 
-	/** Returns all containers as the daemon lists them. */
-	JsonNode list() {
+	/**
+	 * Lists all containers.
+	 * @return the rows of the daemon
+	 */
+	public JsonNode list() {
 		return get(DockerPath.of("containers", "json").with("all", 1));
 	}
 
-	/** Returns the files that differ from those of the image. */
-	JsonNode changes(String id) {
+	/**
+	 * Lists the files that differ from those of the image.
+	 * @param id the container
+	 * @return the rows of the daemon
+	 */
+	public JsonNode changes(String id) {
 		return get(DockerPath.of("containers", id, "changes"));
 	}
 
-	JsonNode image(String reference) {
+	public JsonNode image(String reference) {
 		return get(DockerPath.of("images", reference, "json"));
 	}
 
-	/** Returns the id of the new container. */
-	String create(String name, ObjectNode spec) {
+	/**
+	 * Creates a container.
+	 * @param name its name
+	 * @param spec its spec
+	 * @return its id
+	 */
+	public String create(String name, ObjectNode spec) {
 		return execute("POST", DockerPath.of("containers", "create").with("name", name), spec, TIME).path("Id")
 			.asString("");
 	}
@@ -119,16 +131,19 @@ final class Containers {
 		execute("POST", DockerPath.of("networks", network, "connect"), body, TIME);
 	}
 
-	void start(String id) {
+	public void start(String id) {
 		execute("POST", DockerPath.of("containers", id, "start"), null, TIME);
 	}
 
-	void restart(String id) {
+	public void restart(String id) {
 		execute("POST", DockerPath.of("containers", id, "restart"), null, TIME.plus(stopTime(inspect(id))));
 	}
 
-	/** Stops a container as its own settings demand. */
-	void stop(JsonNode container) {
+	/**
+	 * Stops a container as its own settings demand.
+	 * @param container the inspected container
+	 */
+	public void stop(JsonNode container) {
 		execute("POST", DockerPath.of("containers", idOf(container), "stop"), null, TIME.plus(stopTime(container)));
 	}
 
@@ -138,11 +153,11 @@ final class Containers {
 		return (seconds < 0) ? Duration.ofDays(1) : Duration.ofSeconds(seconds);
 	}
 
-	void rename(String id, String name) {
+	public void rename(String id, String name) {
 		execute("POST", DockerPath.of("containers", id, "rename").with("name", name), null, TIME);
 	}
 
-	void setRestartPolicy(String id, JsonNode policy) {
+	public void setRestartPolicy(String id, JsonNode policy) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		body.set("RestartPolicy", policy);
 		execute("POST", DockerPath.of("containers", id, "update"), body, TIME);
@@ -150,18 +165,12 @@ final class Containers {
 
 	/**
 	 * Removes a container, also if it runs.
+	 * @param id the container
 	 * @param withVolumes whether to remove the volumes that only this container knows
 	 */
-	void remove(String id, boolean withVolumes) {
+	public void remove(String id, boolean withVolumes) {
 		DockerPath path = DockerPath.of("containers", id).with("force", 1);
-		try {
-			execute("DELETE", withVolumes ? path.with("v", 1) : path, null, TIME);
-		}
-		catch (DaemonError ex) {
-			if (ex.status() != NOT_FOUND) {
-				throw ex;
-			}
-		}
+		executeIfFound("DELETE", withVolumes ? path.with("v", 1) : path);
 	}
 
 	/** Returns the last lines that a container wrote, as far as its daemon has them. */
@@ -204,6 +213,22 @@ final class Containers {
 		}
 	}
 
+	public @Nullable JsonNode executeIfFound(String method, DockerPath path) {
+		try {
+			return execute(method, path, null);
+		}
+		catch (DaemonError ex) {
+			if (ex.status() == NOT_FOUND) {
+				return null;
+			}
+			throw ex;
+		}
+	}
+
+	public JsonNode execute(String method, DockerPath path, @Nullable JsonNode body) {
+		return execute(method, path, body, TIME);
+	}
+
 	private JsonNode get(DockerPath path) {
 		return execute("GET", path, null, TIME);
 	}
@@ -227,12 +252,21 @@ final class Containers {
 		return EngineRequest.of(method, path.withVersion(VERSION), this.context, Deadline.in(time));
 	}
 
-	static String idOf(JsonNode container) {
+	public static String idOf(JsonNode container) {
 		return container.path("Id").asString("");
 	}
 
-	static String nameOf(JsonNode container) {
-		return DockerFormat.withoutSlash(container.path("Name").asString(""));
+	/**
+	 * Reads a name. The further names of a listed container are the links of others.
+	 * @param container an inspected or listed container, a volume or a network
+	 * @return its name
+	 */
+	public static String nameOf(JsonNode container) {
+		return Stream.concat(Stream.of(container.path("Name")), container.path("Names").valueStream())
+			.map((name) -> DockerFormat.withoutSlash(name.asString("")))
+			.filter((name) -> !name.isEmpty() && !name.contains("/"))
+			.findFirst()
+			.orElse("");
 	}
 
 	/**

@@ -8,11 +8,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeResponse;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * secrets. No setting of the container names them. Only copied files have a time in whole
  * seconds, so they can be told from those that the container wrote.
  */
-final class CopiedFiles {
+public final class CopiedFiles {
 
 	/**
 	 * Limits the time for a container with many changed files. Those in the highest
@@ -43,6 +45,8 @@ final class CopiedFiles {
 
 	private static final int NAME = 100;
 
+	private static final int TIME = 136;
+
 	private static final int CHECKSUM = 148;
 
 	private static final int CHECKSUM_LENGTH = 8;
@@ -51,37 +55,62 @@ final class CopiedFiles {
 
 	private final Containers containers;
 
-	CopiedFiles(Containers containers) {
+	public CopiedFiles(Containers containers) {
 		this.containers = containers;
 	}
 
-	/** Copies the files from an inspected container into a new one. */
-	void copy(JsonNode from, String to) {
-		if (!from.path("Config").path("Labels").has(Labels.PROJECT)) {
-			return;
+	/**
+	 * Finds the files.
+	 * @param container an inspected container
+	 * @return their paths
+	 */
+	public List<String> find(JsonNode container) {
+		if (!container.path("Config").path("Labels").has(Labels.PROJECT)) {
+			return List.of();
 		}
-		String id = Containers.idOf(from);
-		Instant created = OffsetDateTime.parse(from.path("Created").asString("")).toInstant();
-		this.containers.changes(id)
+		String id = Containers.idOf(container);
+		Instant created = createdOf(container);
+		return this.containers.changes(id)
 			.valueStream()
 			.filter((change) -> change.path("Kind").asInt() != REMOVED)
 			.map((change) -> change.path("Path").asString(""))
 			.sorted(Comparator.comparingLong((path) -> path.chars().filter((character) -> character == '/').count()))
 			.limit(MOST)
 			.filter((path) -> isCopied(id, path, created))
-			.forEach((path) -> copy(id, path, to));
+			.toList();
+	}
+
+	private static Instant createdOf(JsonNode container) {
+		return OffsetDateTime.parse(container.path("Created").asString("")).toInstant();
+	}
+
+	/**
+	 * Tells whether a container has a path that is no folder.
+	 * @param id the container
+	 * @param path the path
+	 * @return {@code true} for a file or a link
+	 */
+	public boolean isFile(String id, String path) {
+		return statOfFile(id, path) != null;
+	}
+
+	private @Nullable JsonNode statOfFile(String id, String path) {
+		try (EngineResponse response = this.containers.open("HEAD", archive(id, path))) {
+			String stat = response.header(STAT);
+			JsonNode file = (response.isError() || stat == null) ? null
+					: JsonMapper.shared().readTree(Base64.getDecoder().decode(stat));
+			return (file != null && (file.path("mode").asLong() & FOLDER) == 0) ? file : null;
+		}
 	}
 
 	private boolean isCopied(String id, String path, Instant created) {
-		try (EngineResponse response = this.containers.open("HEAD", archive(id, path))) {
-			String stat = response.header(STAT);
-			if (response.isError() || stat == null) {
-				return false;
-			}
-			JsonNode file = JsonMapper.shared().readTree(Base64.getDecoder().decode(stat));
+		JsonNode file = statOfFile(id, path);
+		if (file == null) {
+			return false;
+		}
+		try {
 			Instant changed = OffsetDateTime.parse(file.path("mtime").asString("")).toInstant();
-			return (file.path("mode").asLong() & FOLDER) == 0 && file.path("size").asLong() < LONGEST
-					&& changed.truncatedTo(ChronoUnit.SECONDS).equals(changed)
+			return file.path("size").asLong() < LONGEST && changed.truncatedTo(ChronoUnit.SECONDS).equals(changed)
 					&& !changed.isBefore(created.minusSeconds(1));
 		}
 		catch (DateTimeParseException ex) {
@@ -93,24 +122,35 @@ final class CopiedFiles {
 		return DockerPath.of("containers", id, "archive").with("path", path);
 	}
 
-	private void copy(String id, String path, String to) {
-		byte[] archive;
-		try (EngineResponse response = this.containers.open("GET", archive(id, path))) {
-			if (response.isError()) {
-				throw new DaemonError(NodeResponse.Answered.of(response));
+	/**
+	 * Copies files into a new container. They get its time, so that they count as copied
+	 * there, too.
+	 * @param id the old container
+	 * @param paths its files
+	 * @param target the containers of the host of the new one
+	 * @param to the new container
+	 */
+	public void copy(String id, List<String> paths, Containers target, String to) {
+		Instant created = paths.isEmpty() ? Instant.EPOCH : createdOf(target.inspect(to));
+		for (String path : paths) {
+			byte[] archive;
+			try (EngineResponse response = this.containers.open("GET", archive(id, path))) {
+				if (response.isError()) {
+					throw new DaemonError(NodeResponse.Answered.of(response));
+				}
+				archive = response.takeBody();
 			}
-			archive = response.takeBody();
+			boolean hasPath = rename(archive, path.substring(1), created);
+			target.upload(to, hasPath ? "/" : path.substring(0, path.lastIndexOf('/') + 1), archive);
 		}
-		String folder = rename(archive, path.substring(1)) ? "/" : path.substring(0, path.lastIndexOf('/') + 1);
-		this.containers.upload(to, folder, archive);
 	}
 
 	/**
 	 * Gives the only file of an archive its whole path, so that the daemon creates the
-	 * folders.
+	 * folders, and a new time.
 	 * @return {@code false} if the archive is not so simple
 	 */
-	static boolean rename(byte[] archive, String path) {
+	static boolean rename(byte[] archive, String path, Instant time) {
 		byte[] name = path.getBytes(StandardCharsets.UTF_8);
 		boolean isFile = archive.length > HEADER && (archive[TYPE] == '0' || archive[TYPE] == 0);
 		if (name.length >= NAME || !isFile) {
@@ -118,6 +158,8 @@ final class CopiedFiles {
 		}
 		Arrays.fill(archive, 0, NAME, (byte) 0);
 		System.arraycopy(name, 0, archive, 0, name.length);
+		byte[] seconds = String.format("%011o\0", time.getEpochSecond()).getBytes(StandardCharsets.US_ASCII);
+		System.arraycopy(seconds, 0, archive, TIME, seconds.length);
 		Arrays.fill(archive, CHECKSUM, CHECKSUM + CHECKSUM_LENGTH, (byte) ' ');
 		int sum = 0;
 		for (int i = 0; i < HEADER; i++) {

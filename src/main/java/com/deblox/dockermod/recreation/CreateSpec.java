@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * image and those of its user mixed. This class leaves out those of the image, so that a
  * newer image brings its own. A value that is equal in both counts as the image's.
  */
-final class CreateSpec {
+public final class CreateSpec {
 
 	private static final String ENTRYPOINT = "Entrypoint";
 
@@ -55,7 +55,7 @@ final class CreateSpec {
 	 * @param container the inspected container
 	 * @param image its image, as inspected
 	 */
-	static ObjectNode of(JsonNode container, JsonNode image) {
+	public static ObjectNode of(JsonNode container, JsonNode image) {
 		return new CreateSpec(container, image).write();
 	}
 

@@ -12,10 +12,14 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param others the endpoints by the names of their networks
  */
-record Endpoints(ObjectNode others) {
+public record Endpoints(ObjectNode others) {
 
-	/** Leaves only the first network in a spec. */
-	static Endpoints takeFrom(ObjectNode spec) {
+	/**
+	 * Leaves only the first network in a spec.
+	 * @param spec the spec
+	 * @return the other networks
+	 */
+	public static Endpoints takeFrom(ObjectNode spec) {
 		ObjectNode others = JsonNodeFactory.instance.objectNode();
 		if (spec.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints) {
 			String mode = spec.path("HostConfig").path("NetworkMode").asString("");
@@ -33,7 +37,7 @@ record Endpoints(ObjectNode others) {
 		return new Endpoints(others);
 	}
 
-	void connectOthers(String container, Containers containers) {
+	public void connectOthers(String container, Containers containers) {
 		this.others.properties()
 			.forEach((endpoint) -> containers.connect(container, endpoint.getKey(), endpoint.getValue()));
 	}

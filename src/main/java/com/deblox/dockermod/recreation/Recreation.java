@@ -121,7 +121,8 @@ final class Recreation {
 		String id = this.containers.create(TemporaryName.NEW.of(record.name()), spec);
 		try {
 			endpoints.connectOthers(id, this.containers);
-			new CopiedFiles(this.containers).copy(old, id);
+			CopiedFiles files = new CopiedFiles(this.containers);
+			files.copy(Containers.idOf(old), files.find(old), this.containers, id);
 			return new Pair(id, record);
 		}
 		catch (RuntimeException ex) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.TemporaryName;
 import org.slf4j.Logger;
@@ -48,20 +47,21 @@ final class Repair {
 		JsonNode list = this.containers.list();
 		// the label stays for ever, but one of an interrupted pair has a temporary name
 		Set<String> interrupted = list.valueStream()
-			.map(Repair::nameOf)
+			.map(Containers::nameOf)
 			.filter((name) -> !TemporaryName.original(name).equals(name))
 			.map(TemporaryName::original)
 			.collect(Collectors.toSet());
 		for (JsonNode row : list) {
-			if (row.path("Labels").has(Labels.REPLACES) && interrupted.contains(TemporaryName.original(nameOf(row)))) {
-				attempt(() -> repair(idOf(row), paired, locks), errors);
+			if (row.path("Labels").has(Labels.REPLACES)
+					&& interrupted.contains(TemporaryName.original(Containers.nameOf(row)))) {
+				attempt(() -> repair(Containers.idOf(row), paired, locks), errors);
 			}
 		}
 		for (JsonNode row : list) {
-			String name = nameOf(row);
+			String name = Containers.nameOf(row);
 			String original = TemporaryName.original(name);
-			if (name.equals(TemporaryName.OLD.of(original)) && !paired.contains(idOf(row))) {
-				attempt(() -> locks.tryRun(Set.of(original), () -> bringBack(idOf(row), original)), errors);
+			if (name.equals(TemporaryName.OLD.of(original)) && !paired.contains(Containers.idOf(row))) {
+				attempt(() -> locks.tryRun(Set.of(original), () -> bringBack(Containers.idOf(row), original)), errors);
 			}
 		}
 		if (!errors.isEmpty()) {
@@ -85,20 +85,6 @@ final class Repair {
 			paired.add(record.id());
 			locks.tryRun(Set.of(record.name()), () -> repair(new Recreation.Pair(id, record)));
 		}
-	}
-
-	/** The other names are the links of other containers. */
-	private static String nameOf(JsonNode row) {
-		return row.path("Names")
-			.valueStream()
-			.map((name) -> DockerFormat.withoutSlash(name.asString("")))
-			.filter((name) -> !name.contains("/"))
-			.findFirst()
-			.orElse("");
-	}
-
-	private static String idOf(JsonNode row) {
-		return row.path("Id").asString("");
 	}
 
 	private void repair(Recreation.Pair pair) {

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
  * Starts a container, and waits until it has proved that it runs: it is healthy, or has
  * run for ten seconds if it has no health check.
  */
-final class Startup {
+public final class Startup {
 
 	/** Long enough for a program to notice that its configuration is wrong. */
 	private static final Duration PROBATION = Duration.ofSeconds(10);
@@ -33,7 +33,7 @@ final class Startup {
 
 	private final Containers containers;
 
-	Startup(Containers containers) {
+	public Startup(Containers containers) {
 		this.containers = containers;
 	}
 
@@ -52,6 +52,14 @@ final class Startup {
 	 */
 	void runAfterCrash(String id) {
 		this.containers.start(id);
+		connectAfterCrash(id);
+	}
+
+	/**
+	 * Restarts a container that a crash of its daemon has left without its network.
+	 * @param id the started container
+	 */
+	public void connectAfterCrash(String id) {
 		for (int i = 0; i < MOST_RESTARTS; i++) {
 			this.containers.pause(NETWORK);
 			boolean isConnected = this.containers.inspect(id)
@@ -68,7 +76,7 @@ final class Startup {
 		}
 	}
 
-	void await(String id) {
+	public void await(String id) {
 		long began = System.nanoTime();
 		while (true) {
 			JsonNode container = this.containers.inspect(id);

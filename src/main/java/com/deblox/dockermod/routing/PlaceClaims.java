@@ -24,6 +24,9 @@ public final class PlaceClaims {
 	/** Long enough until the index of all nodes shows a new thing. */
 	private static final long SETTLED_SECONDS = 10;
 
+	/** Longer than the index remembers the former homes of a project. */
+	private static final long MOVED_MINUTES = 15;
+
 	private final IMap<String, Claim> claims;
 
 	private final Nodes nodes;
@@ -114,6 +117,22 @@ public final class PlaceClaims {
 		this.claims.delete(kind.key(name));
 	}
 
+	/**
+	 * Tells all nodes that a move leaves a project on one node, so that they do not take
+	 * the other node for the home of a second copy.
+	 * @param project the project
+	 * @param node its node
+	 * @param context the move
+	 */
+	public void moved(String project, NodeName node, RequestContext context) {
+		this.claims.set(Kind.MOVED.key(project), new Claim(node, "", context.id().value()), MOVED_MINUTES,
+				TimeUnit.MINUTES);
+	}
+
+	public boolean isMoved(String project) {
+		return this.claims.containsKey(Kind.MOVED.key(project));
+	}
+
 	private boolean isPresent(Claim claim) {
 		Node node = this.nodes.find(claim.node());
 		return node != null && !node.isLost();
@@ -124,7 +143,7 @@ public final class PlaceClaims {
 	 */
 	public enum Kind {
 
-		VOLUME, NETWORK, PROJECT, SLICE;
+		VOLUME, NETWORK, PROJECT, SLICE, MOVED;
 
 		/** The name of a container, the other kind of key in this map, has no slash. */
 		private String key(String name) {

@@ -1,0 +1,231 @@
+package com.deblox.dockermod.moves;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.compose.Projects;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.provisioning.ImageCopier;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.recreation.DaemonError;
+import com.deblox.dockermod.routing.PlaceClaims;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One move from this host. {@link #copy} brings it as far as it can, and {@link #settle}
+ * then ends it from the phase of its journal, also after a crash. Only the source
+ * decides, so the two hosts cannot disagree.
+ */
+final class Move {
+
+	/** A request from before a failure can reach the target after the first removal. */
+	private static final Duration LATE = Duration.ofSeconds(1);
+
+	private final Parts parts;
+
+	private final MoveStatus status;
+
+	private final Host source;
+
+	private final Host target;
+
+	/** The containers that nobody else may change; {@code null} if there are none. */
+	private volatile @Nullable Journal frozen;
+
+	Move(Journal journal, Parts parts) {
+		this.parts = parts;
+		this.status = new MoveStatus(journal, parts.hosts().nodes().self());
+		this.source = parts.hosts().open(parts.hosts().nodes().self(), journal.context(), this.status::checkWanted);
+		this.target = parts.hosts().open(new NodeName(journal.target()), journal.context(), this.status::checkWanted);
+	}
+
+	MoveStatus status() {
+		return this.status;
+	}
+
+	@Nullable Journal frozen() {
+		return this.frozen;
+	}
+
+	void enter(Journal.Entry entry) {
+		this.frozen = entry.phase().freezes() ? entry.journal() : null;
+		this.status.enter(entry.phase());
+	}
+
+	/** Copies everything, and ends in the phase {@code STARTING} unless it throws. */
+	void copy(Plan plan) {
+		Journal first = plan.journal();
+		Arrival arrival = new Arrival(this.source, this.target, first, this.parts.images(), this.status);
+		plan.networks()
+			.forEach((network) -> this.parts.networks()
+				.ensure(Containers.nameOf(network), this.target.name(), network, first.context()));
+		plan.selection().containers().forEach(arrival::prepare);
+		this.status.enter(Journal.Phase.COPYING);
+		DataCopy data = first.trees().isEmpty() ? null : new DataCopy(first, this.source, this.target, this.status);
+		if (data != null) {
+			data.whileRunning();
+		}
+
+		this.status.refuseCancel();
+		this.frozen = first;
+		Selection now = readAgain(plan.selection());
+		List<Arrival.Blueprint> blueprints = now.containers().stream().map(arrival::prepare).toList();
+		Journal journal = first.with(StartOrder.of(now.containers()));
+		journal.write(this.source, Journal.Phase.STOPPING);
+		journal.remove(this.source, Journal.Phase.COPYING);
+		this.parts.hosts().checkUp(this.target.name());
+		enter(new Journal.Entry(journal, Journal.Phase.STOPPING));
+		this.status.away();
+		new SourceCopy(this.source, journal).stop();
+		if (data != null) {
+			data.finish();
+		}
+		arrival.build(now.volumes(), blueprints, journal.members());
+		journal.advance(this.source, Journal.Phase.STOPPING, Journal.Phase.STARTING);
+	}
+
+	/** A copy can take hours. People can start and stop the containers meanwhile. */
+	private Selection readAgain(Selection before) {
+		Selection now = Selection.of(this.source, before.order());
+		now.checkMovable();
+		if (!identity(now).equals(identity(before))) {
+			throw Host.refusal("Somebody has changed the containers, volumes or networks of " + before.order().name()
+					+ " during the copy: move it again");
+		}
+		return now;
+	}
+
+	private static List<Object> identity(Selection selection) {
+		return List.of(selection.containers().stream().collect(Collectors.toMap(Containers::idOf, Containers::nameOf)),
+				selection.volumes().stream().map(Containers::nameOf).toList(), selection.networks());
+	}
+
+	/**
+	 * Ends the move. It throws if a host does not answer, and can then be repeated.
+	 * @param isRepair whether anything has interrupted the move
+	 */
+	void settle(boolean isRepair) {
+		this.status.refuseCancelQuietly();
+		Journal.Entry entry = Journal.readAll(this.source).get(this.status.id());
+		while (entry != null) {
+			enter(entry);
+			Journal journal = entry.journal();
+			Journal.Phase next = step(journal, entry.phase(), isRepair);
+			if (next == null) {
+				journal.remove(this.source, Journal.Phase.COPYING);
+				journal.remove(this.source, entry.phase());
+				break;
+			}
+			journal.advance(this.source, entry.phase(), next);
+			entry = new Journal.Entry(journal, next);
+		}
+		this.frozen = null;
+	}
+
+	/** Does the work of one phase, and returns the next phase. */
+	private Journal.@Nullable Phase step(Journal journal, Journal.Phase phase, boolean isRepair) {
+		return switch (phase) {
+			case COPYING -> Journal.Phase.UNDOING;
+			case STOPPING -> Journal.Phase.RETURNING;
+			case STARTING -> start(journal, isRepair);
+			case FINISHING -> {
+				finish(journal);
+				yield null;
+			}
+			case FAILED -> {
+				if (!isTargetForgotten()) {
+					new TargetCopy(this.target, journal).halt();
+				}
+				yield Journal.Phase.RETURNING;
+			}
+			case RETURNING -> {
+				new SourceCopy(this.source, journal).resume(this.status::warn);
+				this.status.back();
+				yield Journal.Phase.UNDOING;
+			}
+			case UNDOING -> {
+				undo(journal);
+				yield null;
+			}
+		};
+	}
+
+	private Journal.Phase start(Journal journal, boolean isRepair) {
+		if (isTargetForgotten()) {
+			this.status.fail("Somebody has unregistered " + journal.target());
+			return Journal.Phase.RETURNING;
+		}
+		TargetCopy copy = new TargetCopy(this.target, journal);
+		if (isRepair && copy.hasRun()) {
+			// the way back would lose what clients have written meanwhile
+			SourceCopy.startAnyway(this.target, journal, this.status::warn);
+			this.status.back();
+		}
+		else {
+			try {
+				copy.start(this.status::back);
+			}
+			catch (DaemonError ex) {
+				this.status.fail("On " + journal.target() + ", " + ex.getMessage());
+				return Journal.Phase.FAILED;
+			}
+		}
+		copy.removeHelpers();
+		return Journal.Phase.FINISHING;
+	}
+
+	/** People unregister a lost node to say that its host is off. */
+	private boolean isTargetForgotten() {
+		return this.parts.hosts().nodes().isForgotten(this.target.name());
+	}
+
+	private void finish(Journal journal) {
+		String project = journal.subject().project();
+		if (!project.isEmpty()) {
+			this.parts.claims().moved(project, this.target.name(), journal.context());
+			try {
+				this.parts.projects().moved(project, this.source.name(), this.target.name());
+			}
+			catch (EngineException ex) {
+				this.status
+					.warn("The page finds the compose files only under " + this.source.name() + ". " + ex.getMessage());
+			}
+		}
+		new SourceCopy(this.source, journal).remove(this.status::warn);
+		this.status.kept(new Volumes(this.source, journal.id()).retired(journal.volumes()));
+	}
+
+	private void undo(Journal journal) {
+		Helper.removeAll(this.source, journal.id());
+		if (this.parts.hosts().nodes().find(this.target.name()) == null) {
+			throw new EngineException(ErrorCode.NODE_LOST, this.target.name(),
+					journal.target() + " can have a part of the copy. If it never returns, remove the container "
+							+ journal.name(Journal.Phase.UNDOING));
+		}
+		if (!journal.subject().project().isEmpty()) {
+			this.parts.claims().moved(journal.subject().project(), this.source.name(), journal.context());
+		}
+		TargetCopy copy = new TargetCopy(this.target, journal);
+		copy.remove();
+		this.target.containers().pause(LATE);
+		copy.remove();
+		this.status.kept(new Volumes(this.target, journal.id()).retired(journal.volumes()));
+	}
+
+	/**
+	 * The parts that all moves share.
+	 *
+	 * @param hosts the hosts
+	 * @param images copies images
+	 * @param networks creates networks
+	 * @param claims tells all nodes where a project is now
+	 * @param projects keeps the compose files of the page
+	 */
+	record Parts(Hosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects) {
+	}
+
+}

@@ -1,0 +1,124 @@
+package com.deblox.dockermod.moves;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineFilter;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.recreation.DaemonError;
+import com.deblox.dockermod.security.RoleRights;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers the requests for the moves and backups of this host, which only nodes send. It
+ * also keeps others from starting or changing the old containers of a move.
+ */
+public final class MoveFilter implements EngineFilter {
+
+	private static final String PRUNE = "POST /containers/prune";
+
+	private static final Set<String> CHANGES = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
+			"POST /containers/{id}/rename", "POST /containers/{id}/update", "POST /containers/{id}/recreate",
+			"POST /containers/{id}/pause", "DELETE /containers/{id}", PRUNE);
+
+	private static final Set<String> OWN = Set.of("POST /host/move/{id}", "POST /host/backup", "POST /host/restore");
+
+	private final NodeName self;
+
+	private final RoleRights rights;
+
+	/** The services use the cluster, which uses this filter. */
+	private final Supplier<Services> services;
+
+	MoveFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
+		this.self = self;
+		this.rights = rights;
+		this.services = services;
+	}
+
+	@Override
+	public boolean concerns(Operation operation) {
+		return OWN.contains(operation.name()) || CHANGES.contains(operation.name());
+	}
+
+	@Override
+	public EngineResponse execute(EngineRequest request, Engine next) {
+		if (CHANGES.contains(request.operation().name())) {
+			Journal journal = findFrozen(request);
+			return (journal == null) ? next.execute(request) : refuse(journal, request.caller());
+		}
+		this.rights.checkAdministration(request.context(), Moves.USE);
+		try {
+			return answer(request, this.services.get());
+		}
+		catch (DaemonError ex) {
+			throw new EngineException(ErrorCode.CONFLICT, this.self,
+					"A Docker engine refused a step: " + ex.getMessage(), ex);
+		}
+	}
+
+	private @Nullable Journal findFrozen(EngineRequest request) {
+		return this.services.get()
+			.moves()
+			.running()
+			.stream()
+			.map(Move::frozen)
+			.filter((journal) -> journal != null && !journal.request().equals(request.id().value()))
+			.filter((journal) -> request.operation().name().equals(PRUNE)
+					|| journal.hasMember(request.path().containerReference()))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private EngineResponse refuse(Journal journal, Caller caller) {
+		String subject = caller.isAdmin() ? journal.subject().name() : "A project";
+		return EngineResponse.error(this.self, ErrorCode.CONFLICT.status(), subject + " is moving from " + this.self
+				+ " to " + journal.target() + ": wait for the end of the move");
+	}
+
+	private EngineResponse answer(EngineRequest request, Services services) {
+		JsonNode body = JsonMapper.shared().readTree(Objects.requireNonNullElse(request.body(), new byte[0]));
+		LocalMoves moves = services.moves();
+		return switch (request.path().segments().getLast()) {
+			case "preview" -> json(moves.preview(MoveOrder.read(body), request.caller()));
+			case "start" -> json(moves.start(MoveOrder.read(body), request.context()));
+			case "list" -> json(moves.list());
+			case "cancel" -> json(moves.cancel(body.path("id").asString(""), request.caller()));
+			case "tools" -> json(Map.of("Id", services.workshop().tools()));
+			case "survey" ->
+				json(services.workshop().survey(JsonMapper.shared().treeToValue(body, Survey.Question.class)));
+			case "backup" -> services.backups().backup(MoveOrder.read(body), request.flag("live"));
+			case "restore" -> json(services.backups()
+				.restore(Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload())));
+			default -> EngineResponse.error(this.self, ErrorCode.NOT_FOUND.status(), "page not found");
+		};
+	}
+
+	private EngineResponse json(Object body) {
+		return EngineResponse.of(this.self, 200, Map.of("Content-Type", List.of("application/json")),
+				JsonMapper.shared().writeValueAsBytes(body));
+	}
+
+	/**
+	 * The services of this host.
+	 *
+	 * @param moves its moves
+	 * @param backups its backups
+	 * @param workshop its helpers
+	 */
+	record Services(LocalMoves moves, Backups backups, Workshop workshop) {
+	}
+
+}

@@ -1,0 +1,91 @@
+package com.deblox.dockermod.moves;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+import com.deblox.dockermod.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A caller's request for a move or a backup.
+ *
+ * @param kind the kind of the subject: {@code project}, {@code container},
+ * {@code volume}, or {@code name} for a project or else a container
+ * @param name the name of the subject
+ * @param to the target, or {@code null} if the cluster chooses it
+ * @param from the source, or {@code null} if the cluster finds it
+ * @param leave the folders of the source that stay there
+ */
+public record MoveOrder(String kind, String name, @Nullable String to, @Nullable String from, List<String> leave) {
+
+	static final String PROJECT = "project";
+
+	static final String CONTAINER = "container";
+
+	static final String VOLUME = "volume";
+
+	private static final List<String> KINDS = List.of(PROJECT, CONTAINER, VOLUME, "name");
+
+	private static final List<String> OTHER_FIELDS = List.of("to", "from", "leave");
+
+	private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_./-]{0,254}");
+
+	private static final int MOST_LEFT = 100;
+
+	/**
+	 * Reads and checks an order.
+	 * @param json the order as the API describes it
+	 * @return the order
+	 */
+	public static MoveOrder read(JsonNode json) {
+		for (String field : json.propertyNames()) {
+			if (!KINDS.contains(field) && !OTHER_FIELDS.contains(field)) {
+				throw BadRequests.badRequest("The field \"" + BadRequests.shown(field)
+						+ "\" is unknown: use project, container, volume, name, to, from or leave");
+			}
+		}
+		List<String> kinds = KINDS.stream().filter(json::hasNonNull).toList();
+		if (kinds.size() != 1) {
+			throw BadRequests.badRequest(
+					"The request names no subject, or several: give exactly one of project, container, volume and name");
+		}
+		return new MoveOrder(kinds.getFirst(), Objects.requireNonNull(name(json, kinds.getFirst())), name(json, "to"),
+				name(json, "from"), paths(json.path("leave")));
+	}
+
+	private static @Nullable String name(JsonNode json, String field) {
+		JsonNode value = json.path(field);
+		if (json.hasNonNull(field) && !(value.isString() && NAME.matcher(value.stringValue()).matches())) {
+			throw BadRequests.badRequest("The field \"" + field + "\" is " + BadRequests.shown(value.toString())
+					+ ": it must be a name, with letters, digits, '_', '.' and '-'");
+		}
+		return value.stringValue(null);
+	}
+
+	private static List<String> paths(JsonNode leave) {
+		if (leave.isMissingNode() || leave.isNull()) {
+			return List.of();
+		}
+		if (!leave.isArray() || leave.size() > MOST_LEFT
+				|| !leave.valueStream().allMatch((path) -> path.stringValue("").startsWith("/"))) {
+			throw BadRequests.badRequest("The field \"leave\" is " + BadRequests.shown(leave.toString())
+					+ ": it must be a list of at most " + MOST_LEFT + " absolute paths, as in [\"/srv/cache\"]");
+		}
+		return leave.valueStream().map((path) -> Folder.clean(path.stringValue())).toList();
+	}
+
+	MoveOrder of(String kind, String name) {
+		return new MoveOrder(kind, name, this.to, this.from, this.leave);
+	}
+
+	ObjectNode toJson() {
+		ObjectNode json = JsonNodeFactory.instance.objectNode().put(this.kind, this.name).put("to", this.to);
+		this.leave.forEach(json.putArray("leave")::add);
+		return json;
+	}
+
+}

@@ -1,0 +1,104 @@
+package com.deblox.dockermod.moves;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.placement.Assignments;
+import com.deblox.dockermod.placement.ContainerOrder;
+import com.deblox.dockermod.placement.Placement;
+import com.deblox.dockermod.placement.PullPolicy;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Asks the placement whether a node can take some containers, or which node can. Their
+ * files and networks do not count, because these come along.
+ *
+ * @param placement the placement
+ * @param source the source
+ * @param selection the containers
+ */
+record TargetChoice(Placement placement, Host source, Selection selection) {
+
+	private static final List<String> COME_ALONG = List.of("Binds", "Mounts", "VolumesFrom", "Links", "NetworkMode",
+			"PidMode", "IpcMode");
+
+	private static final List<String> RULES = List.of("com.docker.swarm.constraints", "com.docker.swarm.whitelists");
+
+	/** Returns the least loaded node that can take all containers. */
+	NodeName choose() {
+		List<NodeName> common = null;
+		for (Needs needs : needs(true)) {
+			List<NodeName> nodes = candidates(needs, null);
+			common = (common != null) ? common.stream().filter(nodes::contains).toList() : nodes;
+		}
+		if (common == null || common.isEmpty()) {
+			throw Host.refusal("No single node can take all containers of " + this.selection.order().name()
+					+ ": name a node to see its reason");
+		}
+		return common.getFirst();
+	}
+
+	/** Refuses a node that cannot take the containers, and returns warnings. */
+	List<String> check(NodeName target) {
+		Set<Needs> plain = needs(false);
+		plain.forEach((needs) -> candidates(needs, target));
+		try {
+			needs(true).stream()
+				.filter((needs) -> !plain.contains(needs))
+				.forEach((needs) -> candidates(needs, target));
+			return List.of();
+		}
+		catch (EngineException ex) {
+			return List.of("A container has a constraint that " + target
+					+ " does not meet: change it before the container is created again.");
+		}
+	}
+
+	private Set<Needs> needs(boolean withRules) {
+		Set<Needs> all = new LinkedHashSet<>();
+		for (JsonNode container : this.selection.containers()) {
+			ObjectNode spec = JsonNodeFactory.instance.objectNode();
+			spec.set("HostConfig", ((ObjectNode) container.path("HostConfig")).deepCopy().remove(COME_ALONG));
+			RULES.stream()
+				.filter((rule) -> withRules && !Host.label(container, rule).isEmpty())
+				.forEach((rule) -> spec.withObjectProperty("Labels").put(rule, Host.label(container, rule)));
+			JsonNode image = this.source.containers().image(container.path("Image").asString(""));
+			String processor = image.path("Architecture").asString("");
+			all.add(new Needs(spec, processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor));
+		}
+		return all.isEmpty() ? Set.of(new Needs(JsonNodeFactory.instance.objectNode(), null)) : all;
+	}
+
+	private List<NodeName> candidates(Needs needs, @Nullable NodeName target) {
+		ObjectNode spec = needs.spec().deepCopy();
+		spec.putArray("Env").add("constraint:node!=" + this.source.name());
+		try (Assignments assignments = this.placement.preview(new ContainerOrder(spec, null, null, PullPolicy.NEVER,
+				target, null, needs.platform(), null, null, this.source.containers().context()))) {
+			if (assignments.nodes().isEmpty()) {
+				throw Host.refusal(this.selection.order().name() + " cannot move. "
+						+ assignments.refusals()
+							.entrySet()
+							.stream()
+							.filter((refusal) -> (target != null) ? refusal.getKey().equals(target)
+									: !refusal.getKey().equals(this.source.name()))
+							.map((refusal) -> refusal.getKey() + ": " + refusal.getValue())
+							.reduce((one, other) -> one + "; " + other)
+							.orElse("The cluster has no other node"));
+			}
+			NodeName first = assignments.nodes().getFirst();
+			return Stream.concat(Stream.of(first), assignments.alternatives(first).stream()).toList();
+		}
+	}
+
+	/** The parts of a container that not every node can meet. */
+	private record Needs(ObjectNode spec, @Nullable String platform) {
+	}
+
+}

@@ -1,0 +1,161 @@
+package com.deblox.dockermod.moves;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.docker.DaemonInfo;
+import com.deblox.dockermod.docker.DaemonListener;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.recreation.DaemonError;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The helpers of this host that belong to no move, and the image of all helpers. It
+ * removes them after their use, and after a crash. It also lets the moves go on that a
+ * crash has interrupted. Thread-safe.
+ */
+final class Workshop implements DaemonListener, AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(Workshop.class);
+
+	/** The id of a move has no such letter. */
+	private static final String LOCAL = "x";
+
+	private static final int MOST = 8;
+
+	/** A preview often comes before a move, and a drain has many moves. */
+	private static final Duration IDLE = Duration.ofMinutes(1);
+
+	private static final Duration AGAIN = Duration.ofSeconds(5);
+
+	private final Supplier<Host> self;
+
+	private final Consumer<Host> resumeMoves;
+
+	private final ToolImage tools = new ToolImage();
+
+	private final Set<String> inUse = new HashSet<>();
+
+	private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(1,
+			Thread.ofVirtual().name("move-workshop").factory(), new ThreadPoolExecutor.DiscardPolicy());
+
+	private @Nullable Future<?> nextSweep;
+
+	Workshop(Supplier<Host> self, Consumer<Host> resumeMoves) {
+		this.self = self;
+		this.resumeMoves = resumeMoves;
+	}
+
+	/** Returns the id of the image for helpers. */
+	String tools() {
+		sweepLater();
+		return this.tools.ensure(this.self.get());
+	}
+
+	/** Returns the id for the helpers of a piece of work. {@link #end} must follow. */
+	synchronized String begin() {
+		if (this.inUse.size() >= MOST) {
+			throw new EngineException(ErrorCode.BUSY, null,
+					"Too many backups, restores and previews use this host: try again later");
+		}
+		String work = LOCAL + RequestId.random().spanId();
+		this.inUse.add(work);
+		return work;
+	}
+
+	/** Removes the helpers of a piece of work. */
+	void end(String work) {
+		try {
+			Helper.removeAll(this.self.get(), work);
+		}
+		catch (EngineException | DaemonError ex) {
+			logger.debug("A helper stays until the next sweep: {}", ex.getMessage());
+		}
+		synchronized (this) {
+			this.inUse.remove(work);
+		}
+		sweepLater();
+	}
+
+	Survey survey(Survey.Question question) {
+		String work = begin();
+		try {
+			return Survey.take(this.self.get(), work, question);
+		}
+		finally {
+			end(work);
+		}
+	}
+
+	private synchronized void sweepLater() {
+		if (this.nextSweep != null) {
+			this.nextSweep.cancel(false);
+		}
+		this.nextSweep = this.thread.schedule(() -> attempt(() -> sweep(this.self.get())), IDLE.toMillis(),
+				TimeUnit.MILLISECONDS);
+	}
+
+	@Override
+	public void engineUp(DaemonInfo info) {
+		this.thread.execute(() -> attempt(() -> {
+			Host self = this.self.get();
+			this.resumeMoves.accept(self);
+			if (!ToolImage.list(self).isEmpty()) {
+				sweepLater();
+			}
+		}));
+	}
+
+	@Override
+	public void engineDown(String reason) {
+		// the work goes on when the daemon is up
+	}
+
+	private void attempt(Runnable work) {
+		try {
+			work.run();
+		}
+		catch (RuntimeException ex) {
+			logger.debug("This node cannot look for the remains of moves yet: {}", ex.toString());
+			this.thread.schedule(() -> attempt(work), AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+		}
+	}
+
+	private void sweep(Host self) {
+		for (JsonNode row : self.listContainers("label", Labels.HELPER)) {
+			String work = Host.label(row, Labels.HELPER);
+			if (Helper.isOfNode(row) && work.startsWith(LOCAL) && !isInUse(work)) {
+				new Helper(self, Containers.nameOf(row)).close();
+			}
+		}
+		if (!this.tools.removeUnused(self)) {
+			// a move of another node can still use the image
+			sweepLater();
+		}
+	}
+
+	private synchronized boolean isInUse(String work) {
+		return this.inUse.contains(work);
+	}
+
+	@Override
+	public void close() {
+		this.thread.shutdownNow();
+	}
+
+}

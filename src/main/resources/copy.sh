@@ -1,0 +1,182 @@
+# shellcheck shell=bash
+# The commands of a helper container, which copies the data of a move. The first argument names the command.
+#
+# A tree is a volume or a folder, as a path below /data. Both hosts of a move use the same paths. Each list is a file of records that
+# end with a zero byte, so no name is special, and no list needs the memory of a node.
+set -euo pipefail
+export LC_ALL=C
+mkdir -p /data /tmp
+cd /data
+
+# Access lists are extended attributes, too. The label of SELinux belongs to the host.
+TAR=(tar --numeric-owner --xattrs '--xattrs-include=*' --xattrs-exclude=security.selinux --blocking-factor=128)
+CREATE=("${TAR[@]}" --create --file=- --format=posix --sparse --warning=no-file-ignored)
+EXTRACT=("${TAR[@]}" --extract --file=- --preserve-permissions --same-owner --delay-directory-restore --warning=no-timestamp)
+
+# probe SECONDS TREE... prints the free bytes of the daemon's disk. For each tree, it then prints: type, identity, whether it has
+# content, KiB, and the KiB that changed in the last five minutes. The last two count only what it finds in the given time.
+probe() {
+  local end=$((SECONDS + $1)) tree
+  echo $(($(stat -f -c '%a * %S' /)))
+  for tree in "${@:2}"; do
+    echo "$(find "$tree" -maxdepth 0 -printf "%y $(</proc/sys/kernel/random/boot_id):%D:%i ")" \
+      "$(find "$tree" -maxdepth 1 \( -path "$tree/*" ! -name lost+found -o -path "$tree" ! -type d \) -printf x -quit)-" \
+      "$(kibibytes "$end" "$tree")" "$(kibibytes "$end" "$tree" -cmin -5)"
+  done
+}
+
+kibibytes() {
+  local sum=
+  (($1 <= SECONDS)) || sum=$(timeout $(($1 - SECONDS + 1)) find "${@:2}" -printf '%k+' 2>/dev/null) || true
+  echo $((${sum%+*} + 0))
+}
+
+# list TREE... prints a record for each file: type, mode, user, group, size, time and path. tar cannot copy sockets.
+list() {
+  local tree
+  for tree; do
+    [[ ! -e $tree ]] || find "$tree" -ignore_readdir_race ! -type s -printf '%y %m %U %G ' \
+      \( -type d -printf 0 -o -printf %s \) -printf ' %T@ %p\0'
+  done
+}
+
+# While the containers run, a file can change or disappear during a command. That is no error.
+live() {
+  [[ $MODE == live ]]
+}
+
+paths() {
+  cut -z -d ' ' -f 7- "$@" | sort -z
+}
+
+types_and_paths() {
+  cut -z -d ' ' -f 1,7- "$@" | sort -z
+}
+
+# compare live|final SINCE TREE... reads the list of the target, and notes what "extra" and "send" must print. It prints the number
+# of extra files, and the bytes to send. A file also counts as different if its inode changed after SINCE: this finds a change of
+# its attributes or links, and a change that kept its size and time.
+compare() {
+  local MODE=$1 since=$2 trees=("${@:3}") i
+  sort -z >/tmp/theirs
+  # A write to a mapped file sets the times only if its page is clean.
+  ! live || sync -f "${trees[@]}"
+  for i in "${!trees[@]}"; do
+    { list "${trees[i]}" || live; } | sort -z >"/tmp/ours.$i"
+  done
+  types_and_paths /tmp/ours.* >/tmp/kinds
+  types_and_paths /tmp/theirs | comm -z -13 /tmp/kinds - | cut -z -d ' ' -f 2- >/tmp/extra
+  for i in "${!trees[@]}"; do
+    paths "/tmp/ours.$i" >/tmp/paths
+    {
+      comm -z -23 "/tmp/ours.$i" /tmp/theirs | paths
+      find "${trees[i]}" -ignore_readdir_race -newerct "@$since" -print0 || live
+    } | sort -zu >/tmp/changed
+    # A change at the target also changes the time of its folder there.
+    { cat /tmp/changed && other_names "${trees[i]}" && cat /tmp/changed /tmp/extra | xargs -0r dirname -z --; } |
+      sort -zu | comm -z -12 - /tmp/paths >"/tmp/send.$i"
+  done
+  echo "$(stat -c %s /tmp/extra)" $((($(cat /tmp/send.* | xargs -0r stat --printf '%b+' -- 2>/dev/null || true)0) * 512))
+}
+
+# Prints all names of the changed files that have several. tar links only the names that it gets together.
+other_names() {
+  local -A changed=() inodes=()
+  local link
+  find "$1" -ignore_readdir_race ! -type d -links +1 -printf '%D:%i %p\0' >/tmp/links || live
+  cut -z -d ' ' -f 2- /tmp/links | sort -z | comm -z -12 - /tmp/changed >/tmp/linked
+  [[ -s /tmp/linked ]] || return 0
+  while IFS= read -rd '' link; do changed[$link]=1; done </tmp/linked
+  while IFS= read -rd '' link; do [[ -z ${changed[${link#* }]-} ]] || inodes[${link%% *}]=1; done </tmp/links
+  while IFS= read -rd '' link; do [[ -z ${inodes[${link%% *}]-} ]] || printf '%s\0' "${link#* }"; done </tmp/links
+}
+
+extra() {
+  cat /tmp/extra
+}
+
+remove() {
+  xargs -0r rm -rf --one-file-system --
+}
+
+# send live|final prints an archive for each tree, because a hard link cannot lead into another mount.
+send() {
+  local MODE=$1 names
+  for names in /tmp/send.*; do
+    "${CREATE[@]}" --no-recursion --null --verbatim-files-from --files-from="$names" || live
+  done
+}
+
+# receive live|final TREE... unpacks what "send" prints, and writes it to the disk.
+receive() {
+  local MODE=$1
+  "${EXTRACT[@]}" --ignore-zeros 2>/tmp/errors || { live && [[ $(</tmp/errors) != *'No space left'* ]]; } || fail "$(</tmp/errors)"
+  sync -f "${@:2}" || live
+}
+
+# verify TREE... reads the list of the target, and fails if it differs.
+verify() {
+  local first
+  sort -z >/tmp/theirs
+  list "$@" | sort -z | comm -z -3 - /tmp/theirs | paths >/tmp/different
+  ! IFS= read -rd '' first </tmp/different || fail "$first differs after the last copy: stop the program that writes to it"
+}
+
+# erase TREE... removes what has arrived. A tree that is a mount stays, as an empty folder.
+erase() {
+  local tree
+  for tree; do
+    [[ ! -e $tree ]] || find "$tree" -xdev -mindepth 1 -delete
+    rm -df -- "$tree" 2>/dev/null || true
+  done
+}
+
+# The next two commands get pairs of folders, FROM TO, below the folder in which the daemon keeps its volumes.
+
+# adopt gives each new volume its data, and drops what the daemon has copied into it from an image.
+adopt() {
+  while (($#)); do
+    [[ -d $1 && ! -L $1 && ! -L ${1%/*} ]] || fail "${1##*/} is missing, or is no folder"
+    rm -rf --one-file-system -- "$2"
+    mv -T -- "$1" "$2"
+    mkdir -- "$1"
+    shift 2
+  done
+  sync -f .
+}
+
+# retire gives the data of each volume to an empty one. It can be repeated after a crash.
+retire() {
+  while (($#)); do
+    if [[ -e $1 ]] && { [[ ! -e $2 ]] || rmdir -- "$2" 2>/dev/null; }; then
+      mv -T -- "$1" "$2"
+    fi
+    mkdir -p -- "$1"
+    [[ -z $(find "$1/" -mindepth 1 -print -quit) ]] || fail "${1%/*} has new files, so it stays: remove it if nobody needs them"
+    shift 2
+  done
+  sync -f .
+}
+
+# backup live|final MANIFEST TREE... prints one archive. The manifest comes last, so an archive that has it is whole.
+backup() {
+  local MODE=$1 status=0
+  printf '%s\n' "$2" >manifest.json
+  "${CREATE[@]}" -- "${@:3}" manifest.json || status=$?
+  ((status == 0)) || { live && ((status == 1)); }
+}
+
+# restore unpacks a backup, and prints its manifest.
+restore() {
+  "${EXTRACT[@]}" --anchored --exclude=folders
+  cat >/dev/null
+  [[ -f manifest.json && ! -L manifest.json ]] || fail "it has no manifest.json, so it is cut off, or is no backup of DockerMod"
+  cat manifest.json
+}
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+
+"$@"
