@@ -1,12 +1,12 @@
 # shellcheck shell=bash
 # The commands of a helper container, which copies the data of a move. The first argument names the command.
 #
-# A tree is a volume or a folder, as a path below /data. Both hosts of a move use the same paths. Each list is a file of records that
+# A tree is a volume or a folder, as a path below the current folder. Both hosts of a move use the same paths. Each list is a file of records that
 # end with a zero byte, so no name is special, and no list needs the memory of a node.
 set -euo pipefail
 export LC_ALL=C
-mkdir -p /data /tmp
-cd /data
+LISTS=${TMPDIR:-/tmp}
+mkdir -p "$LISTS"
 
 # Access lists are extended attributes, too. The label of SELinux belongs to the host.
 TAR=(tar --numeric-owner --xattrs '--xattrs-include=*' --xattrs-exclude=security.selinux --blocking-factor=128)
@@ -58,41 +58,41 @@ types_and_paths() {
 # its attributes or links, and a change that kept its size and time.
 compare() {
   local MODE=$1 since=$2 trees=("${@:3}") i
-  sort -z >/tmp/theirs
+  sort -z >"$LISTS/theirs"
   # A write to a mapped file sets the times only if its page is clean.
   ! live || sync -f "${trees[@]}"
   for i in "${!trees[@]}"; do
-    { list "${trees[i]}" || live; } | sort -z >"/tmp/ours.$i"
+    { list "${trees[i]}" || live; } | sort -z >"$LISTS/ours.$i"
   done
-  types_and_paths /tmp/ours.* >/tmp/kinds
-  types_and_paths /tmp/theirs | comm -z -13 /tmp/kinds - | cut -z -d ' ' -f 2- >/tmp/extra
+  types_and_paths "$LISTS"/ours.* >"$LISTS/kinds"
+  types_and_paths "$LISTS/theirs" | comm -z -13 "$LISTS/kinds" - | cut -z -d ' ' -f 2- >"$LISTS/extra"
   for i in "${!trees[@]}"; do
-    paths "/tmp/ours.$i" >/tmp/paths
+    paths "$LISTS/ours.$i" >"$LISTS/paths"
     {
-      comm -z -23 "/tmp/ours.$i" /tmp/theirs | paths
+      comm -z -23 "$LISTS/ours.$i" "$LISTS/theirs" | paths
       find "${trees[i]}" -ignore_readdir_race -newerct "@$since" -print0 || live
-    } | sort -zu >/tmp/changed
+    } | sort -zu >"$LISTS/changed"
     # A change at the target also changes the time of its folder there.
-    { cat /tmp/changed && other_names "${trees[i]}" && cat /tmp/changed /tmp/extra | xargs -0r dirname -z --; } |
-      sort -zu | comm -z -12 - /tmp/paths >"/tmp/send.$i"
+    { cat "$LISTS/changed" && other_names "${trees[i]}" && cat "$LISTS/changed" "$LISTS/extra" | xargs -0r dirname -z --; } |
+      sort -zu | comm -z -12 - "$LISTS/paths" >"$LISTS/send.$i"
   done
-  echo "$(stat -c %s /tmp/extra)" $((($(cat /tmp/send.* | xargs -0r stat --printf '%b+' -- 2>/dev/null || true)0) * 512))
+  echo "$(stat -c %s "$LISTS/extra")" $((($(cat "$LISTS"/send.* | xargs -0r stat --printf '%b+' -- 2>/dev/null || true)0) * 512))
 }
 
 # Prints all names of the changed files that have several. tar links only the names that it gets together.
 other_names() {
   local -A changed=() inodes=()
   local link
-  find "$1" -ignore_readdir_race ! -type d -links +1 -printf '%D:%i %p\0' >/tmp/links || live
-  cut -z -d ' ' -f 2- /tmp/links | sort -z | comm -z -12 - /tmp/changed >/tmp/linked
-  [[ -s /tmp/linked ]] || return 0
-  while IFS= read -rd '' link; do changed[$link]=1; done </tmp/linked
-  while IFS= read -rd '' link; do [[ -z ${changed[${link#* }]-} ]] || inodes[${link%% *}]=1; done </tmp/links
-  while IFS= read -rd '' link; do [[ -z ${inodes[${link%% *}]-} ]] || printf '%s\0' "${link#* }"; done </tmp/links
+  find "$1" -ignore_readdir_race ! -type d -links +1 -printf '%D:%i %p\0' >"$LISTS/links" || live
+  cut -z -d ' ' -f 2- "$LISTS/links" | sort -z | comm -z -12 - "$LISTS/changed" >"$LISTS/linked"
+  [[ -s "$LISTS/linked" ]] || return 0
+  while IFS= read -rd '' link; do changed[$link]=1; done <"$LISTS/linked"
+  while IFS= read -rd '' link; do [[ -z ${changed[${link#* }]-} ]] || inodes[${link%% *}]=1; done <"$LISTS/links"
+  while IFS= read -rd '' link; do [[ -z ${inodes[${link%% *}]-} ]] || printf '%s\0' "${link#* }"; done <"$LISTS/links"
 }
 
 extra() {
-  cat /tmp/extra
+  cat "$LISTS/extra"
 }
 
 remove() {
@@ -102,7 +102,7 @@ remove() {
 # send live|final prints an archive for each tree, because a hard link cannot lead into another mount.
 send() {
   local MODE=$1 names
-  for names in /tmp/send.*; do
+  for names in "$LISTS"/send.*; do
     "${CREATE[@]}" --no-recursion --null --verbatim-files-from --files-from="$names" || live
   done
 }
@@ -110,16 +110,16 @@ send() {
 # receive live|final TREE... unpacks what "send" prints, and writes it to the disk.
 receive() {
   local MODE=$1
-  "${EXTRACT[@]}" --ignore-zeros 2>/tmp/errors || { live && [[ $(</tmp/errors) != *'No space left'* ]]; } || fail "$(</tmp/errors)"
+  "${EXTRACT[@]}" --ignore-zeros 2>"$LISTS/errors" || { live && [[ $(<"$LISTS/errors") != *'No space left'* ]]; } || fail "$(<"$LISTS/errors")"
   sync -f "${@:2}" || live
 }
 
 # verify TREE... reads the list of the target, and fails if it differs.
 verify() {
   local first
-  sort -z >/tmp/theirs
-  list "$@" | sort -z | comm -z -3 - /tmp/theirs | paths >/tmp/different
-  ! IFS= read -rd '' first </tmp/different || fail "$first differs after the last copy: stop the program that writes to it"
+  sort -z >"$LISTS/theirs"
+  list "$@" | sort -z | comm -z -3 - "$LISTS/theirs" | paths >"$LISTS/different"
+  ! IFS= read -rd '' first <"$LISTS/different" || fail "$first differs after the last copy: stop the program that writes to it"
 }
 
 # erase TREE... removes what has arrived. A tree that is a mount stays, as an empty folder.

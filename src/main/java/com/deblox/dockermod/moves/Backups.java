@@ -116,8 +116,7 @@ record Backups(Hosts hosts, Workshop workshop, ResourceIndex resources, Predicat
 
 	private static JsonNode unpack(Helper helper, InputStream tar) {
 		try {
-			JsonNode manifest = JsonMapper.shared().readTree(helper.feed(tar, (bytes) -> {
-			}, List.of(), "restore"));
+			JsonNode manifest = JsonMapper.shared().readTree(helper.feed(tar, List.of(), "restore"));
 			if (manifest.path("format").asInt(0) != FORMAT || !manifest.path("volumes").isArray()) {
 				throw BadRequests.badRequest("The manifest.json of the archive does not have the format " + FORMAT
 						+ ": restore it with the version of DockerMod that made it");

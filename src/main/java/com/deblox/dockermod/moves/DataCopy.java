@@ -2,7 +2,6 @@ package com.deblox.dockermod.moves;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
@@ -22,9 +21,6 @@ final class DataCopy {
 
 	/** The clock of a file system is coarse. */
 	private static final long MARGIN_SECONDS = 2;
-
-	private static final LongConsumer UNCOUNTED = (bytes) -> {
-	};
 
 	private final Helper source;
 
@@ -84,14 +80,13 @@ final class DataCopy {
 	/** Copies the rest when the containers have stopped, and compares both sides. */
 	void finish() {
 		send("final", compare("final"));
-		this.source.feed(this.target.open(this.trees, "list"), UNCOUNTED, this.trees, "verify");
+		this.source.feed(this.target.open(this.trees, "list"), this.trees, "verify");
 	}
 
 	private Difference compare(String mode) {
 		long began = Instant.now().getEpochSecond() - MARGIN_SECONDS;
 		String[] numbers = this.source
-			.feed(this.target.open(this.trees, "list"), UNCOUNTED, this.trees, "compare", mode,
-					String.valueOf(this.since))
+			.feed(this.target.open(this.trees, "list"), this.trees, "compare", mode, String.valueOf(this.since))
 			.split(" ", -1);
 		return new Difference(began, !numbers[0].equals("0"), Long.parseLong(numbers[1]));
 	}
@@ -99,7 +94,7 @@ final class DataCopy {
 	private void send(String mode, Difference difference) {
 		this.status.beginPass(difference.bytes());
 		if (difference.hasExtra()) {
-			this.target.feed(this.source.open(List.of(), "extra"), UNCOUNTED, List.of(), "remove");
+			this.target.feed(this.source.open(List.of(), "extra"), List.of(), "remove");
 		}
 		this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees, "receive", mode);
 		this.status.endPass();

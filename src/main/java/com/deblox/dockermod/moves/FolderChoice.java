@@ -29,8 +29,6 @@ final class FolderChoice {
 	private static final List<String> OF_SYSTEM = List.of("/etc", "/usr", "/lib", "/lib64", "/bin", "/sbin", "/boot",
 			"/var/log");
 
-	private final Selection selection;
-
 	/** The paths that the containers mount, and whether any of them writes there. */
 	private final Map<String, Boolean> mounted = new TreeMap<>();
 
@@ -40,7 +38,6 @@ final class FolderChoice {
 	private final @Nullable Layout layout;
 
 	FolderChoice(Selection selection, Predicate<String> isShared) {
-		this.selection = selection;
 		selection.containers()
 			.stream()
 			.flatMap(Folder::bindsOf)

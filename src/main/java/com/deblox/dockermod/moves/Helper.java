@@ -37,7 +37,7 @@ record Helper(Host host, String name) implements AutoCloseable {
 	 * @return the helper
 	 */
 	static Helper start(Host host, String work, String role, List<Mount> mounts) {
-		ObjectNode spec = idleContainer(host);
+		ObjectNode spec = idleContainer(host).put("WorkingDir", ROOT);
 		// the empty owner allows the volumes of users
 		spec.putObject("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
@@ -81,6 +81,12 @@ record Helper(Host host, String name) implements AutoCloseable {
 	}
 
 	/** Runs a command that reads a stream, closes the stream, and returns the output. */
+	String feed(InputStream input, List<String> trees, String... command) {
+		return feed(input, (bytes) -> {
+		}, trees, command);
+	}
+
+	/** As above, and reports the length of each piece of the stream. */
 	String feed(InputStream input, LongConsumer progress, List<String> trees, String... command) {
 		try (input) {
 			return new Exec(this.host, this.name, true, Stream.concat(Stream.of(command), trees.stream()).toList())

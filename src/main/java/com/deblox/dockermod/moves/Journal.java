@@ -122,8 +122,10 @@ record Journal(String request, Subject subject, String target, List<Member> memb
 			return null;
 		}
 		try {
-			Journal journal = JsonMapper.shared().readValue(Host.label(row, Labels.MOVE), Journal.class);
-			return new Entry(journal, Phase.valueOf(name.group(2).toUpperCase(Locale.ROOT)));
+			JsonNode label = JsonMapper.shared().readTree(Host.label(row, Labels.MOVE));
+			return !label.path("request").asString("").endsWith(name.group(1)) ? null
+					: new Entry(JsonMapper.shared().treeToValue(label, Journal.class),
+							Phase.valueOf(name.group(2).toUpperCase(Locale.ROOT)));
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
 			// no node of this version has made it

@@ -47,7 +47,7 @@ final class StartOrder {
 		JsonNode state = container.path("State");
 		boolean isWell = state.path("Running").asBoolean() && !state.path("Restarting").asBoolean()
 				&& !state.path("Health").path("Status").asString("").equals("unhealthy");
-		boolean isAwaited = all.stream().anyMatch((other) -> dependsOn(other, container, ":service_healthy"));
+		boolean isAwaited = all.stream().anyMatch((dependent) -> dependsOn(dependent, container, ":service_healthy"));
 		return new Journal.Member(Containers.idOf(container), Containers.nameOf(container), level,
 				Selection.runs(container), isWell, isWell && isAwaited,
 				container.path("HostConfig").path("RestartPolicy"));
@@ -57,9 +57,9 @@ final class StartOrder {
 		return needs(container, other) || dependsOn(container, other, ":");
 	}
 
-	private static boolean dependsOn(JsonNode container, JsonNode other, String condition) {
-		String service = Host.label(other, Labels.SERVICE);
-		return !service.isEmpty() && Stream.of(Host.label(container, DEPENDS_ON).split(",", -1))
+	private static boolean dependsOn(JsonNode dependent, JsonNode needed, String condition) {
+		String service = Host.label(needed, Labels.SERVICE);
+		return !service.isEmpty() && Stream.of(Host.label(dependent, DEPENDS_ON).split(",", -1))
 			.anyMatch((entry) -> (entry + ":").startsWith(service + condition));
 	}
 

@@ -29,8 +29,8 @@ class HostFiltersTests {
 	@ParameterizedTest
 	@CsvSource({ "GET, containers/x/json, RightsFilter OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/create, RecreationFilter RightsFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/recreate, RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/start, RightsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/x/start, MoveFilter RightsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, networks/create, IndexFilter RightsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",

@@ -117,6 +117,9 @@ class UpdateLabTests extends LabTests {
 				  page: {content: "hello"}
 				""");
 		assertThat(lab.compose("node1", this.folder, "-p", "shop", "up", "-d").exit()).isZero();
+		// an update finds the file only if the one before has given it a new time
+		node3.action("update-container", "id", "shop-web-1", "env", Map.of("LEVEL", "debug"));
+		node3.action("update-container", "id", "shop-web-1", "env", Map.of("LEVEL", "info"));
 		Answer answer = node3.action("update-container", "id", "shop-web-1", "spec",
 				Map.of("HostConfig", Map.of("Memory", 64 << 20)));
 		assertThat(answer.json().path("statusCode").asInt()).as(answer.toString()).isEqualTo(201);

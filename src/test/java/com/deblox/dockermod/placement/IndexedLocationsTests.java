@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.IndexFixtures;
@@ -82,6 +83,16 @@ class IndexedLocationsTests {
 		this.locations.removedVolume("shop_data", RoutingCluster.A);
 		assertThat(this.locations.copy("shop", RoutingCluster.A))
 			.isEqualTo(new Locations.ProjectCopy("shop", RoutingCluster.A));
+	}
+
+	@Test
+	void copyAfterAMoveIsTheOnlyOne() {
+		volume("a");
+		volume("b");
+		this.cluster.places.moved("shop", RoutingCluster.B, RequestContext.ofNode());
+		this.locations.removedVolume("shop_data", RoutingCluster.A);
+		assertThat(this.locations.copy("shop", RoutingCluster.A)).isNull();
+		assertThat(volumeFrom(RoutingCluster.A)).isEqualTo(RoutingCluster.B);
 	}
 
 	private @Nullable NodeName volumeFrom(NodeName asked) {
