@@ -16,6 +16,7 @@ import static com.deblox.dockermod.actions.Field.number;
 import static com.deblox.dockermod.actions.Field.object;
 import static com.deblox.dockermod.actions.Field.text;
 import static com.deblox.dockermod.actions.Field.textOrNumber;
+import static com.deblox.dockermod.actions.Field.texts;
 
 /**
  * All actions with their fields. Finds and checks the action that a message requests.
@@ -26,8 +27,8 @@ final class ActionTable {
 	static final String ACTION = "action";
 
 	/** The fields that appear in logs. Others may contain secrets. */
-	private static final List<String> LOGGED = List.of("template", "image", "name", "instances", "dockerInstance",
-			"all", "hostname");
+	private static final List<String> LOGGED = List.of("template", "image", "name", "project", "volume", "instances",
+			"from", "dockerInstance", "all", "hostname", "preview");
 
 	private static final long A_DAY = 86_400;
 
@@ -48,7 +49,7 @@ final class ActionTable {
 	private final Map<String, Action> actions = new LinkedHashMap<>();
 
 	ActionTable(CreateActions creates, ContainerActions containers, LogsAction logs, ListActions lists,
-			ImageActions images, NodeActions nodes) {
+			ImageActions images, NodeActions nodes, MoveActions moves) {
 		addCreates(creates);
 		addContainers(containers);
 		add(Action.reading("logs-container", logs::read, ID, LogsAction.TAIL, Timestamps.field("since"),
@@ -61,6 +62,9 @@ final class ActionTable {
 		add(Action.changing("register", nodes::register, HOSTNAME));
 		add(Action.changing("unregister", nodes::unregister, HOSTNAME));
 		add(Action.reading("list-templates", creates::listTemplates));
+		add(Action.changing("move", moves::move, text("project"), text("id"), text("volume"), NODE, text("from"),
+				texts("leave"), flag("preview")));
+		add(Action.reading("list-moves", moves::list, text("from")));
 	}
 
 	private void addCreates(CreateActions creates) {

@@ -4,6 +4,7 @@ import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.provisioning.ContainerCreator;
 import com.deblox.dockermod.routing.Cluster;
@@ -36,11 +37,11 @@ class ActionsConfiguration {
 
 	@Bean
 	ActionTable actionTable(CreateActions creates, Cluster cluster, OperationDeadlines deadlines, ContainerIndex index,
-			NodeAdministration nodes, ContainerUpdater updater) {
+			NodeAdministration nodes, ContainerUpdater updater, Moves moves) {
 		return new ActionTable(creates, new ContainerActions(cluster, deadlines, updater::update),
 				new LogsAction(cluster, deadlines), new ListActions(cluster, deadlines),
 				new ImageActions(cluster, deadlines),
-				new NodeActions(cluster, index::load, nodes::register, nodes::unregister));
+				new NodeActions(cluster, index::load, nodes::register, nodes::unregister), new MoveActions(moves));
 	}
 
 	@Bean

@@ -22,6 +22,11 @@ record Field(String name, boolean required, String allowed, Predicate<JsonNode> 
 		return new Field(name, false, "text that is not empty", Field::isText);
 	}
 
+	static Field texts(String name) {
+		return new Field(name, false, "an array of texts that are not empty",
+				(value) -> value.isArray() && value.valueStream().allMatch(Field::isText));
+	}
+
 	static Field textOrNumber(String name, String allowed) {
 		return new Field(name, false, allowed, (value) -> isText(value) || value.isNumber());
 	}

@@ -34,12 +34,7 @@ public final class UpdateFields {
 	 * @throws IOException if the client disconnects
 	 */
 	public static ObjectNode read(InputStream message, Caller caller) throws IOException {
-		int limit = caller.bodyLimit(ActionService.LIMIT);
-		byte[] body = message.readNBytes(limit + 1);
-		if (body.length > limit) {
-			throw ActionService.tooLarge(limit);
-		}
-		ObjectNode fields = (body.length > 0) ? StrictJson.readObject(body) : JsonNodeFactory.instance.objectNode();
+		ObjectNode fields = JsonBodies.read(message, caller);
 		fields.forEachEntry((name, value) -> FIELDS.stream()
 			.filter((field) -> field.name().equals(name))
 			.findFirst()

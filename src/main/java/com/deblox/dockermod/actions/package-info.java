@@ -2,8 +2,8 @@
  * The JSON action protocol, {@code POST /}: checks a message, runs its action on the
  * cluster, and writes the reply.
  */
-@ApplicationModule(allowedDependencies = { "updates", "provisioning", "placement", "routing", "templates", "index",
-		"cluster", "web", "observability", "security", "docker", "shutdown", "engine" })
+@ApplicationModule(allowedDependencies = { "moves", "updates", "provisioning", "placement", "routing", "templates",
+		"index", "cluster", "web", "observability", "security", "docker", "shutdown", "engine" })
 @NullMarked
 package com.deblox.dockermod.actions;
 

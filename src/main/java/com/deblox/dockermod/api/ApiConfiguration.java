@@ -10,6 +10,8 @@ import com.deblox.dockermod.doctor.ClusterCheck;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.events.ClusterEvents;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.moves.Evacuation;
+import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.problems.Problems;
 import com.deblox.dockermod.routing.Cluster;
@@ -52,9 +54,15 @@ class ApiConfiguration {
 	}
 
 	@Bean
-	DrainController drainController(Cluster cluster, NodeAdministration administration, OperationDeadlines deadlines) {
+	DrainController drainController(Cluster cluster, NodeAdministration administration, OperationDeadlines deadlines,
+			Evacuation evacuation) {
 		return new DrainController(cluster, administration, new DrainedContainers(
-				(node, request) -> cluster.executeOn(List.of(node), request).getFirst(), deadlines));
+				(node, request) -> cluster.executeOn(List.of(node), request).getFirst(), deadlines), evacuation);
+	}
+
+	@Bean
+	MovesController movesController(Moves moves) {
+		return new MovesController(moves);
 	}
 
 	@Bean

@@ -47,7 +47,8 @@ final class ApiMvc implements WebMvcConfigurer {
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
 		registry.addInterceptor(new ObservedRequests(this.observations)).addPathPatterns(PATHS);
-		registry.addInterceptor(new BodyIsNoForm()).addPathPatterns("/cluster/updates", "/cluster/projects/**");
+		registry.addInterceptor(new BodyIsNoForm())
+			.addPathPatterns("/cluster/updates", "/cluster/projects/**", "/cluster/moves", "/cluster/backups/**");
 		registry.addInterceptor(new RequestCheck(this.identityCheck)).addPathPatterns(PATHS);
 	}
 

@@ -16,6 +16,7 @@ import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.web.KeepAlive;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -126,7 +127,8 @@ final class Drain {
 		}
 	}
 
-	private static void write(ObjectNode line, HttpServletResponse response) throws IOException {
+	/** Sends a line of a drain to the client. */
+	static void write(JsonNode line, HttpServletResponse response) throws IOException {
 		response.setContentType("application/x-ndjson");
 		response.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
 		response.flushBuffer();

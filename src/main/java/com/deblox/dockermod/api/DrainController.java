@@ -1,8 +1,7 @@
 package com.deblox.dockermod.api;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.cluster.Node;
@@ -10,6 +9,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.web.BadRequests;
@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Drains nodes: a draining node gets no new containers. On request, also stops the
- * running ones.
+ * running ones, or moves them to other nodes.
  */
 @RestController
 class DrainController {
@@ -38,24 +38,33 @@ class DrainController {
 
 	private final DrainedContainers containers;
 
-	private final Set<NodeName> stopping = ConcurrentHashMap.newKeySet();
+	private final Evacuation evacuation;
 
-	DrainController(Cluster cluster, NodeAdministration administration, DrainedContainers containers) {
+	/** Maps a node to what happens to its containers: "stopped" or "moved". */
+	private final Map<NodeName, String> emptying = new ConcurrentHashMap<>();
+
+	DrainController(Cluster cluster, NodeAdministration administration, DrainedContainers containers,
+			Evacuation evacuation) {
 		this.cluster = cluster;
 		this.administration = administration;
 		this.containers = containers;
+		this.evacuation = evacuation;
 	}
 
 	@PostMapping("/cluster/nodes/{name}/drain")
 	void drain(@PathVariable String name, @RequestParam(defaultValue = "false") boolean stop,
+			@RequestParam(defaultValue = "false") boolean move,
 			@RequestParam(required = false) @Nullable Integer timeout, HttpServletRequest request,
-			HttpServletResponse response) throws IOException {
-		check(stop, timeout);
+			HttpServletResponse response) {
+		check(stop, move, timeout);
+		if (move) {
+			ObservedRequests.describe(request, "move=true");
+		}
 		NodeName node = this.cluster.node(name).name();
 		RequestContext context = ObservedRequests.context(request);
 		this.administration.drain(node.value(), context);
-		if (stop) {
-			stopAll(node, timeout, context, response);
+		if (stop || move) {
+			empty(node, move, timeout, context, response);
 		}
 		else {
 			response.setStatus(HttpServletResponse.SC_NO_CONTENT);
@@ -69,40 +78,61 @@ class DrainController {
 	}
 
 	/** Two drains of one node would each report only some of the containers. */
-	private void stopAll(NodeName node, @Nullable Integer timeout, RequestContext context, HttpServletResponse response)
-			throws IOException {
-		if (!this.stopping.add(node)) {
-			throw new EngineException(ErrorCode.CONFLICT, node, "The containers of " + node
-					+ " are being stopped already, by another call to this node: wait for its end");
-		}
-		try {
-			Drain drain = new Drain(this.cluster, this.containers, node, timeout, context);
-			List<DrainedContainers.Running> running = first(drain, node);
-			try {
-				drain.run(running, response);
-			}
-			catch (IOException ex) {
-				logger.info(
-						"The client that drained {} has disconnected: {} of {} containers are stopped, and the node stays in the draining state [{}]",
-						node, drain.done(), drain.total(), context.id());
-			}
-		}
-		finally {
-			this.stopping.remove(node);
-		}
-	}
-
-	private List<DrainedContainers.Running> first(Drain drain, NodeName node) {
+	private void empty(NodeName node, boolean move, @Nullable Integer timeout, RequestContext context,
+			HttpServletResponse response) {
+		String verb = move ? "moved" : "stopped";
 		Node now = this.cluster.node(node.value());
 		if (now.isLost()) {
 			throw new EngineException(ErrorCode.NODE_LOST, node,
 					node + " is draining from now on, but it is lost since " + now.since()
-							+ ": what runs on it cannot be stopped");
+							+ ": what runs on it cannot be " + verb);
 		}
-		return drain.remaining();
+		String other = this.emptying.putIfAbsent(node, verb);
+		if (other != null) {
+			throw new EngineException(ErrorCode.CONFLICT, node, "The containers of " + node + " are being " + other
+					+ " already, by another call to this node: wait for its end");
+		}
+		try {
+			if (move) {
+				moveAll(node, context, response);
+			}
+			else {
+				stopAll(node, timeout, context, response);
+			}
+		}
+		finally {
+			this.emptying.remove(node);
+		}
 	}
 
-	private static void check(boolean stop, @Nullable Integer timeout) {
+	private void stopAll(NodeName node, @Nullable Integer timeout, RequestContext context,
+			HttpServletResponse response) {
+		Drain drain = new Drain(this.cluster, this.containers, node, timeout, context);
+		try {
+			drain.run(drain.remaining(), response);
+		}
+		catch (IOException ex) {
+			logger.info(
+					"The client that drained {} has disconnected: {} of {} containers are stopped, and the node stays in the draining state [{}]",
+					node, drain.done(), drain.total(), context.id());
+		}
+	}
+
+	private void moveAll(NodeName node, RequestContext context, HttpServletResponse response) {
+		try {
+			this.evacuation.run(node, context, (line) -> Drain.write(line, response));
+		}
+		catch (IOException ex) {
+			logger.info(
+					"The client that drained {} has disconnected: the current move goes on, no other one begins, and the node stays in the draining state [{}]",
+					node, context.id());
+		}
+	}
+
+	private static void check(boolean stop, boolean move, @Nullable Integer timeout) {
+		if (stop && move) {
+			throw BadRequests.badRequest("The parameters \"stop\" and \"move\" exclude each other: use one of them");
+		}
 		if (timeout != null && !stop) {
 			throw BadRequests.badRequest("The parameter \"timeout\" is about stopping containers: it needs stop=true");
 		}

@@ -1,9 +1,11 @@
 /**
  * The API of the cluster itself, {@code /cluster/**}: nodes, containers, events,
- * templates, tokens, files, draining a node, and the preview of a placement.
+ * templates, tokens, files, draining a node, moves and backups, and the preview of a
+ * placement.
  */
-@ApplicationModule(allowedDependencies = { "compose", "actions", "updates", "doctor", "events", "streams", "routing",
-		"templates", "tokens", "problems", "index", "cluster", "web", "observability", "security", "engine" })
+@ApplicationModule(
+		allowedDependencies = { "compose", "actions", "moves", "updates", "doctor", "events", "streams", "routing",
+				"templates", "tokens", "problems", "index", "cluster", "web", "observability", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.api;
 

@@ -29,6 +29,7 @@ import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.index.Load;
+import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.provisioning.CreatePreview;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+
+import static org.mockito.Mockito.mock;
 
 /**
  * The actions on a fake cluster.
@@ -70,6 +73,8 @@ public final class ActionFixtures {
 
 	/** The registered nodes with a plus, and the unregistered ones with a minus. */
 	final List<String> registrations = new ArrayList<>();
+
+	final Moves moves = mock(Moves.class);
 
 	private final FakeCluster cluster;
 
@@ -129,7 +134,8 @@ public final class ActionFixtures {
 				new ImageActions(this.cluster, deadlines),
 				new NodeActions(this.cluster, (node) -> new Load(5, 3),
 						(node, context) -> this.registrations.add("+" + node),
-						(node, context) -> this.registrations.add("-" + node)));
+						(node, context) -> this.registrations.add("-" + node)),
+				new MoveActions(this.moves));
 	}
 
 	private NodeResponse update(DockerPath container, ObjectNode change, @Nullable String registryAuth,

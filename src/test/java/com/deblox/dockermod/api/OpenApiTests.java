@@ -194,7 +194,7 @@ class OpenApiTests extends ServedApi {
 		// only descriptions name these: OpenAPI 3.1 has no schemas for the lines of a
 		// stream
 		Set<String> referredTo = new TreeSet<>(
-				Set.of("DrainLine", "UpdateLine", "ClusterEvent", "LogLine", "StatsLine"));
+				Set.of("DrainLine", "DrainMoveLine", "UpdateLine", "ClusterEvent", "LogLine", "StatsLine"));
 		Pattern.compile("\"#/components/schemas/(\\w+)\"")
 			.matcher(this.api.document().toString())
 			.results()

@@ -28,6 +28,8 @@ import com.deblox.dockermod.events.EventsNode;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.IndexFixtures;
+import com.deblox.dockermod.moves.Evacuation;
+import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.problems.ProblemFixtures;
 import com.deblox.dockermod.problems.Problems;
@@ -50,6 +52,7 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -84,6 +87,12 @@ abstract class ServedApi {
 
 	@Autowired
 	ShardedMap<ContainerEntry> containers;
+
+	@MockitoBean
+	Moves moves;
+
+	@MockitoBean
+	Evacuation evacuation;
 
 	@BeforeEach
 	void begin() {
@@ -122,13 +131,13 @@ abstract class ServedApi {
 		return send(request(method, path).build());
 	}
 
-	private HttpRequest.Builder request(String method, String path) {
+	HttpRequest.Builder request(String method, String path) {
 		return HttpRequest.newBuilder(URI.create("http://localhost:" + this.port + path))
 			.timeout(Duration.ofSeconds(30))
 			.method(method, HttpRequest.BodyPublishers.noBody());
 	}
 
-	private static HttpResponse<String> send(HttpRequest request) {
+	static HttpResponse<String> send(HttpRequest request) {
 		try {
 			return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
 		}

@@ -1,0 +1,142 @@
+package com.deblox.dockermod.api;
+
+import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.actions.JsonBodies;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.moves.MoveOrder;
+import com.deblox.dockermod.moves.Moves;
+import com.deblox.dockermod.web.BadRequests;
+import com.deblox.dockermod.web.StreamedResponse;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Moves projects, containers and volumes to other nodes, and makes and restores backups
+ * of their data. The node beside the data does the work.
+ */
+@RestController
+class MovesController {
+
+	private final Moves moves;
+
+	MovesController(Moves moves) {
+		this.moves = moves;
+	}
+
+	@PostMapping("/cluster/moves")
+	void move(@RequestParam(defaultValue = "false") boolean preview, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		RequestContext context = ObservedRequests.context(request);
+		if (preview) {
+			ObservedRequests.onlyReads(request);
+			write(HttpServletResponse.SC_OK, this.moves.preview(order(request, ""), context), response);
+		}
+		else {
+			accept(this.moves.start(order(request, ""), context), request, response);
+		}
+	}
+
+	@GetMapping("/cluster/moves")
+	void list(@RequestParam(required = false) @Nullable String node, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		write(HttpServletResponse.SC_OK, this.moves.list(node, ObservedRequests.context(request)), response);
+	}
+
+	@DeleteMapping("/cluster/moves/{id}")
+	void cancel(@PathVariable String id, HttpServletRequest request, HttpServletResponse response) throws IOException {
+		accept(this.moves.cancel(id, ObservedRequests.context(request)), request, response);
+	}
+
+	@PostMapping("/cluster/moves/clean")
+	void clean(@RequestParam(required = false) @Nullable String name, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		if (name == null || name.isEmpty()) {
+			throw BadRequests.badRequest(
+					"The parameter \"name\" is missing: send the name of the project, container or volume that has moved");
+		}
+		ObservedRequests.describe(request, "name=" + name);
+		write(HttpServletResponse.SC_OK, this.moves.clean(name, ObservedRequests.context(request)), response);
+	}
+
+	@PostMapping("/cluster/backups")
+	void backup(@RequestParam(defaultValue = "false") boolean live, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		EngineResponse archive = this.moves.backup(order(request, live ? " live=true" : ""), live,
+				ObservedRequests.context(request));
+		response.setHeader("Content-Disposition", "attachment");
+		response.setHeader("Cache-Control", "no-store");
+		StreamedResponse.send(request, response, archive, null, false);
+	}
+
+	/**
+	 * The web server limits only the pauses of an upload, and not its size or its time.
+	 */
+	@PostMapping("/cluster/backups/restore")
+	void restore(@RequestParam(required = false) @Nullable String node, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		if (node != null) {
+			ObservedRequests.describe(request, "node=" + node);
+		}
+		// after a refusal, another thread may still read from this connection
+		response.setHeader("Connection", "close");
+		try {
+			JsonNode result = this.moves.restore(node, request.getInputStream(), ObservedRequests.context(request));
+			ObservedRequests.describe(request, "node=" + result.path("dockerInstance").asString("") + " volumes="
+					+ result.path("volumes").valueStream().map(JsonNode::asString).collect(Collectors.joining(",")));
+			write(HttpServletResponse.SC_OK, result, response);
+		}
+		catch (EngineException ex) {
+			if (!response.isCommitted()) {
+				throw ex;
+			}
+			// Tomcat has ended the response, because the client broke the upload off
+			ObservedRequests.failed(request, ex);
+		}
+	}
+
+	/** Reads the order, and names its subject in the audit, also if it is refused. */
+	private static MoveOrder order(HttpServletRequest request, String options) throws IOException {
+		JsonNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
+		ObservedRequests.describe(request,
+				fields(body, "project", "container", "volume", "name", "from", "to") + options);
+		return MoveOrder.read(body);
+	}
+
+	/** The status also has the nodes that the cluster chose. */
+	private static void accept(JsonNode status, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		ObservedRequests.describe(request, status.path("kind").asString("name") + "=" + status.path("name").asString("")
+				+ " " + fields(status, "from", "to", "id"));
+		write(HttpServletResponse.SC_ACCEPTED, status, response);
+	}
+
+	private static String fields(JsonNode json, String... names) {
+		return Stream.of(names)
+			.filter((name) -> json.path(name).isString())
+			.map((name) -> name + "=" + json.path(name).stringValue())
+			.collect(Collectors.joining(" "));
+	}
+
+	/** A client that accepts only other types must still learn of its move. */
+	private static void write(int status, JsonNode body, HttpServletResponse response) throws IOException {
+		response.setStatus(status);
+		response.setContentType("application/json");
+		response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(body));
+	}
+
+}
