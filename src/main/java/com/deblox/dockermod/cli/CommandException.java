@@ -10,6 +10,8 @@ final class CommandException extends RuntimeException {
 
 	private final int status;
 
+	private boolean isAboutRights;
+
 	CommandException(int status, String message) {
 		this(status, message, null);
 	}
@@ -21,6 +23,16 @@ final class CommandException extends RuntimeException {
 
 	int status() {
 		return this.status;
+	}
+
+	/** Marks that the node does not accept the caller, so that waiting does not help. */
+	CommandException aboutRights() {
+		this.isAboutRights = true;
+		return this;
+	}
+
+	boolean isAboutRights() {
+		return this.isAboutRights;
 	}
 
 	@Override

@@ -80,6 +80,9 @@ public final class DockerModCommand implements Runnable {
 			.addSubcommand(new LogsCommand())
 			.addSubcommand(new EventsCommand())
 			.addSubcommand(new UpdateCommand())
+			.addSubcommand(new MoveCommand())
+			.addSubcommand(new BackupCommand())
+			.addSubcommand(new RestoreCommand())
 			.addSubcommand(new DrainCommand());
 		NodeStateCommand.addTo(line);
 		line.addSubcommand(new DoctorCommand())

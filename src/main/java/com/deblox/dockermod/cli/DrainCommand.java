@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -20,19 +21,20 @@ import picocli.CommandLine.ParentCommand;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
+import static com.deblox.dockermod.cli.Json.text;
+
 /**
  * {@code dockermod drain}.
  */
 @Command(name = "drain",
-		description = "Lets a node take no new containers. With --stop, it also stops the containers of the node.",
-		exitCodeList = { "0:success", "1:the node refused the command, or a container did not stop", "2:wrong usage",
-				"3:no node answered, or its response broke off" })
+		description = "Lets a node take no new containers. With --stop, it also stops the containers of the node. "
+				+ "With --move, it moves them to other nodes.",
+		exitCodeList = { "0:success", "1:the node refused the command, or something did not stop or move",
+				"2:wrong usage", "3:no node answered, or its response broke off" })
 final class DrainCommand implements Callable<Integer> {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
 	/** Several keep-alive spaces of the node. */
-	private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -44,12 +46,19 @@ final class DrainCommand implements Callable<Integer> {
 	@Option(names = "--stop", description = "Stop its containers, in the order of their creation")
 	private boolean stop;
 
+	@Option(names = "--move",
+			description = "Move its projects and containers to other nodes, with their data, as 'dockermod move' does")
+	private boolean move;
+
 	@Option(names = { "-t", "--timeout" }, paramLabel = "SECONDS",
 			description = "Time to stop before a container is killed (default: the stop timeout of the container)")
 	private @Nullable Integer timeout;
 
-	@Option(names = "--json", description = "With --stop: print the progress as lines of JSON")
+	@Option(names = "--json", description = "With --stop or --move: print the progress as lines of JSON")
 	private boolean json;
+
+	/** The progress of each move, by its id. */
+	private final Map<String, MoveProgress> moves = new HashMap<>();
 
 	/** The last line of the response, which has the result. */
 	private @Nullable JsonNode last;
@@ -57,17 +66,19 @@ final class DrainCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		DockerPath path = DockerPath.of("cluster", "nodes", this.node, "drain");
-		if (!this.stop) {
-			if (this.timeout != null) {
-				throw new CommandException(ExitStatus.USAGE, "--timeout has no effect without --stop: add --stop");
-			}
+		checkUsage();
+		if (!this.stop && !this.move) {
 			this.parent.node().post(path);
 			this.parent.out().printNow(this.node + " takes no new containers.");
 			return ExitStatus.SUCCESS;
 		}
-		path = path.with("stop", true).with("timeout", this.timeout);
-		try (EngineResponse response = this.parent.node().open("POST", path, Map.of(), Deadline.in(TIMEOUT));
-				InputStream body = this.parent.node().withIdleTimeout(response, IDLE_TIMEOUT)) {
+		path = path.with(this.move ? "move" : "stop", true).with("timeout", this.timeout);
+		Duration silence = this.move ? MoveCommand.PLANNING_TIME : TIMEOUT;
+		if (this.move && !this.json) {
+			this.parent.err().printNow("Ctrl-C leaves the current move running, and no further move begins.");
+		}
+		try (EngineResponse response = this.parent.node().open("POST", path, Map.of(), Deadline.in(silence));
+				InputStream body = this.parent.node().withIdleTimeout(response, silence)) {
 			BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
 			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
 				if (!line.isBlank()) {
@@ -81,6 +92,16 @@ final class DrainCommand implements Callable<Integer> {
 		return printResult(this.last);
 	}
 
+	private void checkUsage() {
+		if (this.stop && this.move) {
+			throw new CommandException(ExitStatus.USAGE, "--stop and --move exclude each other: use one of them");
+		}
+		if (!this.stop && this.timeout != null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--timeout has no effect without --stop: " + (this.move ? "leave it out" : "add --stop"));
+		}
+	}
+
 	private void printProgress(String line) {
 		if (this.json) {
 			this.parent.out().printNow(line);
@@ -88,6 +109,9 @@ final class DrainCommand implements Callable<Integer> {
 		try {
 			JsonNode step = Json.read(line);
 			this.last = step;
+			if (!this.json && step.has("state")) {
+				printMove(step);
+			}
 			String status = step.path("status").asString("");
 			if (!this.json && (status.equals("stopped") || status.equals("failed"))) {
 				this.parent.out()
@@ -103,18 +127,39 @@ final class DrainCommand implements Callable<Integer> {
 		}
 	}
 
+	private void printMove(JsonNode status) {
+		if (text(status, "state").equals("refused")) {
+			this.parent.out()
+				.printNow("The " + text(status, "kind") + " " + text(status, "name") + " stays on " + this.node + ": "
+						+ text(status, "error"));
+			return;
+		}
+		MoveProgress progress = this.moves.get(text(status, "id"));
+		if (progress == null) {
+			progress = new MoveProgress(this.parent, false);
+			this.moves.put(text(status, "id"), progress);
+			this.parent.out().printNow(MovePreview.heading(status, "moves") + ".");
+		}
+		progress.show(status);
+		if (text(status, "state").equals("undone")) {
+			this.parent.out().printNow(MoveProgress.whyUndone(status));
+		}
+	}
+
 	private int printResult(@Nullable JsonNode result) {
-		if (result == null || !result.has("stopped")) {
+		String done = this.move ? "moved" : "stopped";
+		if (result == null || !result.has(done)) {
 			throw new CommandException(ExitStatus.NO_NODE,
-					"The response broke off before all containers of " + this.node
-							+ " were stopped; it takes no new ones. 'dockermod ps -f node=" + this.node
-							+ "' lists the others. To stop them, repeat the command");
+					"The response broke off before all containers of " + this.node + " were " + done
+							+ "; it takes no new ones. 'dockermod ps -f node=" + this.node + "' lists the others. "
+							+ (this.move ? "A move that has begun goes on. To move the rest" : "To stop them")
+							+ ", repeat the command");
 		}
 		int failed = result.path("failed").asInt();
 		if (!this.json) {
 			this.parent.out()
 				.printNow(this.node + " takes " + (result.path("draining").asBoolean(true) ? "no " : "")
-						+ "new containers; stopped: " + result.path("stopped").asInt() + ", failed: " + failed + ".");
+						+ "new containers; " + done + ": " + result.path(done).asInt() + ", failed: " + failed + ".");
 		}
 		if (result.has("error")) {
 			throw new CommandException(ExitStatus.FAILED,

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.cli;
 
+import java.util.List;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,6 +23,22 @@ final class Json {
 
 	static JsonNode read(String text) {
 		return MAPPER.readTree(text);
+	}
+
+	/**
+	 * Reads a field for a terminal. The output of a container must not move the cursor.
+	 */
+	static String text(JsonNode object, String field) {
+		return printable(object.path(field));
+	}
+
+	/** Reads an array of texts for a terminal. */
+	static List<String> texts(JsonNode object, String field) {
+		return object.path(field).valueStream().map(Json::printable).toList();
+	}
+
+	private static String printable(JsonNode value) {
+		return value.asString("").replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "?");
 	}
 
 	static String pretty(JsonNode json) {

@@ -31,6 +31,7 @@ import com.deblox.dockermod.engine.ProgramVersion;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.engine.SocketAccess;
+import com.deblox.dockermod.engine.Streaming;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -89,9 +90,11 @@ final class NodeClient implements AutoCloseable {
 	}
 
 	JsonNode exchange(String method, DockerPath path, @Nullable JsonNode body) {
-		Map<String, String> headers = (body != null) ? Map.of("Content-Type", "application/json") : Map.of();
-		byte[] bytes = (body != null) ? body.toString().getBytes(StandardCharsets.UTF_8) : null;
-		try (EngineResponse response = open(method, path, headers, bytes, Deadline.in(TIMEOUT))) {
+		return exchange(method, path, body, TIMEOUT);
+	}
+
+	JsonNode exchange(String method, DockerPath path, @Nullable JsonNode body, Duration timeout) {
+		try (EngineResponse response = open(method, path, body, timeout)) {
 			return readJson(response);
 		}
 	}
@@ -101,9 +104,22 @@ final class NodeClient implements AutoCloseable {
 	 * closes the response.
 	 */
 	BufferedReader lines(String method, DockerPath path, @Nullable JsonNode body) {
-		EngineResponse response = open(method, path, Map.of("Content-Type", "application/json"),
-				(body != null) ? body.toString().getBytes(StandardCharsets.UTF_8) : null, Deadline.in(TIMEOUT));
-		return new BufferedReader(new InputStreamReader(withIdleTimeout(response, TIMEOUT), StandardCharsets.UTF_8));
+		return new BufferedReader(new InputStreamReader(withIdleTimeout(open(method, path, body, TIMEOUT), TIMEOUT),
+				StandardCharsets.UTF_8));
+	}
+
+	/** Posts a request whose response has any size. The caller closes the stream. */
+	InputStream download(DockerPath path, JsonNode body, Duration timeout, Duration idleTimeout) {
+		return withIdleTimeout(open("POST", path, body, timeout), idleTimeout);
+	}
+
+	/** Posts a body of any size, and waits as long as the node works on it. */
+	JsonNode upload(DockerPath path, String contentType, InputStream body) {
+		try (EngineResponse response = open(
+				request("POST", path, Deadline.untilCallerLeaves()).withStreaming(Streaming.of(body)),
+				Map.of("Content-Type", contentType))) {
+			return readJson(response);
+		}
 	}
 
 	/**
@@ -115,18 +131,28 @@ final class NodeClient implements AutoCloseable {
 	 * @return the response, never an error; any thread may close it
 	 */
 	EngineResponse open(String method, DockerPath path, Map<String, String> headers, Deadline deadline) {
-		return open(method, path, headers, null, deadline);
+		return open(request(method, path, deadline), headers);
 	}
 
-	private EngineResponse open(String method, DockerPath path, Map<String, String> headers, byte @Nullable [] body,
-			Deadline deadline) {
-		EngineResponse response = send(method, path, headers, body, deadline);
+	private EngineResponse open(String method, DockerPath path, @Nullable JsonNode body, Duration timeout) {
+		EngineRequest request = request(method, path, Deadline.in(timeout));
+		return (body != null) ? open(request.withBody(body.toString().getBytes(StandardCharsets.UTF_8)),
+				Map.of("Content-Type", "application/json")) : open(request, Map.of());
+	}
+
+	private EngineResponse open(EngineRequest request, Map<String, String> headers) {
+		EngineResponse response = send(request, headers);
 		if (response.isError()) {
 			try (response) {
-				throw refused(response);
+				CommandException refusal = refused(response);
+				throw (response.status() == 401 || response.status() == 403) ? refusal.aboutRights() : refusal;
 			}
 		}
 		return response;
+	}
+
+	private static EngineRequest request(String method, DockerPath path, Deadline deadline) {
+		return EngineRequest.of(method, path, new RequestContext(Caller.LOCAL, RequestId.random()), deadline);
 	}
 
 	/** The body of a response, which breaks off if the node is silent for too long. */
@@ -134,14 +160,11 @@ final class NodeClient implements AutoCloseable {
 		return new IdleTimeoutStream(response, this.timer, timeout);
 	}
 
-	private EngineResponse send(String method, DockerPath path, Map<String, String> headers, byte @Nullable [] body,
-			Deadline deadline) {
-		EngineRequest request = EngineRequest.of(method, path, new RequestContext(Caller.LOCAL, RequestId.random()),
-				deadline);
+	private EngineResponse send(EngineRequest request, Map<String, String> headers) {
+		long seconds = request.deadline().remaining().plusMillis(500).toSeconds();
 		try {
-			return this.transport.send(ANY, this.dialer, path.toString(), headers(headers),
-					(body != null) ? request.withBody(body) : request, () -> {
-					});
+			return this.transport.send(ANY, this.dialer, request.path().toString(), headers(headers), request, () -> {
+			});
 		}
 		catch (UnsentException ex) {
 			throw unreachable(ex);
@@ -154,7 +177,7 @@ final class NodeClient implements AutoCloseable {
 				throw closed(this.closedSocket, ex);
 			}
 			throw new CommandException(ExitStatus.NO_NODE, "The node at " + this.address + " did not answer within "
-					+ TIMEOUT.toSeconds() + " s: choose another one with --node", ex);
+					+ seconds + " s: choose another one with --node", ex);
 		}
 	}
 

@@ -20,7 +20,15 @@ final class Table {
 		row(headings);
 	}
 
-	/** Adds a row with as many cells as there are headings. */
+	private Table(int columns) {
+		this.widths = new int[columns];
+	}
+
+	static Table withoutHeadings(int columns) {
+		return new Table(columns);
+	}
+
+	/** Adds a row with a cell for each column. */
 	void row(String... cells) {
 		// names from other people must not move the cursor
 		String[] row = Arrays.stream(cells).map((cell) -> cell.replaceAll("\\p{Cntrl}", "?")).toArray(String[]::new);

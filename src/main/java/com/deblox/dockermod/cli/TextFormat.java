@@ -1,5 +1,10 @@
 package com.deblox.dockermod.cli;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -57,6 +62,17 @@ final class TextFormat {
 		StringJoiner text = new StringJoiner(",");
 		labels.properties().forEach((label) -> text.add(label.getKey() + "=" + label.getValue().asString("")));
 		return text.toString();
+	}
+
+	/** Says why a file cannot be used. Java's own message is often only its path. */
+	static String reason(IOException failure) {
+		return switch (failure) {
+			case NoSuchFileException _ -> "No such file or folder";
+			case AccessDeniedException _ -> "Permission denied";
+			case FileAlreadyExistsException _ -> "The file exists already";
+			case FileSystemException other when other.getReason() != null -> other.getReason();
+			default -> String.valueOf(failure.getMessage());
+		};
 	}
 
 	static String shortId(String id) {

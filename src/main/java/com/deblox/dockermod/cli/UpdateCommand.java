@@ -19,6 +19,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import static com.deblox.dockermod.cli.Json.text;
+
 /**
  * {@code dockermod update}.
  */
@@ -157,11 +159,6 @@ final class UpdateCommand implements Callable<Integer> {
 		line.path("warnings").forEach((warning) -> this.parent.err().printNow(warning.asString("")));
 		line.path("errors")
 			.forEach((error) -> this.parent.err().printNow("Containers can be missing: " + error.asString("")));
-	}
-
-	/** The output of a container must not move the cursor. */
-	private static String text(JsonNode object, String field) {
-		return object.path(field).asString("").replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "?");
 	}
 
 }

@@ -31,11 +31,21 @@ record CommandResult(int status, String out, String err) {
 	}
 
 	static CommandResult withInput(String in, Map<String, String> env, boolean terminal, String... args) {
+		return run(in, env, terminal, Clock.fixed(NOW, ZoneOffset.UTC), args);
+	}
+
+	/** Runs a command that asks this node, while the test sets the time. */
+	static CommandResult at(FakeNode node, Clock clock, String... args) {
+		return run("", Map.of("DOCKERMOD_NODE", node.url()), false, clock, args);
+	}
+
+	private static CommandResult run(String in, Map<String, String> env, boolean terminal, Clock clock,
+			String... args) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		CliEnvironment environment = new CliEnvironment(Map.copyOf(env),
 				new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)), out, err, terminal,
-				Path.of("/nonexistent"), Clock.fixed(NOW, ZoneOffset.UTC));
+				Path.of("/nonexistent"), clock);
 		int status = new DockerModCommand(environment).run(args);
 		return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
 	}

@@ -47,6 +47,8 @@ class CompletionScriptTests {
 	@Test
 	void completesNamesFromNode() throws Exception {
 		assertThat(complete("drain --stop -t 5 ")).containsExactly("node1", "node2");
+		assertThat(complete("move ")).containsExactly("shop", "web", "node1", "node2");
+		assertThat(complete("backup shop --from ")).containsExactly("node1", "node2");
 		assertThat(complete("logs -f w")).containsExactly("web");
 		assertThat(complete("logs node1/")).containsExactly("node1/web");
 		assertThat(complete("ps --filter=node=")).containsExactly("node1", "node2");

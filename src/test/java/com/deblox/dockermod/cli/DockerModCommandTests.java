@@ -46,9 +46,9 @@ class DockerModCommandTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "nodes", "ps", "logs", "events", "drain", "undrain", "register", "unregister", "context",
-			"completion", "help", "manual", "version", "cluster create", "cluster invite", "cluster join",
-			"cluster leave" })
+	@ValueSource(strings = { "nodes", "ps", "logs", "events", "move", "backup", "restore", "drain", "undrain",
+			"register", "unregister", "context", "completion", "help", "manual", "version", "cluster create",
+			"cluster invite", "cluster join", "cluster leave" })
 	void helpDescribesOptionsAndExitStatus(String command) {
 		CommandResult result = CommandResult.at(this.node, (command + " --help").split(" ", -1));
 		assertThat(result.status()).isZero();

@@ -66,6 +66,47 @@ class DrainCommandTests {
 		assertThat(result.err()).contains("broke off before all containers of node1 were stopped");
 	}
 
+	@Test
+	void drainWithMovePrintsEachMove() {
+		this.node.json("/cluster/nodes/node1/drain",
+				"""
+						{"id": "1", "kind": "project", "name": "shop", "from": "node1", "to": "node2", "state": "running", "step": "starting"}
+						{"id": "1", "kind": "project", "name": "shop", "from": "node1", "to": "node2", "state": "running", "step": "starting"}
+						{"id": "1", "kind": "project", "name": "shop", "from": "node1", "to": "node2", "state": "moved", "awaySeconds": 4.2}
+						{"kind": "container", "name": "web", "from": "node1", "state": "refused", "error": "No node has room"}
+						{"id": "2", "kind": "container", "name": "db", "from": "node1", "to": "node3", "state": "undone", "error": "db ended"}
+						{"dockerInstance": "node1", "draining": true, "moved": 1, "failed": 2}
+						""");
+		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--move");
+		assertThat(result.status()).isEqualTo(1);
+		assertThat(result.out()).isEqualTo("""
+				The project shop moves from node1 to node2.
+				Starting shop on node2 …
+				shop is on node2 now. It was away for 4.2 s.
+				The container web stays on node1: No node has room
+				The container db moves from node1 to node3.
+				The move is undone, and db stays on node1: db ended
+				node1 takes no new containers; moved: 1, failed: 2.
+				""");
+		assertThat(this.node.requests).containsExactly("POST /cluster/nodes/node1/drain?move=true");
+		assertThat(CommandResult.at(this.node, "drain", "node1", "--move", "--json").lines()).hasSize(6);
+	}
+
+	@Test
+	void drainWithMoveWhenResponseBreaksOffFails() {
+		this.node.json("/cluster/nodes/node1/drain", "{\"id\": \"1\", \"state\": \"moved\"}\n");
+		CommandResult result = CommandResult.at(this.node, "drain", "node1", "--move");
+		assertThat(result.status()).isEqualTo(3);
+		assertThat(result.err()).contains("before all containers of node1 were moved", "has begun goes on");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "--stop", "--timeout=3" })
+	void drainWithMoveRefusesOptionsOfStop(String option) {
+		assertThat(CommandResult.at(this.node, "drain", "node1", "--move", option).status()).isEqualTo(2);
+		assertThat(this.node.requests).isEmpty();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "undrain,node1 takes new containers again.", "register,node1 is in the pool.",
 			"unregister,node1 is out of the pool." })

@@ -1,0 +1,152 @@
+package com.deblox.dockermod.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.engine.DockerPath;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/**
+ * {@code dockermod backup}.
+ */
+@Command(name = "backup",
+		description = "Writes the volumes and folders of a compose project or a container, or one volume, as a tar archive.",
+		exitCodeList = { "0:success", "1:the node refused the command, or the archive could not be written",
+				"2:wrong usage", "3:no node answered, or the archive broke off" })
+final class BackupCommand implements Callable<Integer> {
+
+	/** A node sends nothing while it searches a large sparse file for its data. */
+	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
+
+	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
+		.withZone(ZoneOffset.UTC);
+
+	private static final int BUFFER = 128 * ArchiveEnd.BLOCK;
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(paramLabel = "NAME", completionCandidates = MoveSubject.Names.class,
+			description = "A compose project, or else a container")
+	private String name = "";
+
+	@Mixin
+	private MoveSubject subject = new MoveSubject();
+
+	@Option(names = "--live",
+			description = "Copy the data although containers run. The copy of a running database can be unusable")
+	private boolean live;
+
+	@Option(names = { "-o", "--output" }, paramLabel = "FILE", completionCandidates = FileWords.class,
+			description = "A new file, or a folder for the file NAME-TIME.tar (default: standard output)")
+	private String output = "-";
+
+	@Override
+	public Integer call() {
+		if (this.output.equals("-")) {
+			writeToStandardOutput();
+			return ExitStatus.SUCCESS;
+		}
+		Path path = path();
+		try (NewFile file = new NewFile(path)) {
+			long size = copyTo(file.out());
+			file.publish();
+			this.parent.out()
+				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(size) + ").");
+			return ExitStatus.SUCCESS;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The backup cannot be written to " + path + " ("
+					+ TextFormat.reason(ex) + "): name another file with --output", ex);
+		}
+	}
+
+	private void writeToStandardOutput() {
+		if (this.parent.environment().terminal()) {
+			throw new CommandException(ExitStatus.USAGE,
+					"A terminal cannot show a tar archive: name a file or a folder with --output, or redirect the output");
+		}
+		try {
+			copyTo(this.parent.environment().out());
+		}
+		catch (IOException ex) {
+			if (TextFormat.reason(ex).equals("Broken pipe")) {
+				throw new Output.ClosedPipe(ex);
+			}
+			throw new CommandException(ExitStatus.FAILED, "The backup cannot be written to standard output ("
+					+ TextFormat.reason(ex) + "): delete the incomplete output, and choose another place", ex);
+		}
+	}
+
+	private Path path() {
+		Path path = Path.of(this.output);
+		if (!this.output.endsWith("/") && !Files.isDirectory(path)) {
+			return path;
+		}
+		return path.resolve(this.name.replaceAll("[^A-Za-z0-9_.-]", "_") + "-"
+				+ TIME.format(this.parent.environment().clock().instant()) + ".tar");
+	}
+
+	/** Returns the size of the archive. An {@link IOException} is about the output. */
+	private long copyTo(OutputStream out) throws IOException {
+		DockerPath path = DockerPath.of("cluster", "backups").with("live", this.live ? true : null);
+		ArchiveEnd end = new ArchiveEnd();
+		byte[] bytes = new byte[BUFFER];
+		long size = 0;
+		try (InputStream archive = this.parent.node()
+			.download(path, this.subject.toOrder(this.name), MoveCommand.PLANNING_TIME, IDLE_TIMEOUT)) {
+			for (int length = fill(bytes, archive); length > 0; length = fill(bytes, archive)) {
+				end.inspect(bytes, length);
+				out.write(bytes, 0, length);
+				size += length;
+			}
+		}
+		if (!end.isReached()) {
+			throw new CommandException(ExitStatus.NO_NODE, brokeOff());
+		}
+		return size;
+	}
+
+	private int fill(byte[] bytes, InputStream archive) {
+		try {
+			return archive.readNBytes(bytes, 0, bytes.length);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.NO_NODE, brokeOff(), ex);
+		}
+	}
+
+	private String brokeOff() {
+		return "The backup of " + this.name + " broke off, so "
+				+ (this.output.equals("-") ? "the output is incomplete" : "there is no file")
+				+ ": repeat the command. The log of the node with the data can show the reason";
+	}
+
+	/**
+	 * The label of {@link CompletionScript} for files. The option is no {@link Path},
+	 * which would lose the slash at the end of a folder.
+	 */
+	private static final class FileWords extends ArrayList<String> {
+
+		FileWords() {
+			super(List.of("FILE"));
+		}
+
+	}
+
+}

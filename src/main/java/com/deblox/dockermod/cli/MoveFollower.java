@@ -1,0 +1,90 @@
+package com.deblox.dockermod.cli;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import static com.deblox.dockermod.cli.Json.text;
+
+/**
+ * Asks for the status of a move until it ends. A move survives the restart of any node,
+ * so this class waits for a source or an asked node that is away.
+ */
+final class MoveFollower {
+
+	private static final Duration INTERVAL = Duration.ofMillis(500);
+
+	/** Long enough for the reboot of a host. */
+	private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+	private final DockerModCommand command;
+
+	private final MoveProgress progress;
+
+	private @Nullable Instant awaySince;
+
+	MoveFollower(DockerModCommand command, MoveProgress progress) {
+		this.command = command;
+		this.progress = progress;
+	}
+
+	/** Shows each status, and returns the last one. */
+	JsonNode follow(JsonNode first) throws InterruptedException {
+		JsonNode status = first;
+		this.progress.show(status);
+		while (MoveProgress.isRunning(status)) {
+			Thread.sleep(INTERVAL);
+			try {
+				status = ask(first);
+			}
+			catch (CommandException ex) {
+				outlast(ex, first);
+				continue;
+			}
+			if (this.awaySince != null) {
+				this.awaySince = null;
+				this.command.err().printNow(text(first, "from") + " reports the move again.");
+			}
+			this.progress.show(status);
+		}
+		return status;
+	}
+
+	private JsonNode ask(JsonNode move) {
+		String source = text(move, "from");
+		JsonNode list = this.command.node().get(MoveCommand.MOVES.with("node", source));
+		List<String> errors = Json.texts(list, "errors");
+		// a node that has just started has not found its interrupted moves yet
+		return list.path("moves")
+			.valueStream()
+			.filter((status) -> status.path("id").equals(move.path("id")))
+			.findFirst()
+			.orElseThrow(() -> new CommandException(ExitStatus.NO_NODE,
+					errors.isEmpty() ? source + " does not list it, perhaps after a restart" : errors.getFirst()));
+	}
+
+	private void outlast(CommandException failure, JsonNode move) {
+		Instant now = this.command.environment().clock().instant();
+		String reason = (failure.status() == ExitStatus.NO_NODE && failure.getCause() != null)
+				? "the node at " + this.command.node().address() + " does not answer" : failure.getMessage();
+		String next = "'dockermod move --follow " + text(move, "name") + "' shows the move again, and "
+				+ "'dockermod ps -a' shows where the containers are";
+		if (failure.isAboutRights()) {
+			throw new CommandException(failure.status(), reason + ". The move goes on. " + next, failure);
+		}
+		if (this.awaySince == null) {
+			this.awaySince = now;
+			this.command.err()
+				.printNow("There is no news of the move: " + reason + ". This command waits for up to "
+						+ PATIENCE.toMinutes() + " minutes.");
+		}
+		else if (now.isAfter(this.awaySince.plus(PATIENCE))) {
+			throw new CommandException(ExitStatus.NO_NODE, "The result of the move is unknown: " + reason + ". "
+					+ text(move, "from") + " finishes or undoes the move by itself. " + next, failure);
+		}
+	}
+
+}

@@ -1,0 +1,48 @@
+package com.deblox.dockermod.cli;
+
+import java.time.Duration;
+
+import tools.jackson.databind.JsonNode;
+
+import static com.deblox.dockermod.cli.Json.text;
+
+/**
+ * Prints the parts of a move before it begins.
+ */
+final class MovePreview {
+
+	private MovePreview() {
+	}
+
+	static void print(JsonNode preview, boolean isDryRun, Output out) {
+		out.print(heading(preview, isDryRun ? "would move" : "moves") + ":");
+		// the empty first column indents the rows
+		Table parts = Table.withoutHeadings(4);
+		preview.path("containers")
+			.forEach((container) -> parts.row("", "container", text(container, "name"),
+					isRunning(container) ? "running" : "stopped"));
+		preview.path("volumes").forEach((volume) -> parts.row("", "volume", text(volume, "name"), size(volume)));
+		preview.path("folders").forEach((folder) -> parts.row("", "folder", text(folder, "path"), size(folder)));
+		preview.path("staying").forEach((part) -> parts.row("", "stays", text(part, "name"), text(part, "reason")));
+		parts.print(out);
+		Duration away = Duration.ofSeconds(Math.max(1, preview.path("awaySeconds").asLong(0)));
+		boolean runs = preview.path("containers").valueStream().anyMatch(MovePreview::isRunning);
+		out.printNow("The move copies " + size(preview) + "." + (runs
+				? " " + text(preview, "name") + " will be away for about " + TextFormat.duration(away) + "." : ""));
+	}
+
+	/** Describes a preview or a status, without a full stop. */
+	static String heading(JsonNode move, String verb) {
+		return "The " + text(move, "kind") + " " + text(move, "name") + " " + verb + " from " + text(move, "from")
+				+ " to " + text(move, "to");
+	}
+
+	private static boolean isRunning(JsonNode container) {
+		return container.path("running").asBoolean(false);
+	}
+
+	private static String size(JsonNode part) {
+		return TextFormat.memory(part.path("bytes").asLong(0));
+	}
+
+}

@@ -1,0 +1,52 @@
+package com.deblox.dockermod.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The options that say which data {@code move} and {@code backup} take.
+ */
+final class MoveSubject {
+
+	@Option(names = "--volume", description = "NAME is a volume")
+	private boolean volume;
+
+	@Option(names = "--from", paramLabel = "NODE", description = "The node that has it, if several nodes have the name")
+	private @Nullable String from;
+
+	@Option(names = "--leave", paramLabel = "PATH", description = "Do not copy this folder of the host")
+	private List<String> leave = new ArrayList<>();
+
+	boolean isEmpty() {
+		return !this.volume && this.from == null && this.leave.isEmpty();
+	}
+
+	/** Creates the body of the request. */
+	ObjectNode toOrder(String name) {
+		ObjectNode order = JsonNodeFactory.instance.objectNode().put(this.volume ? "volume" : "name", name);
+		if (this.from != null) {
+			order.put("from", this.from);
+		}
+		if (!this.leave.isEmpty()) {
+			this.leave.forEach(order.putArray("leave")::add);
+		}
+		return order;
+	}
+
+	/**
+	 * The words for NAME, with the labels of {@link CompletionScript}.
+	 */
+	static final class Names extends ArrayList<String> {
+
+		Names() {
+			super(List.of("PROJECT", "CONTAINER"));
+		}
+
+	}
+
+}

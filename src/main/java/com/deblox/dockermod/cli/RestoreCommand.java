@@ -1,0 +1,119 @@
+package com.deblox.dockermod.cli;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.engine.DockerPath;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * {@code dockermod restore}.
+ */
+@Command(name = "restore",
+		description = "Creates the volumes of a backup on a node. It replaces no volume, and creates no container.")
+final class RestoreCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(index = "0", paramLabel = "FILE",
+			description = "The archive of 'dockermod backup', or - for standard input")
+	private Path file = Path.of("-");
+
+	@Parameters(index = "1", arity = "0..1", paramLabel = "NODE",
+			description = "The node for the volumes (default: the asked node)")
+	private @Nullable String node;
+
+	@Override
+	public Integer call() {
+		JsonNode result;
+		try (Archive archive = new Archive(open())) {
+			result = send(archive);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					(isStandardInput() ? "Standard input" : this.file) + " cannot be read (" + TextFormat.reason(ex)
+							+ "): name a file that 'dockermod backup' has written",
+					ex);
+		}
+		Json.texts(result, "warnings").forEach((warning) -> this.parent.err().printNow("Warning: " + warning));
+		List<String> volumes = Json.texts(result, "volumes");
+		this.parent.out()
+			.printNow(volumes.isEmpty() ? "The backup contains no volume."
+					: Json.text(result, "dockerInstance") + " has these volumes now: " + String.join(", ", volumes));
+		return ExitStatus.SUCCESS;
+	}
+
+	private boolean isStandardInput() {
+		return this.file.toString().equals("-");
+	}
+
+	private InputStream open() throws IOException {
+		if (!isStandardInput()) {
+			return Files.newInputStream(this.file);
+		}
+		if (this.parent.environment().terminal()) {
+			throw new CommandException(ExitStatus.USAGE,
+					"Standard input is a terminal: name the file of the backup, or redirect the input");
+		}
+		return this.parent.environment().in();
+	}
+
+	private JsonNode send(Archive archive) throws IOException {
+		try {
+			return this.parent.node()
+				.upload(DockerPath.of("cluster", "backups", "restore").with("node", this.node), "application/x-tar",
+						archive);
+		}
+		catch (CommandException ex) {
+			IOException failure = archive.failure;
+			if (failure != null) {
+				throw failure;
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Remembers a failure of the file. The client sees only that its connection broke.
+	 */
+	private final class Archive extends FilterInputStream {
+
+		private volatile @Nullable IOException failure;
+
+		Archive(InputStream file) {
+			super(file);
+		}
+
+		@Override
+		public int read(byte[] bytes, int offset, int length) throws IOException {
+			try {
+				return super.read(bytes, offset, length);
+			}
+			catch (IOException ex) {
+				this.failure = ex;
+				throw ex;
+			}
+		}
+
+		/** After an early refusal, another thread can still wait for standard input. */
+		@Override
+		public void close() throws IOException {
+			if (!isStandardInput()) {
+				super.close();
+			}
+		}
+
+	}
+
+}
