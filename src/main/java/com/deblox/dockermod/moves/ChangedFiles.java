@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.DockerPath;
@@ -31,13 +32,20 @@ final class ChangedFiles {
 
 	private static final int ADDED = 1;
 
+	private static final int REMOVED = 2;
+
 	private static final int NOT_FOUND = 404;
 
 	private ChangedFiles() {
 	}
 
-	static void check(Host source, JsonNode container) {
-		int count = find(source, container).size();
+	static void check(Host source, JsonNode container, Consumer<String> warn) {
+		JsonNode changes = source.containers().changes(Containers.idOf(container));
+		changes.valueStream()
+			.filter((change) -> change.path("Kind").asInt() == REMOVED)
+			.findFirst()
+			.ifPresent((change) -> warn.accept(Containers.nameOf(container) + " gets back the files that it has removed from its image, such as " + change.path("Path").asString("") + "."));
+		int count = choose(changes, mountsOf(container)).size();
 		if (count > MOST) {
 			throw Host.refusal(Containers.nameOf(container) + " has changed " + count
 					+ " files and folders outside its volumes, " + "and a move takes " + MOST
@@ -45,12 +53,11 @@ final class ChangedFiles {
 		}
 	}
 
-	private static Map<String, Boolean> find(Host source, JsonNode container) {
-		List<String> mounts = Stream
+	private static List<String> mountsOf(JsonNode container) {
+		return Stream
 			.concat(container.path("Mounts").valueStream().map((mount) -> mount.path("Destination").asString("")),
 					container.path("HostConfig").path("Tmpfs").propertyNames().stream())
 			.toList();
-		return choose(source.containers().changes(Containers.idOf(container)), mounts);
 	}
 
 	/**
@@ -83,7 +90,7 @@ final class ChangedFiles {
 	/** Copies the files of a stopped container into its copy. */
 	static void copy(Host source, JsonNode container, Host target, String copy) {
 		String id = Containers.idOf(container);
-		find(source, container).forEach((path, isNew) -> {
+		choose(source.containers().changes(id), mountsOf(container)).forEach((path, isNew) -> {
 			// a changed folder of the image can be large, and has no changed file here
 			if (isNew || new CopiedFiles(source.containers()).isFile(id, path)) {
 				copy(source, archive(id, path), target, archive(copy, Folder.parent(path)));

@@ -18,6 +18,7 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
+import com.deblox.dockermod.placement.PortFilter;
 import com.deblox.dockermod.recreation.Containers;
 import tools.jackson.databind.JsonNode;
 
@@ -51,7 +52,8 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		List<JsonNode> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
 		List<String> warnings = new ArrayList<>(choice.check(node));
-		selection.containers().forEach((container) -> ChangedFiles.check(source, container));
+		checkPorts(selection, residents, node);
+		selection.containers().forEach((container) -> ChangedFiles.check(source, container, warnings::add));
 
 		FolderChoice folders = new FolderChoice(selection, this.isShared);
 		Survey here = Survey.of(source,
@@ -119,6 +121,19 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		for (String volume : selection.copiedVolumes()) {
 			if (target.find("volumes", volume) != null) {
 				throw Volumes.exists(volume, target.name());
+			}
+		}
+	}
+
+	/** The placement leaves this to the daemon if a request names its node. */
+	private static void checkPorts(Selection selection, List<JsonNode> residents, NodeName target) {
+		for (JsonNode container : selection.containers()) {
+			for (JsonNode row : residents) {
+				String port = Selection.runs(container) ? PortFilter.findTaken(container, row) : null;
+				if (port != null) {
+					throw Host.refusal(Containers.nameOf(container) + " needs the port " + port + ", and " + Containers.nameOf(row)
+							+ " has it on " + target + ": stop that container, or choose another node");
+				}
 			}
 		}
 	}

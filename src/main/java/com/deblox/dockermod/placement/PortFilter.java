@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * container starts, because the port can be free by then. Each node gets at most one
  * container of such an order. Only orders with fixed ports cause requests.
  */
-final class PortFilter implements PlacementFilter {
+public final class PortFilter implements PlacementFilter {
 
 	/** Limits the length of a URL. */
 	private static final int MOST_FILTERED = 100;
@@ -72,7 +72,7 @@ final class PortFilter implements PlacementFilter {
 			return "whether port " + this.ports.iterator().next() + " is taken is not known: it did not answer";
 		}
 		for (JsonNode container : containers) {
-			HostPort taken = conflict(container);
+			HostPort taken = conflict(this.ports, container);
 			if (taken != null) {
 				return "port " + taken + " is taken"
 						+ (this.daemons.isOfCaller(container) ? " by " + nameOf(container) : "");
@@ -87,11 +87,22 @@ final class PortFilter implements PlacementFilter {
 				: "port " + this.ports.iterator().next() + " is taken by another container of this order";
 	}
 
-	private @Nullable HostPort conflict(JsonNode container) {
+	/**
+	 * Tells whether a listed container has a port that another one needs.
+	 * @param spec the spec of the other one
+	 * @param container the listed container
+	 * @return the port, or {@code null}
+	 */
+	public static @Nullable String findTaken(JsonNode spec, JsonNode container) {
+		HostPort taken = conflict(HostPort.fixed(spec), container);
+		return (taken != null) ? taken.toString() : null;
+	}
+
+	private static @Nullable HostPort conflict(Set<HostPort> ports, JsonNode container) {
 		for (JsonNode published : container.path("Ports")) {
 			HostPort other = new HostPort(published.path("IP").asString(""), published.path("PublicPort").asInt(0),
 					published.path("Type").asString("tcp"));
-			for (HostPort port : this.ports) {
+			for (HostPort port : ports) {
 				if (port.conflictsWith(other)) {
 					return port;
 				}
