@@ -34,6 +34,9 @@ final class MoveCommand implements Callable<Integer> {
 
 	static final DockerPath MOVES = DockerPath.of("cluster", "moves");
 
+	/** A daemon deletes the files of a volume one by one. */
+	private static final Duration CLEANING_TIME = Duration.ofHours(1);
+
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private DockerModCommand parent;
@@ -220,7 +223,7 @@ final class MoveCommand implements Callable<Integer> {
 
 	private int clean(String name) {
 		JsonNode result = this.parent.node()
-			.exchange("POST", DockerPath.of("cluster", "moves", "clean").with("name", name), null, PLANNING_TIME);
+			.exchange("POST", DockerPath.of("cluster", "moves", "clean").with("name", name), null, CLEANING_TIME);
 		if (this.json) {
 			this.parent.out().printNow(result.toString());
 		}
