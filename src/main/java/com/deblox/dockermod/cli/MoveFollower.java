@@ -20,11 +20,17 @@ final class MoveFollower {
 	/** Long enough for the reboot of a host. */
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
+	/** A node that has just started needs a moment to find its interrupted moves. */
+	private static final int MOST_UNLISTED = 60;
+
 	private final DockerModCommand command;
 
 	private final MoveProgress progress;
 
 	private @Nullable Instant awaySince;
+
+	/** The number of complete lists in a row that lacked the move. */
+	private int unlisted;
 
 	MoveFollower(DockerModCommand command, MoveProgress progress) {
 		this.command = command;
@@ -44,6 +50,7 @@ final class MoveFollower {
 				outlast(ex, first);
 				continue;
 			}
+			this.unlisted = 0;
 			if (this.awaySince != null) {
 				this.awaySince = null;
 				this.command.err().printNow(text(first, "from") + " reports the move again.");
@@ -57,7 +64,7 @@ final class MoveFollower {
 		String source = text(move, "from");
 		JsonNode list = this.command.node().get(MoveCommand.MOVES.with("node", source));
 		List<String> errors = Json.texts(list, "errors");
-		// a node that has just started has not found its interrupted moves yet
+		this.unlisted = errors.isEmpty() ? this.unlisted + 1 : 0;
 		return list.path("moves")
 			.valueStream()
 			.filter((status) -> status.path("id").equals(move.path("id")))
@@ -81,7 +88,7 @@ final class MoveFollower {
 				.printNow("There is no news of the move: " + reason + ". This command waits for up to "
 						+ PATIENCE.toMinutes() + " minutes.");
 		}
-		else if (now.isAfter(this.awaySince.plus(PATIENCE))) {
+		else if (now.isAfter(this.awaySince.plus(PATIENCE)) || this.unlisted > MOST_UNLISTED) {
 			throw new CommandException(ExitStatus.NO_NODE, "The result of the move is unknown: " + reason + ". "
 					+ text(move, "from") + " finishes or undoes the move by itself. " + next, failure);
 		}

@@ -60,11 +60,10 @@ record PublishedPorts(Cluster cluster, PublicAddresses addresses) {
 
 	private String address(NodeName name) {
 		Node node = find(name);
-		int colon = (node != null) ? node.address().lastIndexOf(':') : -1;
-		if (node == null || colon <= 0) {
+		String host = (node != null) ? node.host() : "";
+		if (host.isEmpty()) {
 			return ANY;
 		}
-		String host = node.address().substring(0, colon);
 		String address = this.addresses
 			.find((host.startsWith("[") && host.endsWith("]")) ? host.substring(1, host.length() - 1) : host);
 		return (address != null) ? address : ANY;
