@@ -58,7 +58,9 @@ types_and_paths() {
 # its attributes or links, and a change that kept its size and time.
 compare() {
   local MODE=$1 since=$2 trees=("${@:3}") i
-  sort -z >"$LISTS/theirs"
+  # A container can swap a folder and a symbolic link while tar reads. So no link of an earlier pass may wait at the target, where
+  # tar would write through it: with another type, each one counts as extra, and is sent again.
+  sed -z 's/^l/L/' | sort -z >"$LISTS/theirs"
   # A write to a mapped file sets the times only if its page is clean.
   ! live || sync -f "${trees[@]}"
   for i in "${!trees[@]}"; do
@@ -68,7 +70,11 @@ compare() {
   types_and_paths "$LISTS/theirs" | comm -z -13 "$LISTS/kinds" - | cut -z -d ' ' -f 2- >"$LISTS/extra"
   for i in "${!trees[@]}"; do
     paths "$LISTS/ours.$i" >"$LISTS/paths"
+    # The files in a renamed folder keep their times.
+    { find "${trees[i]}" -ignore_readdir_race -printf '%i %p\0' || live; } | sort -z >"$LISTS/inodes.$i"
+    : >>"$LISTS/sent.$i"
     {
+      comm -z -23 "$LISTS/inodes.$i" "$LISTS/sent.$i" | cut -z -d ' ' -f 2-
       comm -z -23 "$LISTS/ours.$i" "$LISTS/theirs" | paths
       find "${trees[i]}" -ignore_readdir_race -newerct "@$since" -print0 || live
     } | sort -zu >"$LISTS/changed"
@@ -95,22 +101,32 @@ extra() {
   cat "$LISTS/extra"
 }
 
+# If the input breaks off, its last name can be that of a folder above. "read" drops a name without an end.
 remove() {
-  xargs -0r rm -rf --one-file-system --
+  local path
+  while IFS= read -rd '' path; do printf '%s\0' "$path"; done | xargs -0r rm -rf --one-file-system --
 }
 
 # send live|final prints an archive for each tree, because a hard link cannot lead into another mount.
 send() {
   local MODE=$1 names
   for names in "$LISTS"/send.*; do
-    "${CREATE[@]}" --no-recursion --null --verbatim-files-from --files-from="$names" || live
+    "${CREATE[@]}" --no-recursion --null --verbatim-files-from --files-from="$names" 2>"$LISTS/errors" ||
+      tolerate 'Read error|Input/output error'
+    mv "$LISTS/inodes.${names##*.}" "$LISTS/sent.${names##*.}"
   done
 }
 
-# receive live|final TREE... unpacks what "send" prints, and writes it to the disk.
+# Fails with the errors of tar, unless running containers can be their cause. The pattern matches those that they cannot cause.
+tolerate() {
+  { live && [[ ! $(<"$LISTS/errors") =~ $1 ]]; } || fail "$(<"$LISTS/errors")"
+}
+
+# receive live|final TREE... unpacks what "send" prints, and writes it to the disk. It prints a warning, if tar has one.
 receive() {
   local MODE=$1
-  "${EXTRACT[@]}" --ignore-zeros 2>"$LISTS/errors" || { live && [[ $(<"$LISTS/errors") != *'No space left'* ]]; } || fail "$(<"$LISTS/errors")"
+  "${EXTRACT[@]}" --ignore-zeros 2>"$LISTS/errors" || tolerate 'No space left|quota exceeded|Input/output error'
+  sed -n '/Cannot set/ { p; q }' "$LISTS/errors"
   sync -f "${@:2}" || live
 }
 

@@ -106,6 +106,7 @@ final class Arrival {
 		if (!this.journal.volumes().isEmpty()) {
 			here.adopt(this.journal.volumes(), (name) -> Volumes.folder(here.stagingName(name)));
 		}
+		Concurrently.forEach(List.copyOf(created.entrySet()), (copy) -> copyFiles(copy.getKey(), copy.getValue()));
 		if (new TargetCopy(this.target, this.journal).hasRun()) {
 			throw Host.refusal("Somebody started a container on " + this.target.name()
 					+ " before it had its data: move it again, and wait for the end");
@@ -125,10 +126,14 @@ final class Arrival {
 		Endpoints endpoints = Endpoints.takeFrom(spec);
 		String id = this.target.containers().create(Containers.nameOf(blueprint.container()), spec);
 		endpoints.connectOthers(id, this.target.containers());
+		return id;
+	}
+
+	/** The daemon mounts the volumes for this, so they need their data. */
+	private void copyFiles(Blueprint blueprint, String id) {
 		ChangedFiles.copy(this.source, blueprint.container(), this.target, id);
 		new CopiedFiles(this.source.containers()).copy(Containers.idOf(blueprint.container()), blueprint.copiedFiles(),
 				this.target.containers(), id);
-		return id;
 	}
 
 	/**

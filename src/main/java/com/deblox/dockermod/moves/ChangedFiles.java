@@ -34,6 +34,9 @@ final class ChangedFiles {
 
 	private static final int REMOVED = 2;
 
+	/** The daemon mounts it for {@code --init}, and does not list this mount. */
+	private static final String INIT = "/sbin/docker-init";
+
 	private static final int NOT_FOUND = 404;
 
 	private ChangedFiles() {
@@ -44,7 +47,9 @@ final class ChangedFiles {
 		changes.valueStream()
 			.filter((change) -> change.path("Kind").asInt() == REMOVED)
 			.findFirst()
-			.ifPresent((change) -> warn.accept(Containers.nameOf(container) + " gets back the files that it has removed from its image, such as " + change.path("Path").asString("") + "."));
+			.ifPresent((change) -> warn.accept(
+					Containers.nameOf(container) + " gets back the files that it has removed from its image, such as "
+							+ change.path("Path").asString("") + "."));
 		int count = choose(changes, mountsOf(container)).size();
 		if (count > MOST) {
 			throw Host.refusal(Containers.nameOf(container) + " has changed " + count
@@ -90,9 +95,21 @@ final class ChangedFiles {
 	/** Copies the files of a stopped container into its copy. */
 	static void copy(Host source, JsonNode container, Host target, String copy) {
 		String id = Containers.idOf(container);
-		choose(source.containers().changes(id), mountsOf(container)).forEach((path, isNew) -> {
+		CopiedFiles files = new CopiedFiles(source.containers());
+		JsonNode changes = source.containers().changes(id);
+		List<String> mounts = mountsOf(container);
+		if (container.path("HostConfig").path("ReadonlyRootfs").asBoolean() || choose(changes, mounts).isEmpty()) {
+			return;
+		}
+		// a mount in /var/run shows as a new file in /run
+		List<String> resolved = Stream
+			.concat(mounts.stream(),
+					Stream.of(INIT).filter((path) -> container.path("HostConfig").path("Init").asBoolean()))
+			.map((mount) -> files.resolve(id, mount))
+			.toList();
+		choose(changes, resolved).forEach((path, isNew) -> {
 			// a changed folder of the image can be large, and has no changed file here
-			if (isNew || new CopiedFiles(source.containers()).isFile(id, path)) {
+			if (isNew || files.isFile(id, path)) {
 				copy(source, archive(id, path), target, archive(copy, Folder.parent(path)));
 			}
 		});

@@ -35,6 +35,7 @@ final class DataCopy {
 
 	/** Creates the volumes for the copies, and the helpers on both hosts. */
 	DataCopy(Journal journal, Host source, Host target, MoveStatus status) {
+		checkEmpty(journal.folders(), target);
 		Volumes volumes = new Volumes(target, journal.id());
 		List<JsonNode> staged = journal.volumes().stream().map(volumes::stage).toList();
 		this.source = Helper.start(source, journal.id(), ROLE, mountsAtSource(journal.volumes(), journal.folders()));
@@ -50,6 +51,18 @@ final class DataCopy {
 		}
 		this.trees = journal.trees();
 		this.status = status;
+	}
+
+	/** The copy of the images can have taken minutes since the plan. */
+	private static void checkEmpty(List<Folder> folders, Host target) {
+		List<String> paths = folders.stream().map(Folder::path).toList();
+		if (!paths.isEmpty()) {
+			Survey.of(target, new Survey.Question(paths, 0)).entries().forEach((path, entry) -> {
+				if (entry.hasContent()) {
+					throw FolderChoice.hasFiles(target.name(), path);
+				}
+			});
+		}
 	}
 
 	static List<Helper.Mount> mountsAtSource(List<String> volumes, List<Folder> folders) {
@@ -96,7 +109,12 @@ final class DataCopy {
 		if (difference.hasExtra()) {
 			this.target.feed(this.source.open(List.of(), "extra"), List.of(), "remove");
 		}
-		this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees, "receive", mode);
+		String warning = this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees,
+				"receive", mode);
+		if (!warning.isEmpty()) {
+			this.status
+				.warn("The file system of " + this.target.host().name() + " refuses some attributes: " + warning);
+		}
 		this.status.endPass();
 		this.since = difference.time();
 	}

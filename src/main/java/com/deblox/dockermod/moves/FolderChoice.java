@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.compose.Layout;
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.VolumeStorage;
 import org.jspecify.annotations.Nullable;
@@ -111,20 +112,34 @@ final class FolderChoice {
 					|| !(isMounted || hasComposeFile(source))) {
 				continue;
 			}
-			String reason = reasonToStay(path, here, there, node);
+			String inside = this.staying.keySet()
+				.stream()
+				.filter((other) -> other.startsWith(path + "/"))
+				.findFirst()
+				.orElse(null);
+			String reason = (inside != null && !isMounted) ? "it has the compose file, but also " + inside
+					: reasonToStay(path, here, there, node);
 			if (reason != null) {
 				this.staying.put(path, reason);
 			}
 			else if (there.hasContent()) {
-				throw Host
-					.refusal(node + " already has files in " + path + ", and a move never writes over files: remove "
-							+ "them there, or let the containers use them instead (--leave " + path + ")");
+				throw hasFiles(node, path);
+			}
+			else if (inside != null) {
+				throw Host.refusal(inside + " stays, but lies in " + path + ", which comes along: leave both (--leave "
+						+ path + ")");
 			}
 			else {
 				folders.add(new Folder(path, !there.exists() || !here.folder()));
 			}
 		}
 		return folders;
+	}
+
+	static EngineException hasFiles(@Nullable NodeName node, String path) {
+		return Host
+			.refusal(node + " already has files in " + path + ", perhaps old ones, and a move never writes over files: "
+					+ "remove them there, or let the containers use them instead (--leave " + path + ")");
 	}
 
 	/** Compose can have run on a laptop, in a folder that this host has by chance. */

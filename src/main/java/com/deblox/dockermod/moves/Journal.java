@@ -148,18 +148,29 @@ record Journal(String request, Subject subject, String target, List<Member> memb
 		/** The target is valid, and the source gives up its copy. */
 		FINISHING,
 
-		/** The target does not run, and must stop before the source starts again. */
-		FAILED,
-
-		/** The source is valid, and starts again. */
+		/** The target has never run, so the source is valid, and starts again. */
 		RETURNING,
 
-		/** The source runs, and the target gives up its copy. */
-		UNDOING;
+		/** The source runs, and the target deletes its copy. */
+		UNDOING,
+
+		/** The target does not run well, and must stop before the source starts again. */
+		FAILED,
+
+		/** As {@link #RETURNING}, but the target may have run. */
+		REVIVING,
+
+		/** As {@link #UNDOING}, but the target keeps its data as old volumes. */
+		RETIRING;
+
+		/** Whether only the target's copy is left to remove. */
+		boolean cleansUp() {
+			return this == UNDOING || this == RETIRING;
+		}
 
 		/** Whether nobody else may start or change the containers of the source. */
 		boolean freezes() {
-			return this != COPYING && this != UNDOING;
+			return this != COPYING && !cleansUp();
 		}
 
 	}

@@ -187,7 +187,7 @@ final class LocalMoves implements AutoCloseable {
 		if (move == null) {
 			throw Moves.noSuchMove(id);
 		}
-		move.status().cancel(caller);
+		move.cancel(caller);
 		return move.status().toJson();
 	}
 

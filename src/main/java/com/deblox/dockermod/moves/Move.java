@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.compose.Projects;
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
@@ -36,6 +38,11 @@ final class Move {
 	/** The containers that nobody else may change; {@code null} if there are none. */
 	private volatile @Nullable Journal frozen;
 
+	/** The journal as this process last saw it. */
+	private Journal.@Nullable Entry last;
+
+	private volatile boolean isTargetAbandoned;
+
 	Move(Journal journal, Parts parts) {
 		this.parts = parts;
 		this.status = new MoveStatus(journal, parts.hosts().nodes().self());
@@ -53,6 +60,7 @@ final class Move {
 
 	void enter(Journal.Entry entry) {
 		this.frozen = entry.phase().freezes() ? entry.journal() : null;
+		this.last = entry;
 		this.status.enter(entry.phase());
 	}
 
@@ -64,7 +72,7 @@ final class Move {
 			.forEach((network) -> this.parts.networks()
 				.ensure(Containers.nameOf(network), this.target.name(), network, first.context()));
 		plan.selection().containers().forEach(arrival::prepare);
-		this.status.enter(Journal.Phase.COPYING);
+		enter(new Journal.Entry(first, Journal.Phase.COPYING));
 		DataCopy data = first.trees().isEmpty() ? null : new DataCopy(first, this.source, this.target, this.status);
 		if (data != null) {
 			data.whileRunning();
@@ -110,7 +118,7 @@ final class Move {
 	 */
 	void settle(boolean isRepair) {
 		this.status.refuseCancelQuietly();
-		Journal.Entry entry = Journal.readAll(this.source).get(this.status.id());
+		Journal.Entry entry = read();
 		while (entry != null) {
 			enter(entry);
 			Journal journal = entry.journal();
@@ -124,6 +132,29 @@ final class Move {
 			entry = new Journal.Entry(journal, next);
 		}
 		this.frozen = null;
+	}
+
+	/**
+	 * People can remove the journal by accident, and its containers would stay stopped.
+	 */
+	private Journal.@Nullable Entry read() {
+		Journal.Entry entry = Journal.readAll(this.source).get(this.status.id());
+		Journal.Entry last = this.last;
+		if (entry == null && last != null && !last.phase().cleansUp()) {
+			last.journal().write(this.source, last.phase());
+			return last;
+		}
+		return entry;
+	}
+
+	/** Undoes the move. If no node knows the target, the caller says that it is off. */
+	void cancel(Caller caller) {
+		if (this.frozen != null && this.parts.hosts().nodes().find(this.target.name()) == null) {
+			this.isTargetAbandoned = true;
+		}
+		else {
+			this.status.cancel(caller);
+		}
 	}
 
 	/** Does the work of one phase, and returns the next phase. */
@@ -140,15 +171,15 @@ final class Move {
 				if (!isTargetForgotten()) {
 					new TargetCopy(this.target, journal).halt();
 				}
-				yield Journal.Phase.RETURNING;
+				yield Journal.Phase.REVIVING;
 			}
-			case RETURNING -> {
+			case RETURNING, REVIVING -> {
 				new SourceCopy(this.source, journal).resume(this.status::warn);
 				this.status.back();
-				yield Journal.Phase.UNDOING;
+				yield (phase == Journal.Phase.RETURNING) ? Journal.Phase.UNDOING : Journal.Phase.RETIRING;
 			}
-			case UNDOING -> {
-				undo(journal);
+			case UNDOING, RETIRING -> {
+				undo(journal, phase);
 				yield null;
 			}
 		};
@@ -156,13 +187,13 @@ final class Move {
 
 	private Journal.Phase start(Journal journal, boolean isRepair) {
 		if (isTargetForgotten()) {
-			this.status.fail("Somebody has unregistered " + journal.target());
-			return Journal.Phase.RETURNING;
+			this.status.fail("An administrator has given up " + journal.target());
+			return Journal.Phase.FAILED;
 		}
 		TargetCopy copy = new TargetCopy(this.target, journal);
-		if (isRepair && copy.hasRun()) {
+		if (isRepair && copy.isInUse()) {
 			// the way back would lose what clients have written meanwhile
-			SourceCopy.startAnyway(this.target, journal, this.status::warn);
+			SourceCopy.startAnyway(this.target, journal, Journal.Member::name, this.status::warn);
 			this.status.back();
 		}
 		else {
@@ -174,13 +205,24 @@ final class Move {
 				return Journal.Phase.FAILED;
 			}
 		}
+		copy.missing()
+			.forEach((name) -> this.status.warn("Somebody has removed " + name + " on " + journal.target()
+					+ " during the move: look into the old volumes before you clean them up."));
 		copy.removeHelpers();
 		return Journal.Phase.FINISHING;
 	}
 
 	/** People unregister a lost node to say that its host is off. */
 	private boolean isTargetForgotten() {
-		return this.parts.hosts().nodes().isForgotten(this.target.name());
+		Nodes nodes = this.parts.hosts().nodes();
+		if (this.isTargetAbandoned || nodes.isForgotten(this.target.name())) {
+			return true;
+		}
+		if (nodes.find(this.target.name()) == null) {
+			throw new EngineException(ErrorCode.NODE_LOST, this.target.name(), "No node knows " + this.target.name()
+					+ ", where the new copy may run. If that host is off for good, cancel the move");
+		}
+		return false;
 	}
 
 	private void finish(Journal journal) {
@@ -199,20 +241,19 @@ final class Move {
 		this.status.kept(new Volumes(this.source, journal.id()).retired(journal.volumes()));
 	}
 
-	private void undo(Journal journal) {
+	private void undo(Journal journal, Journal.Phase phase) {
 		Helper.removeAll(this.source, journal.id());
 		if (this.parts.hosts().nodes().find(this.target.name()) == null) {
-			throw new EngineException(ErrorCode.NODE_LOST, this.target.name(),
-					journal.target() + " can have a part of the copy. If it never returns, remove the container "
-							+ journal.name(Journal.Phase.UNDOING));
+			throw new EngineException(ErrorCode.NODE_LOST, this.target.name(), journal.target()
+					+ " can have a part of the copy. If it never returns, remove the container " + journal.name(phase));
 		}
 		if (!journal.subject().project().isEmpty()) {
 			this.parts.claims().moved(journal.subject().project(), this.source.name(), journal.context());
 		}
 		TargetCopy copy = new TargetCopy(this.target, journal);
-		copy.remove();
+		copy.remove(phase == Journal.Phase.RETIRING);
 		this.target.containers().pause(LATE);
-		copy.remove();
+		copy.remove(phase == Journal.Phase.RETIRING);
 		this.status.kept(new Volumes(this.target, journal.id()).retired(journal.volumes()));
 	}
 

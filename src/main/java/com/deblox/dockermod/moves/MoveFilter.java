@@ -70,6 +70,7 @@ public final class MoveFilter implements EngineFilter {
 	}
 
 	private @Nullable Journal findFrozen(EngineRequest request) {
+		this.services.get().workshop().awaitResumed();
 		return this.services.get()
 			.moves()
 			.running()

@@ -196,7 +196,7 @@ final class MoveStatus {
 	private String step() {
 		return switch (this.phase) {
 			case null -> "preparing";
-			case FAILED, RETURNING, UNDOING -> "undoing";
+			case RETURNING, UNDOING, FAILED, REVIVING, RETIRING -> "undoing";
 			case COPYING, STOPPING, STARTING, FINISHING -> this.phase.name().toLowerCase(Locale.ROOT);
 		};
 	}

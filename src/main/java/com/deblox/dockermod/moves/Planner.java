@@ -118,9 +118,12 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 						+ ": remove it, or choose another node");
 			}
 		}
-		for (String volume : selection.copiedVolumes()) {
-			if (target.find("volumes", volume) != null) {
-				throw Volumes.exists(volume, target.name());
+		for (JsonNode volume : selection.volumes()) {
+			JsonNode there = target.find("volumes", Containers.nameOf(volume));
+			if (there != null && (Volumes.hasOwnData(volume) || !there.path("Options").equals(volume.path("Options"))
+					|| !there.path("Driver").equals(volume.path("Driver"))
+					|| !Host.label(there, Caller.OWNER).equals(Host.label(volume, Caller.OWNER)))) {
+				throw Volumes.exists(Containers.nameOf(volume), target.name());
 			}
 		}
 	}
@@ -131,8 +134,9 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 			for (JsonNode row : residents) {
 				String port = Selection.runs(container) ? PortFilter.findTaken(container, row) : null;
 				if (port != null) {
-					throw Host.refusal(Containers.nameOf(container) + " needs the port " + port + ", and " + Containers.nameOf(row)
-							+ " has it on " + target + ": stop that container, or choose another node");
+					throw Host.refusal(
+							Containers.nameOf(container) + " needs the port " + port + ", and " + Containers.nameOf(row)
+									+ " has it on " + target + ": stop that container, or choose another node");
 				}
 			}
 		}

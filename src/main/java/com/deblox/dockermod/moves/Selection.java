@@ -56,6 +56,7 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 			throw new EngineException(ErrorCode.NOT_FOUND, source.name(),
 					source.name() + " has no " + order.kind() + " " + order.name());
 		}
+		selection.checkOwner();
 		selection.volumes.sort(Comparator.comparing(Containers::nameOf));
 		return selection;
 	}
@@ -100,6 +101,24 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 						+ this.order.name() + ": remove that container first (docker compose -p " + project + " down)"
 				: this.order.name() + " belongs to the compose project " + project + ", or " + Containers.nameOf(row)
 						+ " of that project needs it: name the project instead");
+	}
+
+	/** A user can give a container or a volume the label of any project. */
+	private void checkOwner() {
+		Stream
+			.concat(this.containers.stream(),
+					this.volumes.stream().filter((volume) -> !Host.label(volume, Caller.OWNER).isEmpty()))
+			.filter((object) -> isProject() && isNamed(object, MoveOrder.PROJECT)
+					&& !Host.label(object, Caller.OWNER).equals(owner()))
+			.findFirst()
+			.ifPresent((object) -> {
+				throw Host.refusal(
+						"The containers and volumes of the project " + this.order.name() + " have different owners ("
+								+ Stream.of(owner(), Host.label(object, Caller.OWNER))
+									.map((owner) -> owner.isEmpty() ? "the administrators" : owner)
+									.collect(Collectors.joining(", "))
+								+ "): remove those that do not belong to it");
+			});
 	}
 
 	boolean isProject() {

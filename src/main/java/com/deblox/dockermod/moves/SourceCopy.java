@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.TemporaryName;
@@ -52,30 +53,31 @@ record SourceCopy(Host host, Journal journal) {
 			JsonNode container = containers.inspect(member.id());
 			// a stop from before a crash must not end after the start
 			containers.stop(container);
+			containers.setRestartPolicy(member.id(), member.policy());
 			if (!Containers.nameOf(container).equals(member.name())) {
 				containers.rename(member.id(), member.name());
 			}
-			containers.setRestartPolicy(member.id(), member.policy());
 		}));
-		startAnyway(this.host, this.journal, warn);
+		startAnyway(this.host, this.journal, Journal.Member::id, warn);
 	}
 
 	/** Starts the containers of a copy that is valid, also if some of them do not run. */
-	static void startAnyway(Host host, Journal journal, Consumer<String> warn) {
+	static void startAnyway(Host host, Journal journal, Function<Journal.Member, String> reference,
+			Consumer<String> warn) {
 		Startup startup = new Startup(host.containers());
 		Set<Journal.Member> started = ConcurrentHashMap.newKeySet();
 		for (List<Journal.Member> level : Journal.levels(journal.members())) {
 			Concurrently.forEach(level.stream().filter(Journal.Member::runs).toList(), (member) -> {
-				if (attempt(host, member, warn, () -> host.containers().start(member.name()))) {
+				if (attempt(host, member, warn, () -> host.containers().start(reference.apply(member)))) {
 					started.add(member);
 				}
 				if (member.awaited() && started.contains(member)) {
-					attempt(host, member, warn, () -> startup.await(member.name()));
+					attempt(host, member, warn, () -> startup.await(reference.apply(member)));
 				}
 			});
 		}
 		Concurrently.forEach(List.copyOf(started),
-				(member) -> attempt(host, member, warn, () -> startup.connectAfterCrash(member.name())));
+				(member) -> attempt(host, member, warn, () -> startup.connectAfterCrash(reference.apply(member))));
 	}
 
 	/** A daemon that has just started can refuse a request for a moment. */
@@ -87,7 +89,7 @@ record SourceCopy(Host host, Journal journal) {
 			}
 			catch (DaemonError ex) {
 				if (attempt == ATTEMPTS) {
-					warn.accept(member.name() + " does not run on " + host.name() + ": " + ex.getMessage());
+					warn.accept(member.name() + " needs your help on " + host.name() + ": " + ex.getMessage());
 					return false;
 				}
 				host.containers().pause(AGAIN);

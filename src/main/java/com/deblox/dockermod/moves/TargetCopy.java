@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.recreation.Containers;
@@ -29,9 +30,31 @@ record TargetCopy(Host host, Journal journal) {
 		return this.host.listContainers("label", RequestId.LABEL + "=" + this.journal.request());
 	}
 
-	/** Whether clients can have written to this copy. */
+	/** Whether somebody has started a container that the move has created. */
 	boolean hasRun() {
-		return containers().stream().anyMatch((row) -> !row.path("State").asString("").equals("created"));
+		return containers().stream().anyMatch(TargetCopy::hasRun);
+	}
+
+	private static boolean hasRun(JsonNode row) {
+		return !row.path("State").asString("").equals("created");
+	}
+
+	/** Whether clients can have written. People can have created the containers again. */
+	boolean isInUse() {
+		return this.host.listContainers()
+			.stream()
+			.anyMatch((row) -> hasRun(row) && this.journal.hasMember(Containers.nameOf(row)));
+	}
+
+	/** Returns the containers and volumes that this copy lacks, as after a prune. */
+	List<String> missing() {
+		return Stream
+			.concat(this.journal.members()
+				.stream()
+				.map(Journal.Member::name)
+				.filter((name) -> this.host.containers().find(name) == null),
+					this.journal.volumes().stream().filter((name) -> this.host.find("volumes", name) == null))
+			.toList();
 	}
 
 	/**
@@ -90,8 +113,10 @@ record TargetCopy(Host host, Journal journal) {
 		this.journal.volumes().forEach((name) -> this.host.delete("volumes", volumes.stagingName(name)));
 	}
 
-	/** Removes the copy. If it has run, its folders and the data of its volumes stay. */
-	void remove() {
+	/**
+	 * Removes the copy. If it may have run, its folders and the data of its volumes stay.
+	 */
+	void remove(boolean mayHaveRun) {
 		List<JsonNode> containers = containers();
 		List<JsonNode> others = new ArrayList<>(this.host.listContainers());
 		others
@@ -102,7 +127,7 @@ record TargetCopy(Host host, Journal journal) {
 			// people can have begun to use the copy while the source was lost
 			.filter((volume) -> others.stream().flatMap(Volumes::of).noneMatch(Containers.nameOf(volume)::equals))
 			.toList();
-		if (hasRun()) {
+		if (mayHaveRun || hasRun()) {
 			halt();
 			new Volumes(this.host, this.journal.id()).retire(volumes.stream().filter(Volumes::hasOwnData).toList(),
 					this.journal.subject().name());

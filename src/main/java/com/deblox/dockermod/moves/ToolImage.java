@@ -31,7 +31,7 @@ final class ToolImage {
 	static final String PATH = "/usr/bin:/bin:/usr/local/bin";
 
 	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "comm", "cut",
-			"dirname", "mkdir", "mv", "rm", "rmdir", "sleep", "sort", "stat", "sync", "timeout");
+			"dirname", "mkdir", "mv", "rm", "rmdir", "sed", "sleep", "sort", "stat", "sync", "timeout");
 
 	private static final String PACK = """
 			set -euo pipefail
@@ -94,7 +94,7 @@ final class ToolImage {
 		}
 		catch (IOException | CompletionException ex) {
 			throw Host.refusal(self.name() + " lacks the programs that copy data (" + ex.getMessage()
-					+ "): install bash, GNU tar, findutils and coreutils there");
+					+ "): install bash, GNU tar, sed, findutils and coreutils there");
 		}
 	}
 

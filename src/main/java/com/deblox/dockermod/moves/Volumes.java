@@ -76,7 +76,12 @@ record Volumes(Host host, String work) {
 	private JsonNode create(String name, String label, String value) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", name);
 		spec.putObject("Labels").put(label, value);
-		return this.host.createVolume(spec);
+		JsonNode volume = this.host.createVolume(spec);
+		// a daemon answers with an older volume of the name, which can be a user's
+		if (!Host.label(volume, label).equals(value)) {
+			throw exists(name, this.host.name());
+		}
+		return volume;
 	}
 
 	/**

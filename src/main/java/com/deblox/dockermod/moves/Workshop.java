@@ -3,6 +3,7 @@ package com.deblox.dockermod.moves;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.docker.DaemonListener;
+import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
@@ -43,6 +45,8 @@ final class Workshop implements DaemonListener, AutoCloseable {
 
 	private static final Duration AGAIN = Duration.ofSeconds(5);
 
+	private static final Duration RESUME = Duration.ofSeconds(5);
+
 	private final Supplier<Host> self;
 
 	private final Consumer<Host> resumeMoves;
@@ -55,6 +59,10 @@ final class Workshop implements DaemonListener, AutoCloseable {
 			Thread.ofVirtual().name("move-workshop").factory(), new ThreadPoolExecutor.DiscardPolicy());
 
 	private @Nullable Future<?> nextSweep;
+
+	private final CountDownLatch resumed = new CountDownLatch(1);
+
+	private volatile Deadline resuming = Deadline.in(Duration.ZERO);
 
 	Workshop(Supplier<Host> self, Consumer<Host> resumeMoves) {
 		this.self = self;
@@ -112,13 +120,26 @@ final class Workshop implements DaemonListener, AutoCloseable {
 
 	@Override
 	public void engineUp(DaemonInfo info) {
+		this.resuming = Deadline.in(RESUME);
 		this.thread.execute(() -> attempt(() -> {
 			Host self = this.self.get();
 			this.resumeMoves.accept(self);
+			this.resumed.countDown();
 			if (!ToolImage.list(self).isEmpty()) {
 				sweepLater();
 			}
 		}));
+	}
+
+	/** Waits a moment if this process is just reading the journals for the first time. */
+	boolean awaitResumed() {
+		try {
+			return this.resumed.await(this.resuming.remaining().toNanos(), TimeUnit.NANOSECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import com.deblox.dockermod.engine.NodeResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The files that compose copied into a container before its start: its configs and
@@ -94,12 +95,31 @@ public final class CopiedFiles {
 		return statOfFile(id, path) != null;
 	}
 
+	/**
+	 * Follows the symbolic links in a path.
+	 * @param id the container
+	 * @param path the path
+	 * @return the path as the daemon's list of changes has it
+	 */
+	public String resolve(String id, String path) {
+		String resolved = "";
+		for (String name : path.substring(1).split("/", -1)) {
+			String target = stat(id, resolved + "/" + name).path("linkTarget").asString("");
+			resolved = target.isEmpty() ? resolved + "/" + name : target;
+		}
+		return resolved;
+	}
+
 	private @Nullable JsonNode statOfFile(String id, String path) {
+		JsonNode file = stat(id, path);
+		return (file.isObject() && (file.path("mode").asLong() & FOLDER) == 0) ? file : null;
+	}
+
+	private JsonNode stat(String id, String path) {
 		try (EngineResponse response = this.containers.open("HEAD", archive(id, path))) {
 			String stat = response.header(STAT);
-			JsonNode file = (response.isError() || stat == null) ? null
+			return (response.isError() || stat == null) ? JsonNodeFactory.instance.missingNode()
 					: JsonMapper.shared().readTree(Base64.getDecoder().decode(stat));
-			return (file != null && (file.path("mode").asLong() & FOLDER) == 0) ? file : null;
 		}
 	}
 

@@ -123,6 +123,30 @@ class CopyScriptTests {
 	}
 
 	@Test
+	void swappedFoldersArriveAlthoughTheirFilesLookAlike() throws Exception {
+		run("cd source/volumes/one; mkdir a b; echo A >a/f; echo B >b/f; touch -d @1000 a/f b/f");
+		pass(0);
+		run("cd source/volumes/one; mv a c; mv b a; mv c b");
+		pass(Instant.now().getEpochSecond() + 3600);
+		assertThat(this.folder.resolve("target/volumes/one/a/f")).hasContent("B");
+	}
+
+	@Test
+	void linkOfAnEarlierPassIsGoneBeforeTarWrites() throws Exception {
+		run("ln -s /etc source/volumes/one/link");
+		pass(0);
+		run(PASS + "target list \"${trees[@]}\" | source compare live 0 \"${trees[@]}\"; source extra | target remove");
+		assertThat(this.folder.resolve("target/volumes/one")).isEmptyDirectory();
+	}
+
+	@Test
+	void removeIgnoresANameThatIsCutOff() throws Exception {
+		run(PASS + "touch target/volumes/one/{gone,kept}; printf 'volumes/one/gone\\0volumes/o%s' ne | target remove");
+		assertThat(this.folder.resolve("target/volumes/one/gone")).doesNotExist();
+		assertThat(this.folder.resolve("target/volumes/one/kept")).exists();
+	}
+
+	@Test
 	void verifyNamesAFileThatDiffers() throws Exception {
 		pass(0);
 		run("touch source/volumes/two/late; touch -r target/volumes/two source/volumes/two");
