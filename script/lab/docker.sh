@@ -67,7 +67,7 @@ engine_path() {
 }
 
 # today; or old for this machine's own Docker, as before an upgrade; or containerd-store for today's Docker with the image store
-# of new installations.
+# of new installations; or own-folder for today's Docker in a mount namespace of its own.
 engine_kind() {
   cat "$(folder_of "$1")/engine-kind" 2>/dev/null || echo today
 }

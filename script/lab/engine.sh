@@ -19,12 +19,14 @@ engine_pid() {
 }
 
 start_engine() {
-  local host=$1 folder
+  local host=$1 folder enter=()
   folder=$(folder_of "$host")
   write_engine_settings "$host"
   start_containerd "$host"
   if ! engine_pid "$host" >/dev/null; then
-    spawn "$host" "$folder" dockerd env PATH="$(engine_path "$host")" dockerd --config-file "$folder/daemon.json" --pidfile "" \
+    # containerd must see the file systems that dockerd mounts for containers
+    [[ $(engine_kind "$host") != own-folder ]] || enter=(nsenter --mount --target "$(pid_in "$folder/containerd.pid")")
+    spawn "$host" "$folder" dockerd "${enter[@]}" env PATH="$(engine_path "$host")" dockerd --config-file "$folder/daemon.json" --pidfile "" \
       --data-root "$folder/docker" --exec-root "$folder/run/docker" --containerd "$folder/run/containerd.sock" \
       --host "unix://$(engine_socket "$host")" --host tcp://0.0.0.0:2375 --host tcp://127.0.0.1:5555 --tls=false \
       --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "/$LAB-$host"
@@ -45,12 +47,18 @@ engine_answers_or_ended() {
 }
 
 start_containerd() {
-  local host=$1 folder
+  local host=$1 folder apart=()
   folder=$(folder_of "$host")
   pid_in "$folder/containerd.pid" >/dev/null && return
   mkdir -p "$folder/run"
   rm -f "$folder"/run/containerd.sock*
-  spawn "$host" "$folder" containerd env PATH="$(engine_path "$host")" containerd --config "$folder/containerd.toml"
+  if [[ $(engine_kind "$host") == own-folder ]]; then
+    mkdir -p "$folder/own" "$STATE/own"
+    # The mounts of this namespace reach no other one, and end with the processes of the host.
+    # shellcheck disable=SC2016 # the inner shell expands them
+    apart=(unshare --mount --propagation private bash -c 'mount --bind "$0" "$1" && exec "${@:2}"' "$folder/own" "$STATE/own")
+  fi
+  spawn "$host" "$folder" containerd "${apart[@]}" env PATH="$(engine_path "$host")" containerd --config "$folder/containerd.toml"
   await 20 test -S "$folder/run/containerd.sock" ||
     die_with_log "$folder/containerd.log" "containerd of $host does not start."
 }

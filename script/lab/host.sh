@@ -40,7 +40,8 @@ host_off() {
 }
 
 # Starts the host after kill-host. With --old or --containerd-store, it gets another engine, and an empty disk, because the engines
-# cannot read each other's images. Only today's Docker takes over the disk of an older one, as in an upgrade.
+# cannot read each other's images. Only today's Docker takes over the disk of an older one, as in an upgrade. With --own-folder,
+# it also gets an empty disk, and one path has other contents than on the other hosts.
 start_host() {
   local host=$1 wanted=today has arguments=() argument folder
   shift
@@ -48,7 +49,7 @@ start_host() {
   has=$(engine_kind "$host")
   for argument; do
     case $argument in
-      --old | --containerd-store) wanted=${argument#--} ;;
+      --old | --containerd-store | --own-folder) wanted=${argument#--} ;;
       *) arguments+=("$argument") ;;
     esac
   done

@@ -66,3 +66,24 @@ load_base_image() {
     docker -H "unix://$(engine_socket "$1")" import --change 'CMD ["bash"]' - dockermod-base >/dev/null ||
     die "$1 cannot load the base image."
 }
+
+# The busybox of the lab with this machine's PostgreSQL, and the libraries that its programs need.
+load_postgres_image() (
+  need_postgres
+  programs=$(dirname "$(compgen -G '/usr/lib/postgresql/*/bin/pgbench' | sort -V | tail -n 1)")
+  version=$(basename "$(dirname "$programs")")
+  root=$(mktemp -d "$STATE/postgres.XXXXXX")
+  trap 'rm -rf "$root"' EXIT
+  chmod 755 "$root"
+  make_root "$root"
+  echo postgres:x:999:999::/tmp:/bin/sh >>"$root/etc/passwd"
+  # A new volume takes over the owner of this folder.
+  install -d -o 999 -g 999 "$root/data" "$root/var/run/postgresql"
+  mapfile -t libraries < <(ldd "$programs"/{postgres,initdb,pg_ctl,pg_isready,pgbench} | grep -o '/[^ ]* (' | tr -d ' (' | sort -u)
+  mkdir -p "$root/usr/share/zoneinfo"
+  cp -rL --parents "${libraries[@]}" /usr/{lib,share}/postgresql/"$version" "$root"
+  tar -C "$root" --numeric-owner -c . |
+    docker -H "unix://$(engine_socket "$1")" import --change "ENV PATH=$programs:/bin PGDATA=/data/db" \
+    --change 'USER postgres' --change 'STOPSIGNAL SIGINT' --change 'CMD ["postgres"]' - dockermod-postgres >/dev/null ||
+    die "$1 cannot load the image of PostgreSQL."
+)

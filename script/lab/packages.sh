@@ -45,6 +45,11 @@ need_iperf() {
   has iperf3 || install_packages iperf3
 }
 
+# The database that the benchmark moves. Its service does not start.
+need_postgres() {
+  compgen -G '/usr/lib/postgresql/*/bin/pgbench' >/dev/null || install_packages postgresql
+}
+
 # Docker clients that the tests run unmodified.
 need_clients() {
   local missing=()
