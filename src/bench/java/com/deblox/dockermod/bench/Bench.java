@@ -30,7 +30,7 @@ final class Bench {
 			FailureMeasurements.hungNode(), FailureMeasurements.cutNode(), FailureMeasurements.deadHost(),
 			FailureMeasurements.engine(), NetworkMeasurements.speed(), NetworkMeasurements.names(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			PageMeasurements.create());
+			PageMeasurements.create(), MoveMeasurement.create());
 
 	private Bench() {
 	}
