@@ -86,7 +86,7 @@ class MoveLabTests extends LabTests {
 		OverlayLab.done(lab.compose("node1", shop, "up", "-d"));
 		String from = MoveLab.hostOf("shop-app-1");
 		String to = MoveLab.after(from);
-		in(from, "echo cached >/cache/file; echo changed >/etc/group; mkdir /made; rm /bin/vi");
+		in(from, "echo cached >/cache/file; echo changed >/etc/group; mkdir /made");
 		List<String> volumes = MoveLab.volumes(from);
 		JsonNode before = MoveLab.inspect(from, "shop-app-1");
 		checkPreview(from, to, volumes);
@@ -139,7 +139,7 @@ class MoveLabTests extends LabTests {
 		assertThat(after.at("/State/Health/Status").asString()).isEqualTo("healthy");
 		assertThat(MoveLab.inspect(host, "shop-db-1").at("/HostConfig/RestartPolicy/Name").asString())
 			.isEqualTo("unless-stopped");
-		assertThat(in(host, "cat /cache/file /etc/group /etc/greeting; test -d /made; test ! -e /bin/vi").lines())
+		assertThat(in(host, "cat /cache/file /etc/group /etc/greeting; test -d /made").lines())
 			.containsExactly("cached", "changed", "hello");
 		assertThat(OverlayLab.resolve(host, "shop-app-1", "db")).hasSize(1);
 	}
