@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { keepTicket, moveToAnotherNode } from './api/move';
+  import { keepTicket, moveToAnotherNode } from './api/elsewhere';
   import { node } from './api/node.svelte';
   import ContainerScreen from './container/ContainerScreen.svelte';
   import { containers } from './data/containers.svelte';

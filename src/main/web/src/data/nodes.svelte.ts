@@ -1,4 +1,4 @@
-import { rememberNodes } from '../api/move';
+import { rememberNodes } from '../api/elsewhere';
 import { node } from '../api/node.svelte';
 import type { ClusterNode } from '../api/types';
 import { events } from './events.svelte';
