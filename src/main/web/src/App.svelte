@@ -11,6 +11,7 @@
   import Trouble from './frame/Trouble.svelte';
   import ActionDialog from './list/ActionDialog.svelte';
   import ContainersScreen from './list/ContainersScreen.svelte';
+  import MoveBar from './moves/MoveBar.svelte';
   import Notices from './shared/Notices.svelte';
   import { route } from './shared/route.svelte';
 
@@ -67,6 +68,7 @@
 
 <Header />
 <Trouble />
+{#if node.may('administer')}<MoveBar />{/if}
 <main bind:this={main} tabindex="-1">
   {#if !node.me}
     <!-- somebody must sign in first -->

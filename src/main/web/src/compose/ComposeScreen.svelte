@@ -4,6 +4,7 @@
   import { containers } from '../data/containers.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { screenOf } from '../list/links';
+  import { moves } from '../moves/moves.svelte';
   import Dialog from '../shared/Dialog.svelte';
   import { notices } from '../shared/notices.svelte';
   import { route } from '../shared/route.svelte';
@@ -50,6 +51,15 @@
       untrack(load).catch((failure: Error) => (error = failure.message));
     }
   });
+
+  /** The screen follows its project to the new host, unless that would hide a person's changes. */
+  $effect(() =>
+    moves.onChange((move) => {
+      if (move.state === 'moved' && move.kind === 'project' && move.name === name && move.from === project.host && !(hasFiles && project.isChanged)) {
+        route.go(filesOf(name, move.to));
+      }
+    }),
+  );
 
   onDestroy(() => (isShown = false));
 
@@ -102,6 +112,9 @@
     <h1>{name ? `Project ${name}` : 'New compose project'}</h1>
     {#if name && isOpen}
       <a class="button push" href="/ui/logs?q=project:{encodeURIComponent(name)}">Logs</a>
+      {#if node.may('administer') && members.length > 0}
+        <button disabled={project.isRunning} onclick={() => moves.ask('project', name, members.map(({ dockerInstance }) => dockerInstance))}>Move …</button>
+      {/if}
       <button disabled={project.isRunning} onclick={() => (isRemoving = true)}>Remove …</button>
     {/if}
   </div>

@@ -2,6 +2,8 @@
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { projectOf } from '../compose/link';
+  import { projectOf as projectNameOf } from '../data/search';
+  import { moves } from '../moves/moves.svelte';
   import { copy } from '../shared/copy';
   import Menu from '../shared/Menu.svelte';
   import { ACTIONS, type ActionName, actions, commandFor } from './actions.svelte';
@@ -12,6 +14,7 @@
 
   const possible = $derived(NAMES.filter((name) => actions.isPossible(name, container)));
   const likely = $derived(possible.find((name) => name === 'stop' || name === 'start') ?? 'delete');
+  const project = $derived(projectNameOf(container));
 </script>
 
 <Menu label="More for {container.name}" {tabindex}>
@@ -21,6 +24,9 @@
       {ACTIONS[name].verb}{ACTIONS[name].asks === 'always' ? ' …' : ''}
     </button>
   {/each}
+  {#if node.may('administer')}
+    <button onclick={() => moves.ask(project ? 'project' : 'container', project || container.name, [container.dockerInstance])}>Move{project ? ' its project' : ''} …</button>
+  {/if}
   {#if node.may('create') && projectOf(container)}<a href={projectOf(container)}>Edit the compose file</a>{/if}
   <button onclick={() => copy(commandFor(likely, [container]))}>Copy “{commandFor(likely, [container])}”</button>
   <button onclick={() => copy(container.containerId)}>Copy the id</button>

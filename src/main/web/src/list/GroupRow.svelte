@@ -3,6 +3,7 @@
   import type { Container } from '../api/types';
   import { projectOf } from '../compose/link';
   import { nodes } from '../data/nodes.svelte';
+  import { moves } from '../moves/moves.svelte';
   import { actions } from './actions.svelte';
 
   interface Props {
@@ -25,7 +26,7 @@
 <div role="gridcell" aria-colspan="9">
   <button class="plain fold" tabindex="-1" aria-expanded={isOpen} onclick={ontoggle}>
     <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span>
-    <strong>{title}</strong>
+    <strong class="cut">{title}</strong>
   </button>
   <span class="soft">{running} of {members.length} run{known.length < members.length ? `, ${members.length - known.length} unknown` : ''}</span>
   {#if name}
@@ -35,6 +36,9 @@
       {/if}
       {#if node.may('logs')}
         <a class="button plain" {tabindex} href="/ui/logs?q=project:{encodeURIComponent(name)}" aria-label="Logs of {name}" title="Logs of all">≡</a>
+      {/if}
+      {#if node.may('administer') && known.length > 0}
+        <button class="plain wide" {tabindex} title="Move to another host …" aria-label="Move {name} …" onclick={() => moves.ask('project', name, known.map(({ dockerInstance }) => dockerInstance))}>⇄</button>
       {/if}
       {#if node.may('change')}
         {#if known.some((container) => actions.isPossible('start', container))}
@@ -69,5 +73,12 @@
     padding: 0.1rem 0.3rem;
     background: transparent;
     border-color: transparent;
+  }
+
+  /* the menu of each container has the same entry */
+  @media (width < 34rem) {
+    .wide {
+      display: none;
+    }
   }
 </style>

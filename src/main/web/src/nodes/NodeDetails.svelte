@@ -9,16 +9,22 @@
   import { notices } from '../shared/notices.svelte';
   import { describeNode } from '../shared/state';
   import { Drain } from './drain.svelte';
+  import { Evacuation } from './evacuation.svelte';
+  import EvacuationPanel from './EvacuationPanel.svelte';
 
   let { node }: { node: ClusterNode } = $props();
 
   type Change = 'drain' | 'undrain' | 'register' | 'unregister';
 
   let question = $state<'drain' | 'unregister'>();
-  let stops = $state(false);
+  /** What the drain does with the containers. */
+  let choice = $state<'stay' | 'move' | 'stop'>('stay');
   let drain = $state.raw<Drain>();
+  let evacuation = $state.raw<Evacuation>();
 
   const name = $derived(node.dockerInstance);
+  const stops = $derived(choice === 'stop');
+  const isWorking = $derived(drain?.isOver === false || evacuation?.isOver === false);
   const shown = $derived(describeNode(node));
   const facts = $derived([
     ['Address', node.address],
@@ -31,17 +37,19 @@
     ['Labels', Object.entries(node.labels ?? {}).map(([key, value]) => `${key}=${value}`).join(' ')],
   ]);
 
-  $effect(() => () => drain?.stopHere());
+  $effect(() => () => (drain ?? evacuation)?.stopHere());
 
   $effect(() => {
-    if (drain?.isOver) {
+    if (drain?.isOver || evacuation?.isOver) {
       nodes.loadSoon();
     }
   });
 
   async function change(what: Change): Promise<void> {
     question = undefined;
-    drain = what === 'undrain' ? undefined : drain;
+    if (what === 'undrain') {
+      drain = evacuation = undefined;
+    }
     try {
       await asked.ask(`/cluster/nodes/${encodeURIComponent(name)}/${what}`, { method: 'POST' });
       nodes.loadSoon();
@@ -50,15 +58,16 @@
     }
   }
 
-  function askToDrain(withStop: boolean): void {
-    stops = withStop;
+  function askToDrain(proposal: typeof choice): void {
+    choice = proposal;
     question = 'drain';
   }
 
   function begin(): void {
-    if (stops) {
+    if (choice !== 'stay') {
       question = undefined;
-      drain = new Drain(name);
+      drain = stops ? new Drain(name) : undefined;
+      evacuation = stops ? undefined : new Evacuation(name);
       nodes.loadSoon();
     } else {
       void change('drain');
@@ -78,10 +87,11 @@
       <button class="main" onclick={() => change('register')}>Add to the pool</button>
     {/if}
     {#if node.draining}
-      {#if (!drain || drain.isOver) && node.running !== 0}<button onclick={() => askToDrain(true)}>Stop its containers …</button>{/if}
+      {#if !isWorking}<button onclick={() => askToDrain('move')}>Move its projects …</button>{/if}
+      {#if !isWorking && node.running !== 0}<button onclick={() => askToDrain('stop')}>Stop its containers …</button>{/if}
       <button class="main" onclick={() => change('undrain')}>Take new containers again</button>
     {:else}
-      <button onclick={() => askToDrain(false)}>Drain …</button>
+      <button onclick={() => askToDrain('stay')}>Drain …</button>
     {/if}
   {/if}
 </div>
@@ -120,6 +130,8 @@
   </section>
 {/if}
 
+{#if evacuation}<EvacuationPanel {name} {evacuation} />{/if}
+
 <dl class="panel">
   {#each facts as [title, value] (title)}
     {#if value}<dt>{title}</dt><dd>{value}</dd>{/if}
@@ -128,11 +140,16 @@
 
 {#if question === 'drain'}
   <Dialog title="Drain {name}?" onclose={() => (question = undefined)}>
-    <p>{name} gets no new containers, until you undo it. Its {count(node.running ?? 0, 'running container')} can stay, or stop now.</p>
-    <p><label><input type="checkbox" bind:checked={stops} /> Also stop its containers, one after the other</label></p>
+    <p>{name} gets no new containers, until you undo it. Its {count(node.running ?? 0, 'running container')} can stay, move, or stop now.</p>
+    <div role="radiogroup" aria-label="Its containers">
+      <label><input type="radio" name="choice" value="stay" bind:group={choice} /> Leave its containers as they are</label>
+      <label><input type="radio" name="choice" value="move" bind:group={choice} /> Also move its projects, containers and volumes to other hosts</label>
+      <label><input type="radio" name="choice" value="stop" bind:group={choice} /> Also stop its containers, one after the other</label>
+    </div>
+    {#if choice === 'move'}<p class="warn">They move one after the other. Each one is away for a while, and then has the address of its new host.</p>{/if}
     {#if stops}<p class="warn">Nothing starts them on another node. They stay down until you start them.</p>{/if}
-    <p><button onclick={() => copy(`dockermod drain ${name}${stops ? ' --stop' : ''}`)}>Copy as command</button></p>
-    {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(node.running ?? 0, 'container')}` : ''}</button>{/snippet}
+    <p><button onclick={() => copy(`dockermod drain ${name}${choice === 'stay' ? '' : ` --${choice}`}`)}>Copy as command</button></p>
+    {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(node.running ?? 0, 'container')}` : choice === 'move' ? ' and move' : ''}</button>{/snippet}
   </Dialog>
 {:else if question === 'unregister'}
   <Dialog title="Remove {name} from the pool?" onclose={() => (question = undefined)}>
@@ -152,6 +169,14 @@
 
   p {
     margin: 0 0 0.5rem;
+  }
+
+  [role='radiogroup'] label {
+    display: flex;
+    gap: 0.5rem;
+    align-items: baseline;
+    margin-bottom: 0.5rem;
+    accent-color: var(--accent);
   }
 
   progress {

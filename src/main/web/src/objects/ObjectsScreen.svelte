@@ -1,13 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { node } from '../api/node.svelte';
+  import { moves } from '../moves/moves.svelte';
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
   import { bytes, count, number } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
   import { route } from '../shared/route.svelte';
   import { Inventory, mayDelete, remove } from './inventory.svelte';
-  import { KINDS, type Kind, type Row } from './kinds';
+  import { KINDS, type Kind, type Row, withoutNode } from './kinds';
   import UnusedDialog from './UnusedDialog.svelte';
   import type { UsedRow } from './use';
   import Users from './Users.svelte';
@@ -54,6 +55,8 @@
     void node.returns;
     untrack(load);
   });
+
+  $effect(() => moves.onChange(load));
 </script>
 
 <svelte:head><title>{title} · DockerMod</title></svelte:head>
@@ -94,6 +97,7 @@
             <td class={{ long: row.nodes.join().length > 20 }} data-title="Nodes">{row.nodes.length > 4 ? count(row.nodes.length, 'node') : row.nodes.join(', ')}</td>
             <td>
               {#if kind === 'volumes' && node.may('change')}<a class="button" href="/ui/volumes/{row.keys[0]}">Files</a>{/if}
+              {#if kind === 'volumes' && node.may('administer')}<button onclick={() => moves.ask('volume', withoutNode(row.name), row.nodes)}>Move …</button>{/if}
               {#if mayDelete(row)}<button onclick={() => (question = row)}>Delete …</button>{/if}
             </td>
           </tr>

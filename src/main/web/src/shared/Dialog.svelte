@@ -63,6 +63,7 @@
   h2 {
     margin: 0 0 0.75rem;
     font-size: 1.1rem;
+    overflow-wrap: anywhere;
   }
 
   .buttons {

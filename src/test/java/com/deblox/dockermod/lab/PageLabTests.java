@@ -29,7 +29,7 @@ class PageLabTests extends LabTests {
 	@Tag("long")
 	@ParameterizedTest
 	@ValueSource(strings = { "crowd", "streams", "create", "compose", "objects", "safety", "everyone", "failures",
-			"updates" })
+			"updates", "moves" })
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);

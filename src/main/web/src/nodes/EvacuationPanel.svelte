@@ -1,0 +1,35 @@
+<script lang="ts">
+  import type { Evacuation } from './evacuation.svelte';
+
+  let { name, evacuation }: { name: string; evacuation: Evacuation } = $props();
+</script>
+
+<section class="panel" aria-label="Drain">
+  <p role="status">
+    <strong>{evacuation.moved} moved{evacuation.failures.length > 0 ? `, ${evacuation.failures.length} not moved` : ''}.</strong>
+    {#if evacuation.error}<span class="bad">{evacuation.error}</span>
+    {:else if !evacuation.isOver}{evacuation.now ? `${evacuation.now} moves now.` : `${name} prepares the next move …`}
+    {:else if evacuation.isComplete}{name} has nothing more to move.
+    {:else}The node stays draining, and “Move its projects” tries the rest.{/if}
+  </p>
+  {#each evacuation.failures as failure, i (i)}<p><strong class="bad">{failure.name}</strong>: {failure.error}</p>{/each}
+  {#if !evacuation.isOver}
+    <div class="bar">
+      <span class="soft">If you leave this page, the current move goes on, and no other one begins.</span>
+      <button class="push" onclick={() => evacuation.stopHere()}>Stop here</button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 0.5rem;
+    padding: 1rem;
+    overflow-wrap: anywhere;
+  }
+
+  p {
+    margin: 0;
+  }
+</style>
