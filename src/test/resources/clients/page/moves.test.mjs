@@ -1,15 +1,15 @@
 // A project moves to another host, and back with a drain.
 import assert from 'node:assert/strict';
-import { afterEach, test } from 'node:test';
+import { afterEach, beforeEach, test } from 'node:test';
 import { ask, barriers, clean, docker, engine, eventually, open, row, sleeper, useBrowser } from './tools.mjs';
 
 const HOSTS = ['node1', 'node2', 'node3'];
 
 const lines = async (host, ...words) => (await engine(host, ...words)).split('\n').filter(Boolean);
-const volumesOf = (host) => lines(host, 'volume', 'ls', '-q', '-f', 'name=paged_data');
+const volumesOf = (host) => lines(host, 'volume', 'ls', '-q');
 
-useBrowser();
-afterEach(async () => {
+/** A drain also moves the volumes that other tests have left. */
+async function empty() {
   await ask('/cluster/nodes/node2/undrain', { method: 'POST' });
   await clean();
   await Promise.all(
@@ -20,7 +20,11 @@ afterEach(async () => {
       await (images.length > 0 && engine(host, 'rmi', '-f', ...images));
     }),
   );
-});
+}
+
+useBrowser();
+beforeEach(empty);
+afterEach(empty);
 
 test('a project moves with its data, a reload finds the move, and a drain moves the project on', async () => {
   // the file "hold" keeps the move from its end
@@ -29,7 +33,7 @@ test('a project moves with its data, a reload finds the move, and a drain moves 
   await docker('node1', 'exec', 'paged-web-1', 'sh', '-c', 'echo kept > /data/file; touch /data/hold');
   const page = await open('/ui/volumes', { colorScheme: 'dark' });
   const dialog = page.getByRole('dialog');
-  await page.getByRole('row', { name: 'paged_data' }).getByRole('button', { name: 'Move …' }).click();
+  await page.getByRole('row', { name: 'paged_data' }).getByRole('button', { name: 'Move …', exact: true }).click();
   await dialog.getByRole('button', { name: 'Check again' }).waitFor();
   assert.match(await dialog.getByRole('status').innerText(), /paged-web-1/);
   await page.keyboard.press('Escape');
