@@ -15,6 +15,8 @@ final class Firewall {
 
 	private static final List<String> PROTOCOLS = List.of("udp", "tcp");
 
+	private static final String UNTRACKED = "CT --notrack";
+
 	private Firewall() {
 	}
 
@@ -24,20 +26,34 @@ final class Firewall {
 	}
 
 	static void apply(Wiring wiring) throws IOException {
-		Programs.run(script(wiring, Programs.run(List.of(), program("-save"))), program("-restore"), "--noflush");
+		apply(wiring, true);
+	}
+
+	/** Sends all further questions to the substitutes, so that the servers can close. */
+	static void handOver(Wiring wiring) throws IOException {
+		apply(wiring, false);
+	}
+
+	private static void apply(Wiring wiring, boolean serves) throws IOException {
+		Programs.run(script(wiring, serves, Programs.run(List.of(), program("-save"))), program("-restore"),
+				"--noflush");
 	}
 
 	/**
 	 * Writes the input of {@code iptables-restore}. Without networks, it removes the
 	 * chains.
+	 * @param serves whether this node answers questions, as long as its sockets exist
 	 * @param saved the output of {@code iptables-save}
 	 */
-	static List<String> script(Wiring wiring, String saved) {
+	private static List<String> script(Wiring wiring, boolean serves, String saved) {
 		List<String> script = new ArrayList<>();
 		for (Chain chain : List.of(new Chain("mangle", "PREROUTING", arriving(wiring)),
 				new Chain("mangle", "POSTROUTING", leaving()), new Chain("filter", "INPUT", accepted(wiring)),
-				new Chain("nat", "PREROUTING", toSubstitute(wiring)),
-				new Chain("nat", "POSTROUTING", fromGateway(wiring)))) {
+				new Chain("nat", "PREROUTING", toSubstitute(wiring, serves)),
+				new Chain("nat", "POSTROUTING", fromGateway(wiring)),
+				new Chain("filter", "OUTPUT", answers(wiring, "ACCEPT")),
+				new Chain("raw", "PREROUTING", serves ? untracked(wiring) : List.of()),
+				new Chain("raw", "OUTPUT", answers(wiring, UNTRACKED)))) {
 			String name = PREFIX + chain.hook();
 			String jump = chain.hook() + " -j " + name;
 			boolean hasJump = saved.lines()
@@ -97,13 +113,15 @@ final class Firewall {
 	 * Sends a question to another host if no socket of this node waits for it. Only the
 	 * questions of this host's containers go on, so none can travel in a circle.
 	 */
-	private static List<String> toSubstitute(Wiring wiring) {
+	private static List<String> toSubstitute(Wiring wiring, boolean serves) {
 		List<String> rules = new ArrayList<>();
 		for (Wiring.Network network : wiring.networks()) {
 			List<String> sources = new ArrayList<>(network.fixed());
 			sources.add(network.local().overlay().addresses().toString());
 			for (String protocol : PROTOCOLS) {
-				rules.add(toNameServer(network, protocol) + " -m socket -j ACCEPT");
+				if (serves) {
+					rules.add(toNameServer(network, protocol) + " -m socket -j ACCEPT");
+				}
 				if (!network.substitute().isEmpty()) {
 					sources.forEach((source) -> rules.add(toNameServer(network, protocol) + " -s " + source
 							+ " -j DNAT --to-destination " + network.substitute()));
@@ -111,6 +129,25 @@ final class Firewall {
 			}
 		}
 		return rules;
+	}
+
+	/**
+	 * The kernel would remember the way of a question for its port. After the end of the
+	 * node, a later question from the same port would then miss the substitute.
+	 */
+	private static List<String> untracked(Wiring wiring) {
+		return wiring.networks()
+			.stream()
+			.map((network) -> toNameServer(network, "udp") + " -m socket -j " + UNTRACKED)
+			.toList();
+	}
+
+	private static List<String> answers(Wiring wiring, String target) {
+		return wiring.networks()
+			.stream()
+			.map((network) -> "-s " + network.local().gateway() + " -p udp --sport " + NameServer.PORT + " -j "
+					+ target)
+			.toList();
 	}
 
 	/** The answer of the substitute must come back through this host's rules. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Deadline;
@@ -40,6 +41,8 @@ final class Overlays implements AutoCloseable {
 
 	/** The longest wait for neighbours, which are then most likely down. */
 	private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+	private static final Duration LAST_ANSWERS = Duration.ofMillis(200);
 
 	private final LocalSegments local;
 
@@ -128,7 +131,24 @@ final class Overlays implements AutoCloseable {
 			}
 			this.signal.await(() -> this.signal.count() != changes, repair.remaining());
 		}
+		// the interrupt has only ended the loop
+		Thread.interrupted();
+		handOver();
 		this.servers.values().forEach(NameServer::close);
+	}
+
+	/** A question that waits in a socket would get lost with it. */
+	private void handOver() {
+		Wiring wiring = this.applied;
+		if (wiring != null && !this.servers.isEmpty()) {
+			try {
+				Firewall.handOver(wiring);
+				LockSupport.parkNanos(LAST_ANSWERS.toNanos());
+			}
+			catch (IOException ex) {
+				logger.debug("The substitutes answer only after the end of this node", ex);
+			}
+		}
 	}
 
 	private void update(long changes, boolean repairs) {

@@ -45,6 +45,9 @@ class OverlayFailureLabTests extends LabTests {
 
 	@Test
 	void packetsAndNamesGoOnWithoutTheNodeAndTheSettingSpreadsProjects(@TempDir Path folder) throws IOException {
+		// a question from a port that the kernel remembers would miss the substitute
+		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3
+				&& onHost("node2", "iptables -t raw -v -S DOCKERMOD-PREROUTING").matches("(?s).* -c [1-9].*"));
 		breaks("kill", "node2");
 		await(30).until(() -> node1.stateOf("node2").equals("lost"));
 		// longer than a silent host keeps its names
