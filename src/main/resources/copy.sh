@@ -13,11 +13,11 @@ TAR=(tar --numeric-owner --xattrs '--xattrs-include=*' --xattrs-exclude=security
 CREATE=("${TAR[@]}" --create --file=- --format=posix --sparse --warning=no-file-ignored)
 EXTRACT=("${TAR[@]}" --extract --file=- --preserve-permissions --same-owner --delay-directory-restore --warning=no-timestamp)
 
-# probe SECONDS TREE... prints the free bytes of the daemon's disk. For each tree, it then prints: type, identity, whether it has
+# probe SECONDS TREE... prints the free bytes of the current folder. For each tree, it then prints: type, identity, whether it has
 # content, KiB, and the KiB that changed in the last five minutes. The last two count only what it finds in the given time.
 probe() {
   local end=$((SECONDS + $1)) tree
-  echo $(($(stat -f -c '%a * %S' /)))
+  echo $(($(stat -f -c '%a * %S' .)))
   for tree in "${@:2}"; do
     echo "$(find "$tree" -maxdepth 0 -printf "%y $(</proc/sys/kernel/random/boot_id):%D:%i ")" \
       "$(find "$tree" -maxdepth 1 \( -path "$tree/*" ! -name lost+found -o -path "$tree" ! -type d \) -printf x -quit)-" \
@@ -125,7 +125,8 @@ tolerate() {
 # receive live|final TREE... unpacks what "send" prints, and writes it to the disk. It prints a warning, if tar has one.
 receive() {
   local MODE=$1
-  "${EXTRACT[@]}" --ignore-zeros 2>"$LISTS/errors" || tolerate 'No space left|quota exceeded|Input/output error'
+  "${EXTRACT[@]}" --ignore-zeros 2>&1 | sed 's/Wrote only.*/No space left on device/' >"$LISTS/errors" ||
+    tolerate 'No space left|quota exceeded|Input/output error'
   sed -n '/Cannot set/ { p; q }' "$LISTS/errors"
   sync -f "${@:2}" || live
 }

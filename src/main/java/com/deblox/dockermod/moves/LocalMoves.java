@@ -67,8 +67,7 @@ final class LocalMoves implements AutoCloseable {
 		Plan plan = plan(order, context.caller());
 		Journal journal = plan.journal();
 		Move move = new Move(journal, this.parts);
-		move.status().expect(plan.bytes());
-		plan.warnings().forEach(move.status()::warn);
+		move.status().expect(plan);
 		synchronized (this) {
 			checkFree(journal::overlaps);
 			add(move);

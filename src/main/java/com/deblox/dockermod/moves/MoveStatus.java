@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
@@ -24,6 +25,9 @@ final class MoveStatus {
 	private final NodeName source;
 
 	private final Set<String> warnings = new LinkedHashSet<>();
+
+	/** The warnings of the plan, which mean nothing if the move is undone. */
+	private List<String> consequences = List.of();
 
 	private List<String> oldVolumes = List.of();
 
@@ -71,8 +75,9 @@ final class MoveStatus {
 		this.phase = phase;
 	}
 
-	synchronized void expect(long bytes) {
-		this.totalBytes = bytes;
+	synchronized void expect(Plan plan) {
+		this.totalBytes = plan.bytes();
+		this.consequences = plan.warnings();
 	}
 
 	synchronized void beginPass(long bytes) {
@@ -188,7 +193,8 @@ final class MoveStatus {
 			json.put("error",
 					Objects.requireNonNullElse(this.error, "The node of " + this.source + " ended during the move"));
 		}
-		this.warnings.forEach(json.putArray("warnings")::add);
+		Stream.concat(json.has("error") ? Stream.empty() : this.consequences.stream(), this.warnings.stream())
+			.forEach(json.putArray("warnings")::add);
 		this.oldVolumes.forEach(json.putArray("oldVolumes")::add);
 		return json;
 	}

@@ -155,7 +155,7 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 			String name = Containers.nameOf(container);
 			if (container.path("HostConfig").path("AutoRemove").asBoolean()) {
 				throw Host.refusal(name + " was started with --rm, so Docker removes it when it stops, "
-						+ "and nothing could undo the move: stop it first");
+						+ "and nothing could undo the move: run it again without --rm");
 			}
 			if (OwnContainer.read().is(Containers.idOf(container))) {
 				throw Host.refusal("The node itself runs in " + name + ": leave it on its host");

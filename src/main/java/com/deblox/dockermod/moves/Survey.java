@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.recreation.DaemonError;
 import tools.jackson.databind.json.JsonMapper;
@@ -13,12 +14,15 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The state of some volumes and paths of one host. Its JSON is the format between nodes.
  *
- * @param freeBytes the room on the disk of the daemon
+ * @param freeBytes the room for new volumes
  * @param entries the volumes by their names, and the paths that exist
  */
 record Survey(long freeBytes, Map<String, Entry> entries) {
 
 	private static final Pattern MISSING = Pattern.compile("does not exist: (/.*)", Pattern.DOTALL);
+
+	/** The volumes can have a disk of their own. */
+	private static final Helper.Mount NEW_VOLUME = new Helper.Mount("", "", true);
 
 	private static final int KIB = 1024;
 
@@ -34,7 +38,8 @@ record Survey(long freeBytes, Map<String, Entry> entries) {
 		while (helper == null) {
 			try {
 				helper = Helper.start(self, work, "survey",
-						sources.stream().map((source) -> mount(source, sources)).toList());
+						Stream.concat(Stream.of(NEW_VOLUME), sources.stream().map((source) -> mount(source, sources)))
+							.toList());
 			}
 			catch (DaemonError ex) {
 				Matcher missing = MISSING.matcher(ex.getMessage());

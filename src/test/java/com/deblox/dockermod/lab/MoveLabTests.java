@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,8 @@ class MoveLabTests extends LabTests {
 		MoveLab.checkOnlyOn(from, SERVICES, volumes);
 
 		OverlayLab.done(lab.compose(to, shop, "down", "--volumes"));
-		MoveLab.checkOnlyOn(from, List.of(), List.of());
+		// as after any recreation, the container has named its anonymous volume
+		MoveLab.checkOnlyOn(from, List.of(), volumes.stream().filter(DockerFormat::isId).toList());
 		lab.engines().forEach((engine) -> assertThat(engine.get("/networks").text()).doesNotContain("shop_default"));
 	}
 
