@@ -68,8 +68,10 @@ record Host(NodeName name, Engine engine, Containers containers, Runnable check)
 				path.with("filters", JsonMapper.shared().writeValueAsString(Map.of(filter, List.of(value)))), null);
 	}
 
+	/** A restarted daemon answers the create of an existing volume without its labels. */
 	JsonNode createVolume(ObjectNode spec) {
-		return this.containers.execute("POST", DockerPath.of("volumes", "create"), spec);
+		this.containers.execute("POST", DockerPath.of("volumes", "create"), spec);
+		return get("volumes", spec.path("Name").asString(""));
 	}
 
 	/** Sends a request whose body or response is a stream. The caller closes it. */
