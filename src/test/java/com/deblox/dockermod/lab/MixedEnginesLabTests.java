@@ -55,6 +55,11 @@ class MixedEnginesLabTests extends LabTests {
 	}
 
 	@Test
+	void containerMovesBetweenTheEngines() {
+		MoveLab.checkThereAndBack("node3");
+	}
+
+	@Test
 	void containersOfAllEnginesAreServedByEveryNode() {
 		for (String asked : Lab.NODES) {
 			for (String on : Lab.NODES) {

@@ -28,6 +28,11 @@ class MixedStoresLabTests extends ImageTagsLabTests {
 	}
 
 	@Test
+	void containerMovesBetweenTheStores() {
+		MoveLab.checkThereAndBack("node3");
+	}
+
+	@Test
 	void imageHasOneIdAndOneRow() {
 		await(30).untilAsserted(() -> {
 			for (String node : Lab.NODES) {

@@ -75,6 +75,23 @@ final class MoveLab {
 		return status;
 	}
 
+	/** Moves a container with a volume and a changed file to a host, and back. */
+	static void checkThereAndBack(String host) {
+		clear();
+		try {
+			run("node1", "web", "-v files:/data " + HEALTHY, IDLE);
+			onDaemon("node1", "exec web sh -c", "echo kept >/data/file; echo changed >/file");
+			for (String to : List.of(host, "node1")) {
+				assertThat(move(LabTests.node2, order("container", "web", to)).path("warnings")).isEmpty();
+				checkOnlyOn(to, List.of("web"), List.of("files"));
+				assertThat(onDaemon(to, "exec web cat /data/file /file").lines()).containsExactly("kept", "changed");
+			}
+		}
+		finally {
+			clear();
+		}
+	}
+
 	/** Runs the docker command at a daemon itself. No word has a blank. */
 	static String onDaemon(String host, String words, String... more) {
 		return OverlayLab.done(Docker.run(lab.engineSocket(host), null,
@@ -172,7 +189,13 @@ final class MoveLab {
 		finally {
 			LabTests.removeContainers();
 			lab.engines().forEach(Engine::clear);
+			removeTools();
 		}
+	}
+
+	/** A node would remove its image of tools a minute later, during another test. */
+	static void removeTools() {
+		Lab.NODES.forEach((host) -> onDaemon(host, "image prune --force --filter label=dockermod.helper"));
 	}
 
 }
