@@ -191,6 +191,18 @@ restore() {
   cat manifest.json
 }
 
+# strays ID... kills the processes in the control groups of some containers, and prints their numbers.
+strays() {
+  local process groups id
+  for process in /proc/[0-9]*; do
+    groups=
+    read -rd '' groups 2>/dev/null <"$process/cgroup" || true
+    for id; do
+      [[ $groups != *"$id"* ]] || ! kill -KILL "${process##*/}" || echo "${process##*/}"
+    done
+  done
+}
+
 fail() {
   echo "$1" >&2
   exit 1

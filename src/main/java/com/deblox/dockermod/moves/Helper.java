@@ -37,16 +37,29 @@ record Helper(Host host, String name) implements AutoCloseable {
 	 * @return the helper
 	 */
 	static Helper start(Host host, String work, String role, List<Mount> mounts) {
-		ObjectNode spec = idleContainer(host).put("WorkingDir", ROOT);
-		// the empty owner allows the volumes of users
-		spec.putObject("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
+		ObjectNode spec = idleContainer(host);
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		// for the extended attributes that only root may see
 		hostConfig.putArray("CapAdd").add("SYS_ADMIN");
-		hostConfig.putArray("SecurityOpt").add("label=disable");
 		mounts.forEach((mount) -> mount.addTo(hostConfig));
-		Helper helper = of(host, work, role);
-		host.containers().start(host.containers().create(helper.name, spec));
+		return start(of(host, work, role), work, spec);
+	}
+
+	/**
+	 * Starts a helper that sees the processes of the host, in place of an earlier one.
+	 */
+	static Helper startAmongProcesses(Host host, String work, String role) {
+		ObjectNode spec = idleContainer(host);
+		spec.withObjectProperty("HostConfig").put("PidMode", "host").putArray("SecurityOpt").add("apparmor=unconfined");
+		of(host, work, role).close();
+		return start(of(host, work, role), work, spec);
+	}
+
+	private static Helper start(Helper helper, String work, ObjectNode spec) {
+		// the empty owner allows the volumes of users
+		spec.put("WorkingDir", ROOT).putObject("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
+		spec.withObjectProperty("HostConfig").withArrayProperty("SecurityOpt").add("label=disable");
+		helper.host.containers().start(helper.host.containers().create(helper.name, spec));
 		return helper;
 	}
 

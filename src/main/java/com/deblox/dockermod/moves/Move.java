@@ -119,10 +119,10 @@ final class Move {
 	void settle(boolean isRepair) {
 		this.status.refuseCancelQuietly();
 		Journal.Entry entry = read();
-		while (entry != null) {
+		for (boolean isInterrupted = isRepair; entry != null; isInterrupted = false) {
 			enter(entry);
 			Journal journal = entry.journal();
-			Journal.Phase next = step(journal, entry.phase(), isRepair);
+			Journal.Phase next = step(journal, entry.phase(), isInterrupted);
 			if (next == null) {
 				journal.remove(this.source, Journal.Phase.COPYING);
 				journal.remove(this.source, entry.phase());
@@ -158,11 +158,11 @@ final class Move {
 	}
 
 	/** Does the work of one phase, and returns the next phase. */
-	private Journal.@Nullable Phase step(Journal journal, Journal.Phase phase, boolean isRepair) {
+	private Journal.@Nullable Phase step(Journal journal, Journal.Phase phase, boolean isInterrupted) {
 		return switch (phase) {
 			case COPYING -> Journal.Phase.UNDOING;
 			case STOPPING -> Journal.Phase.RETURNING;
-			case STARTING -> start(journal, isRepair);
+			case STARTING -> start(journal, isInterrupted);
 			case FINISHING -> {
 				finish(journal);
 				yield null;
@@ -170,10 +170,14 @@ final class Move {
 			case FAILED -> {
 				if (!isTargetForgotten()) {
 					new TargetCopy(this.target, journal).halt();
+					Strays.kill(this.target, journal);
 				}
 				yield Journal.Phase.REVIVING;
 			}
 			case RETURNING, REVIVING -> {
+				if (isInterrupted) {
+					Strays.kill(this.source, journal);
+				}
 				new SourceCopy(this.source, journal).resume(this.status::warn);
 				this.status.back();
 				yield (phase == Journal.Phase.RETURNING) ? Journal.Phase.UNDOING : Journal.Phase.RETIRING;
@@ -185,13 +189,13 @@ final class Move {
 		};
 	}
 
-	private Journal.Phase start(Journal journal, boolean isRepair) {
+	private Journal.Phase start(Journal journal, boolean isInterrupted) {
 		if (isTargetForgotten()) {
 			this.status.fail("An administrator has given up " + journal.target());
 			return Journal.Phase.FAILED;
 		}
 		TargetCopy copy = new TargetCopy(this.target, journal);
-		if (isRepair && copy.isInUse()) {
+		if (isInterrupted && (Strays.kill(this.target, journal) || copy.isInUse())) {
 			// the way back would lose what clients have written meanwhile
 			SourceCopy.startAnyway(this.target, journal, Journal.Member::name, this.status::warn);
 			this.status.back();
