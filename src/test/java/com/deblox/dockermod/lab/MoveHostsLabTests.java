@@ -1,6 +1,7 @@
 package com.deblox.dockermod.lab;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -10,11 +11,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Moves empty a host, and cope with a target whose disk is full.
+ * Moves empty a host, and cope with a target whose disk is full, or whose daemon crashes.
  */
 @Tag("long")
 class MoveHostsLabTests extends LabTests {
@@ -97,6 +99,32 @@ class MoveHostsLabTests extends LabTests {
 		assertThat(state("web")).isEqualTo("running");
 		assertThat(MoveLab.inspect("node1", "web").at("/HostConfig/RestartPolicy/Name").asString()).isEqualTo("always");
 		assertThat(MoveLab.folderOf("node1", "files").resolve("large")).hasSize(60 << 20);
+	}
+
+	@Test
+	void moveWhenTheTargetsDaemonLosesAStartedProcessKeepsOneWriter() throws IOException {
+		// the file "hold" keeps the move from its end
+		MoveLab.run("node1", "web", "-v files:/data --restart always --health-cmd=test${IFS}!${IFS}-e${IFS}/data/hold "
+				+ "--health-interval 500ms --health-start-period 10m",
+				"echo start >>/data/log; trap 'touch /data/hold; exit 0' TERM; sleep 100000 & wait");
+		String id = MoveLab.begin(node3, MoveLab.order("container", "web", "node2"));
+		JsonNode copy = await(120).until(() -> MoveLab.inspect("node2", "web"),
+				(container) -> container.at("/State/Running").asBoolean(false));
+		ProcessHandle process = ProcessHandle.of(copy.at("/State/Pid").asLong()).orElseThrow();
+		breaks("kill-engine", "node2");
+		// a daemon that is killed during a start has not stored the state
+		Path stored = lab.folder().resolve("node2/docker/containers/" + copy.path("Id").asString() + "/config.v2.json");
+		ObjectNode config = (ObjectNode) Http.JSON.readTree(stored);
+		config.put("HasBeenStartedBefore", false).putObject("State");
+		Files.writeString(stored, config.toString());
+		Files.delete(VOLUMES.resolve("files/_data/hold"));
+		lab.run("start-engine", "node2");
+
+		JsonNode status = MoveLab.end(node3, id);
+		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("moved");
+		assertThat(process.isAlive()).isFalse();
+		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSize(3);
+		awaitWhole();
 	}
 
 	/** Gives the volumes of the second host 50 MB. */
