@@ -120,9 +120,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		}
 		for (JsonNode volume : selection.volumes()) {
 			JsonNode there = target.find("volumes", Containers.nameOf(volume));
-			if (there != null && (Volumes.hasOwnData(volume) || !there.path("Options").equals(volume.path("Options"))
-					|| !there.path("Driver").equals(volume.path("Driver"))
-					|| !Host.label(there, Caller.OWNER).equals(Host.label(volume, Caller.OWNER)))) {
+			if (there != null && !Volumes.isSame(volume, there)) {
 				throw Volumes.exists(Containers.nameOf(volume), target.name());
 			}
 		}

@@ -124,6 +124,8 @@ record TargetCopy(Host host, Journal journal) {
 		List<JsonNode> volumes = this.host.listVolumes()
 			.stream()
 			.filter((volume) -> Host.label(volume, RequestId.LABEL).equals(this.journal.request()))
+			// a driver would delete the data for all hosts
+			.filter((volume) -> !Volumes.isShared(volume))
 			// people can have begun to use the copy while the source was lost
 			.filter((volume) -> others.stream().flatMap(Volumes::of).noneMatch(Containers.nameOf(volume)::equals))
 			.toList();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
@@ -45,6 +46,14 @@ record Volumes(Host host, String work) {
 	static boolean isShared(JsonNode volume) {
 		VolumeStorage.Kind kind = VolumeStorage.of(volume).kind();
 		return kind == VolumeStorage.Kind.NETWORK || kind == VolumeStorage.Kind.DRIVER;
+	}
+
+	/** Whether the volumes of two hosts with one name stand for the same storage. */
+	static boolean isSame(JsonNode one, JsonNode other) {
+		// only the daemon that has created a global volume knows its options and labels
+		boolean isGlobal = one.path("Scope").asString("").equals("global");
+		return !hasOwnData(one) && one.path("Driver").equals(other.path("Driver")) && (isGlobal
+				|| (one.path("Options").equals(other.path("Options")) && Host.label(one, Caller.OWNER).equals(Host.label(other, Caller.OWNER))));
 	}
 
 	/** Whether a move has made a volume for its own use, or has left it. */

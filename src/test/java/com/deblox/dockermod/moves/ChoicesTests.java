@@ -106,6 +106,19 @@ class ChoicesTests {
 				(path) -> path.startsWith("/mnt/shared"));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			{'Driver':'local'}                                  | {'Driver':'local'}                          | false
+			{'Driver':'local','Options':{'type':'nfs'}}         | {'Driver':'local','Options':{'type':'nfs'}} | true
+			{'Driver':'local','Options':{'type':'nfs'}}         | {'Driver':'local'}                          | false
+			{'Driver':'rbd','Scope':'global','Options':{'a':1}} | {'Driver':'rbd','Scope':'global'}           | true
+			{'Driver':'rbd','Scope':'global'}                   | {'Driver':'local'}                          | false
+			{'Driver':'ssh'}                 | {'Driver':'ssh','Labels':{'dockermod.owner':'mallory'}}        | false
+			""")
+	void volumeOfTheTargetCountsOnlyIfItIsTheSameStorage(String ofSource, String ofTarget, boolean isSame) {
+		assertThat(Volumes.isSame(json(ofSource), json(ofTarget))).isEqualTo(isSame);
+	}
+
 	@Test
 	void changedFilesLeaveOutMountsAndWhatTheirFoldersBring() {
 		JsonNode changes = json(
