@@ -52,8 +52,9 @@ record Volumes(Host host, String work) {
 	static boolean isSame(JsonNode one, JsonNode other) {
 		// only the daemon that has created a global volume knows its options and labels
 		boolean isGlobal = one.path("Scope").asString("").equals("global");
-		return !hasOwnData(one) && one.path("Driver").equals(other.path("Driver")) && (isGlobal
-				|| (one.path("Options").equals(other.path("Options")) && Host.label(one, Caller.OWNER).equals(Host.label(other, Caller.OWNER))));
+		return !hasOwnData(one) && one.path("Driver").equals(other.path("Driver"))
+				&& (isGlobal || (one.path("Options").equals(other.path("Options"))
+						&& Host.label(one, Caller.OWNER).equals(Host.label(other, Caller.OWNER))));
 	}
 
 	/** Whether a move has made a volume for its own use, or has left it. */

@@ -104,8 +104,9 @@ class MoveHostsLabTests extends LabTests {
 	@Test
 	void moveWhenTheTargetsDaemonLosesAStartedProcessKeepsOneWriter() throws IOException {
 		// the file "hold" keeps the move from its end
-		MoveLab.run("node1", "web", "-v files:/data --restart always --health-cmd=test${IFS}!${IFS}-e${IFS}/data/hold "
-				+ "--health-interval 500ms --health-start-period 10m",
+		MoveLab.run("node1", "web",
+				"-v files:/data --restart always --health-cmd=test${IFS}!${IFS}-e${IFS}/data/hold "
+						+ "--health-interval 500ms --health-start-period 10m",
 				"echo start >>/data/log; trap 'touch /data/hold; exit 0' TERM; sleep 100000 & wait");
 		String id = MoveLab.begin(node3, MoveLab.order("container", "web", "node2"));
 		JsonNode copy = await(120).until(() -> MoveLab.inspect("node2", "web"),
