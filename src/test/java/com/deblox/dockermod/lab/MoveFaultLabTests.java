@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,11 @@ class MoveFaultLabTests extends LabTests {
 
 	@TempDir
 	Path folder;
+
+	@BeforeAll
+	static void removeWhatOtherTestsHaveLeft() {
+		MoveLab.clear();
+	}
 
 	@AfterEach
 	void clean() {

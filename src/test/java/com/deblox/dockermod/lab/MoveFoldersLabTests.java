@@ -30,6 +30,7 @@ class MoveFoldersLabTests extends LabTests {
 
 	@BeforeAll
 	static void oneHostHasItsOwnFolder() {
+		MoveLab.clear();
 		lab.run("start-host", "node3", "--own-folder");
 	}
 

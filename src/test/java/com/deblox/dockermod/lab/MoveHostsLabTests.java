@@ -7,6 +7,7 @@ import java.util.List;
 
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,11 @@ class MoveHostsLabTests extends LabTests {
 	Path folder;
 
 	private boolean hasSmallDisk;
+
+	@BeforeAll
+	static void removeWhatOtherTestsHaveLeft() {
+		MoveLab.clear();
+	}
 
 	@AfterEach
 	void clean() {

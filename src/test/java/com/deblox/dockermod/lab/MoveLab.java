@@ -88,6 +88,8 @@ final class MoveLab {
 			}
 		}
 		finally {
+			// an older daemon refuses the prune
+			LabTests.node1.send("POST", "/cluster/moves/clean?name=web");
 			clear();
 		}
 	}

@@ -10,6 +10,7 @@ import java.util.Set;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -75,6 +76,11 @@ class MoveLabTests extends LabTests {
 
 	@TempDir
 	Path folder;
+
+	@BeforeAll
+	static void removeWhatOtherTestsHaveLeft() {
+		MoveLab.clear();
+	}
 
 	@AfterEach
 	void clean() {
