@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * caller's certificate, as in {@code CN=alice}
  * @param role the role
  * @param groups the groups of a caller that is no administrator
+ * @param defaultGroup the group that owns what a user creates, or {@code null} if the
+ * user does
+ * @param share the one project that a reader may see; {@code null} for the other roles
  */
-public record Caller(String name, Role role, Set<String> groups) {
+public record Caller(String name, Role role, Set<String> groups, @Nullable String defaultGroup, @Nullable Share share) {
 
 	/** A caller that sent the cluster's token. */
 	public static final Caller TOKEN = new Caller("token");
@@ -41,10 +44,32 @@ public record Caller(String name, Role role, Set<String> groups) {
 
 	private static final String SEPARATOR = "/";
 
+	/**
+	 * An older node takes an unknown role for an administrator. So a reader travels as a
+	 * user whose name begins with this, and who owns nothing there.
+	 */
+	private static final String READER = "~";
+
 	private static final int BODY_LIMIT = 256 * 1024;
 
 	public Caller {
 		groups = Set.copyOf(groups);
+		if (defaultGroup != null && (role != Role.USER || !groups.contains(defaultGroup))) {
+			throw new IllegalArgumentException("Only a user has a default group, and is a member of it");
+		}
+		if ((share != null) != (role == Role.READER)) {
+			throw new IllegalArgumentException("A reader has a project, and nobody else has one");
+		}
+	}
+
+	/**
+	 * Creates a caller who owns what the caller creates.
+	 * @param name the name
+	 * @param role the role, which is not that of a reader
+	 * @param groups the groups
+	 */
+	public Caller(String name, Role role, Set<String> groups) {
+		this(name, role, groups, null, null);
 	}
 
 	/**
@@ -53,6 +78,16 @@ public record Caller(String name, Role role, Set<String> groups) {
 	 */
 	public Caller(String name) {
 		this(name, Role.ADMIN, Set.of());
+	}
+
+	/**
+	 * Creates a reader.
+	 * @param name the person who shares the project
+	 * @param share the project
+	 * @return the reader
+	 */
+	public static Caller reader(String name, Share share) {
+		return new Caller(name, Role.READER, Set.of(), null, share);
 	}
 
 	/**
@@ -65,8 +100,12 @@ public record Caller(String name, Role role, Set<String> groups) {
 		for (Role role : List.of(Role.USER, Role.VIEWER)) {
 			if (text.startsWith(role.label() + SEPARATOR)) {
 				String[] parts = text.split(SEPARATOR, -1);
+				if (parts[1].startsWith(READER)) {
+					return reader(parts[1].substring(READER.length()), new Share(parts[3], parts[4]));
+				}
 				return new Caller(parts[1], role,
-						(parts.length > 2 && !parts[2].isEmpty()) ? Set.of(parts[2].split(",", -1)) : Set.of());
+						(parts.length > 2 && !parts[2].isEmpty()) ? Set.of(parts[2].split(",", -1)) : Set.of(),
+						(parts.length > 3) ? parts[3] : null, null);
 			}
 		}
 		return new Caller(text);
@@ -74,11 +113,20 @@ public record Caller(String name, Role role, Set<String> groups) {
 
 	/**
 	 * Returns the caller in the form that nodes send to each other.
-	 * @return {@code role/name/group,group}, or only the name of an administrator
+	 * @return {@code role/name/group,group} with an optional {@code /default group},
+	 * {@code user/~name//owner/project} for a reader, or only the name of an
+	 * administrator
 	 */
 	public String toText() {
-		return isAdmin() ? this.name
-				: String.join(SEPARATOR, this.role.label(), this.name, String.join(",", new TreeSet<>(this.groups)));
+		if (isAdmin()) {
+			return this.name;
+		}
+		if (this.share != null) {
+			return String.join(SEPARATOR, Role.USER.label(), READER + this.name, "", this.share.owner(),
+					this.share.project());
+		}
+		return String.join(SEPARATOR, this.role.label(), this.name, String.join(",", new TreeSet<>(this.groups)))
+				+ ((this.defaultGroup != null) ? SEPARATOR + this.defaultGroup : "");
 	}
 
 	public boolean isAdmin() {
@@ -125,17 +173,31 @@ public record Caller(String name, Role role, Set<String> groups) {
 	 * The owner of an object that the caller creates.
 	 * @param requested the label {@value #OWNER} that the caller sent, or {@code null}
 	 * @return the requested owner, if the caller may give the object away: an
-	 * administrator to anybody, a user to the own groups; else the user
+	 * administrator to anybody, a user to the own groups; else the default group, or the
+	 * user
 	 */
 	public @Nullable String ownerOfNew(@Nullable String requested) {
 		if (isAdmin()) {
 			return (requested == null || requested.isEmpty()) ? null : requested;
 		}
-		return (requested != null && requested.startsWith(GROUP) && owns(requested)) ? requested : this.name;
+		if (requested != null && owns(requested)) {
+			return requested;
+		}
+		return (this.defaultGroup != null) ? GROUP + this.defaultGroup : this.name;
 	}
 
 	/**
-	 * The roles of callers. Each may do everything that the next one may do.
+	 * A compose project that somebody has shared for reading.
+	 *
+	 * @param owner the owner of the project, as in the label {@value Caller#OWNER}; empty
+	 * for the administrators
+	 * @param project the name of the project
+	 */
+	public record Share(String owner, String project) {
+	}
+
+	/**
+	 * The roles of callers.
 	 */
 	public enum Role {
 
@@ -146,7 +208,10 @@ public record Caller(String name, Role role, Set<String> groups) {
 		USER("user"),
 
 		/** May see the names and states of everything, and change nothing. */
-		VIEWER("viewer");
+		VIEWER("viewer"),
+
+		/** May see the states and logs of one project, and change nothing. */
+		READER("reader");
 
 		private final String label;
 

@@ -24,6 +24,7 @@ public final class RoleRights {
 			case ADMIN -> List.of("view", "logs", "change", "create", "terminal", "administer");
 			case USER -> List.of("view", "logs", "change", "create", "terminal");
 			case VIEWER -> List.of("view");
+			case READER -> List.of("view", "logs");
 		};
 	}
 
