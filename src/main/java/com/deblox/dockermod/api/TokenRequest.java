@@ -2,7 +2,6 @@ package com.deblox.dockermod.api;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,86 +9,45 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.web.BadRequests;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The body of a request for a new token.
  *
  * @param person the name, the role and the groups
  * @param days the time for which the token is valid
+ * @param renewable whether its holder can renew it
  */
-record TokenRequest(Caller person, int days) {
-
-	private static final int MAX_SIZE = 64 * 1024;
+record TokenRequest(Caller person, int days, boolean renewable) {
 
 	private static final int DEFAULT_DAYS = 30;
 
-	private static final List<String> FIELDS = List.of("name", "role", "groups", "days");
-
-	private static final String EXAMPLE = "send a JSON object, as in {\"name\": \"alice\", \"role\": \"user\"}";
+	private static final List<Caller.Role> ROLES = List.of(Caller.Role.ADMIN, Caller.Role.USER, Caller.Role.VIEWER);
 
 	static TokenRequest read(InputStream in) throws IOException {
-		JsonNode body;
-		try {
-			body = JsonMapper.shared().readTree(in.readNBytes(MAX_SIZE));
-		}
-		catch (JacksonException ex) {
-			throw BadRequests.badRequest("The body is not JSON: " + EXAMPLE);
-		}
-		if (!(body instanceof ObjectNode fields)) {
-			throw BadRequests.badRequest("The body is no JSON object: " + EXAMPLE);
-		}
-		for (String name : fields.propertyNames()) {
-			if (!FIELDS.contains(name)) {
-				throw BadRequests.badRequest(
-						"The field \"" + BadRequests.shown(name) + "\" is unknown: use " + String.join(", ", FIELDS));
+		JsonFields fields = JsonFields.read(in, "{\"name\": \"alice\", \"role\": \"user\"}",
+				List.of("name", "role", "groups", "defaultGroup", "days", "renewable"));
+		Caller.Role role = role(fields);
+		Set<String> groups = new HashSet<>(fields.texts("groups"));
+		String defaultGroup = fields.textIfThere("defaultGroup");
+		if (defaultGroup != null) {
+			if (role != Caller.Role.USER) {
+				throw BadRequests.badRequest("The role is " + role.label()
+						+ ", and only a user has a default group: use the role user, or no default group");
 			}
+			groups.add(defaultGroup);
 		}
-		JsonNode days = fields.path("days");
-		if (!days.isMissingNode() && !days.canConvertToExactIntegral()) {
-			throw wrong("days", days, "a whole number");
-		}
-		return new TokenRequest(new Caller(text(fields, "name", ""), role(fields), groups(fields.path("groups"))),
-				days.isMissingNode() ? DEFAULT_DAYS : days.asInt(0));
+		return new TokenRequest(new Caller(fields.text("name", ""), role, groups, defaultGroup, null),
+				fields.number("days", DEFAULT_DAYS), fields.isTrue("renewable"));
 	}
 
-	private static String text(ObjectNode fields, String name, String otherwise) {
-		JsonNode value = fields.path(name);
-		if (!value.isMissingNode() && !value.isString()) {
-			throw wrong(name, value, "a string");
-		}
-		return value.asString(otherwise);
-	}
-
-	private static Caller.Role role(ObjectNode fields) {
-		String label = text(fields, "role", Caller.Role.USER.label());
-		return Arrays.stream(Caller.Role.values())
+	private static Caller.Role role(JsonFields fields) {
+		String label = fields.text("role", Caller.Role.USER.label());
+		return ROLES.stream()
 			.filter((role) -> role.label().equals(label))
 			.findFirst()
-			.orElseThrow(() -> wrong("role", fields.path("role"),
-					Arrays.stream(Caller.Role.values()).map(Caller.Role::label).collect(Collectors.joining(", "))));
-	}
-
-	private static Set<String> groups(JsonNode value) {
-		Set<String> groups = new HashSet<>();
-		if (!value.isMissingNode() && !value.isArray()) {
-			throw wrong("groups", value, "a list of strings");
-		}
-		for (JsonNode group : value) {
-			if (!group.isString()) {
-				throw wrong("groups", value, "a list of strings");
-			}
-			groups.add(group.stringValue());
-		}
-		return groups;
-	}
-
-	private static RuntimeException wrong(String name, JsonNode value, String allowed) {
-		return BadRequests
-			.badRequest("The field \"" + name + "\" is " + BadRequests.shown(value.toString()) + ": use " + allowed);
+			.orElseThrow(
+					() -> fields.wrong("role", ROLES.stream().map(Caller.Role::label).collect(Collectors.joining(", "))
+							+ (label.equals(Caller.Role.READER.label()) ? "; 'dockermod share' makes a reader" : "")));
 	}
 
 }

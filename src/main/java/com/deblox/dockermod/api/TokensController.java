@@ -10,15 +10,14 @@ import com.deblox.dockermod.security.SignedToken;
 import com.deblox.dockermod.tokens.IssuedTokens;
 import com.deblox.dockermod.tokens.TokenRecord;
 import jakarta.servlet.http.HttpServletRequest;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Issues, lists and revokes the tokens of people, and tells callers who they are.
@@ -48,7 +47,8 @@ class TokensController {
 	ObjectNode issue(HttpServletRequest request) throws IOException {
 		this.rights.checkAdministration(ObservedRequests.context(request), "issue a token");
 		TokenRequest wanted = TokenRequest.read(request.getInputStream());
-		IssuedTokens.Issued issued = this.tokens.issue(wanted.person(), wanted.days());
+		IssuedTokens.Issued issued = this.tokens.issue(wanted.person(), IssuedTokens.days(wanted.days()),
+				wanted.renewable());
 		ObservedRequests.describe(request, "id=" + issued.token().id() + " role=" + wanted.person().role().label());
 		return describe(JsonNodeFactory.instance.objectNode().put("token", issued.text()), issued.token());
 	}

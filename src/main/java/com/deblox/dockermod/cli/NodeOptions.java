@@ -3,8 +3,10 @@ package com.deblox.dockermod.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 
-import com.deblox.dockermod.security.SecretFile;
+import com.deblox.dockermod.security.TokenText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -20,6 +22,13 @@ final class NodeOptions {
 	static final String TOKEN = "DOCKERMOD_TOKEN";
 
 	static final String TOKEN_FILE = "DOCKERMOD_TOKEN_FILE";
+
+	private static final String NOTE = "This token of ";
+
+	/** The beginning of each token that a cluster signs. */
+	private static final String SIGNED = "eyJhbGciOiJIUzI1NiJ9.";
+
+	private static final Pattern WHOLE = Pattern.compile("[\\w-]+\\.[\\w-]+\\.[\\w-]{43}");
 
 	private static final String LOOPBACK = "http://127.0.0.1:8080";
 
@@ -61,28 +70,55 @@ final class NodeOptions {
 	}
 
 	@Nullable String token(CliEnvironment environment) {
-		if (this.tokenFile != null) {
-			return read(this.tokenFile, "--token-file");
+		Path file = tokenFile(environment);
+		if (file != null) {
+			return read(file, (this.tokenFile != null) ? "--token-file" : TOKEN_FILE);
 		}
 		String token = environment.variable(TOKEN);
-		if (token != null) {
-			return token.strip();
+		try {
+			return (token != null) ? whole(TokenText.bare(token)) : null;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.USAGE,
+					TOKEN + " has a value " + ex.getMessage() + ": set it to the token, on one line", ex);
+		}
+	}
+
+	/** The file that the token comes from, or {@code null} if it comes from no file. */
+	@Nullable Path tokenFile(CliEnvironment environment) {
+		if (this.tokenFile != null) {
+			return this.tokenFile;
 		}
 		String file = environment.variable(TOKEN_FILE);
-		return (file != null) ? read(Path.of(file), TOKEN_FILE) : null;
+		return (file != null && environment.variable(TOKEN) == null) ? Path.of(file) : null;
 	}
 
 	private static String read(Path file, String option) {
 		try {
-			return SecretFile.lines(file)
-				.stream()
-				.findFirst()
-				.orElseThrow(() -> new IOException("which contains no token"));
+			List<String> lines = TokenText.lines(TokenText.read(file)).stream().map(TokenText::bare).toList();
+			if (lines.isEmpty()) {
+				throw new IOException("which contains no token");
+			}
+			// with 2>&1, the file also has the sentence that 'token create' prints
+			return whole(lines.stream().filter((line) -> !line.startsWith(NOTE)).findFirst().orElse(""));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.USAGE, option + " is " + file + ", " + ex.getMessage()
 					+ ": name a file that this user can read, with the token on a line of its own", ex);
 		}
+	}
+
+	/** A node could only say that it does not know such a token. */
+	private static String whole(String token) throws IOException {
+		if (token.chars().anyMatch((each) -> each != '\t' && Character.isISOControl(each))) {
+			throw new IOException("which has a line break or a control character in its token");
+		}
+		if (token.contains(SIGNED) && !WHOLE.matcher(token).matches()) {
+			throw new IOException(
+					token.startsWith(SIGNED) ? "which has a token that is cut off, wrapped, or followed by other text"
+							: "which has other text before its token");
+		}
+		return token;
 	}
 
 }

@@ -41,7 +41,7 @@ public final class CallerJson {
 	}
 
 	/**
-	 * Adds the name, the role and the groups of a caller.
+	 * Adds the name, the role and the groups of a caller, and the project of a reader.
 	 * @param body the JSON
 	 * @param caller the caller
 	 * @return the JSON
@@ -50,6 +50,13 @@ public final class CallerJson {
 		body.put("name", caller.name()).put("role", caller.role().label());
 		ArrayNode groups = body.putArray("groups");
 		new TreeSet<>(caller.groups()).forEach(groups::add);
+		if (caller.defaultGroup() != null) {
+			body.put("defaultGroup", caller.defaultGroup());
+		}
+		Caller.Share share = caller.share();
+		if (share != null) {
+			body.put("project", share.project()).put("owner", share.owner());
+		}
 		return body;
 	}
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The secret that only the nodes of a cluster know. A file may hold two secrets while one
@@ -128,6 +129,20 @@ public final class ClusterSecret {
 		return this.keys.get().stream().map(Keys::files).toList();
 	}
 
+	/**
+	 * The certificate authorities. The first use of a secret takes a moment.
+	 * @return the authority that this node signs with, then others that it accepts; none
+	 * without a secret
+	 */
+	public List<ClusterAuthority> authorities() {
+		return this.set ? this.keys.get().stream().map((each) -> each.authority().get()).toList() : List.of();
+	}
+
+	/** The keys of each secret, first those that this node signs with. */
+	List<Keys> keys() {
+		return this.keys.get();
+	}
+
 	/** Never shows the secret. */
 	@Override
 	public String toString() {
@@ -138,11 +153,12 @@ public final class ClusterSecret {
 	 * The keys that are derived from one secret.
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
-	private record Keys(byte[] connections, byte[] multicast, byte[] tokens, byte[] pages, byte[] files) {
+	record Keys(byte[] connections, byte[] multicast, byte[] tokens, byte[] pages, byte[] files,
+			Supplier<ClusterAuthority> authority) {
 
 		static Keys of(String secret) {
 			return new Keys(derive(secret, "connections"), derive(secret, "multicast"), derive(secret, "tokens"),
-					derive(secret, "pages"), derive(secret, "files"));
+					derive(secret, "pages"), derive(secret, "files"), authority(secret));
 		}
 
 		/**
@@ -152,7 +168,12 @@ public final class ClusterSecret {
 		static Keys withoutSecret() {
 			String own = random();
 			return new Keys(derive("", "connections"), derive("", "multicast"), derive(own, "tokens"),
-					derive(own, "pages"), derive(own, "files"));
+					derive(own, "pages"), derive(own, "files"), authority(own));
+		}
+
+		private static Supplier<ClusterAuthority> authority(String secret) {
+			byte[] seed = derive(secret, "authority");
+			return SingletonSupplier.of(() -> new ClusterAuthority(seed))::obtain;
 		}
 
 		private static byte[] derive(String secret, String use) {

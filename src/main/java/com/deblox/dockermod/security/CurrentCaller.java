@@ -65,6 +65,15 @@ public final class CurrentCaller {
 		return (request.getAttribute(TOKEN) instanceof SignedToken token) ? token.expires() : null;
 	}
 
+	/**
+	 * Returns what the caller's signed token, certificate or session says.
+	 * @param request the request
+	 * @return the contents, or {@code null} if the cluster has signed none for the caller
+	 */
+	public static @Nullable SignedToken token(HttpServletRequest request) {
+		return (request.getAttribute(TOKEN) instanceof SignedToken token) ? token : null;
+	}
+
 	/** The caller's session at the web page, or {@code null}. */
 	static @Nullable PageSession session(HttpServletRequest request) {
 		return (PageSession) request.getAttribute(SESSION);

@@ -20,6 +20,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -27,7 +28,6 @@ import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.ConcurrentLruCache;
 
 /**
@@ -42,6 +42,16 @@ public final class SignedTokens {
 	private static final String ROLE = "role";
 
 	private static final String GROUPS = "groups";
+
+	private static final String DEFAULT_GROUP = "default-group";
+
+	private static final String OWNER = "owner";
+
+	private static final String PROJECT = "project";
+
+	private static final String RENEWAL = "renewal";
+
+	private static final String AUTHORITY = "authority";
 
 	/** The clocks of two hosts may differ. */
 	private static final Duration TOLERANCE = Duration.ofSeconds(60);
@@ -79,28 +89,90 @@ public final class SignedTokens {
 	 * @throws EngineException if the cluster has no secret
 	 */
 	public String sign(SignedToken token) {
+		return sign(token, null);
+	}
+
+	/**
+	 * Signs a token that ends when one of the two secrets is removed.
+	 * @param token what it says
+	 * @param authority the authority of that secret, or {@code null} for the first secret
+	 * @return the token as callers send it
+	 * @throws EngineException if the cluster has no such secret
+	 */
+	public String sign(SignedToken token, @Nullable ClusterAuthority authority) {
 		if (!this.secret.isSet()) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"This node has no secret, so anybody could sign tokens: set " + SecurityProperties.SECRET_FILE
 							+ " on all nodes, as 'dockermod cluster create' does");
 		}
+		ClusterSecret.Keys keys = this.secret.keys()
+			.stream()
+			.filter((each) -> authority == null || each.authority().get().fingerprint().equals(authority.fingerprint()))
+			.findFirst()
+			.orElseThrow(SignedTokens::replaced);
+		Caller.Share share = token.caller().share();
+		Duration renewal = token.renewal();
 		JWTClaimsSet claims = new JWTClaimsSet.Builder().issuer(ISSUER)
 			.audience(ISSUER)
 			.jwtID(token.id())
 			.subject(token.caller().name())
 			.claim(ROLE, token.caller().role().label())
 			.claim(GROUPS, List.copyOf(new TreeSet<>(token.caller().groups())))
+			.claim(DEFAULT_GROUP, token.caller().defaultGroup())
+			.claim(OWNER, (share != null) ? share.owner() : null)
+			.claim(PROJECT, (share != null) ? share.project() : null)
+			.claim(RENEWAL, (renewal != null) ? renewal.toSeconds() : null)
+			.claim(AUTHORITY, keys.authority().get().fingerprint())
 			.issueTime(Date.from(token.issued()))
 			.expirationTime(Date.from(token.expires()))
 			.build();
 		try {
 			SignedJWT jwt = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims);
-			jwt.sign(new MACSigner(this.secret.tokenKeys().getFirst()));
+			jwt.sign(new MACSigner(keys.tokens()));
 			return jwt.serialize();
 		}
 		catch (JOSEException ex) {
 			throw new IllegalStateException("This Java cannot sign a token", ex);
 		}
+	}
+
+	/**
+	 * Reads which authority a token names, without a check. A caller got its token in a
+	 * safe way, so it can recognize the nodes by that.
+	 * @param token the caller's own token
+	 * @return the authority's fingerprint, or {@code null} if the token names none
+	 */
+	public static @Nullable String authorityIn(String token) {
+		if (!isJwt(token.getBytes(StandardCharsets.UTF_8))) {
+			return null;
+		}
+		try {
+			return SignedJWT.parse(token).getJWTClaimsSet().getStringClaim(AUTHORITY);
+		}
+		catch (ParseException ex) {
+			return null;
+		}
+	}
+
+	/** Returns the authority of the secret that a token is signed with. */
+	@Nullable ClusterAuthority authorityOf(byte[] presented) {
+		try {
+			SignedJWT token = SignedJWT.parse(new String(presented, StandardCharsets.US_ASCII));
+			for (ClusterSecret.Keys keys : this.secret.keys()) {
+				if (token.verify(new MACVerifier(keys.tokens()))) {
+					return keys.authority().get();
+				}
+			}
+			return null;
+		}
+		catch (ParseException | JOSEException ex) {
+			return null;
+		}
+	}
+
+	static EngineException replaced() {
+		return new EngineException(ErrorCode.CONFLICT, null,
+				"The secret of the cluster was just replaced: ask an administrator for a new token");
 	}
 
 	/**
@@ -166,9 +238,19 @@ public final class SignedTokens {
 			.filter((each) -> each.label().equals(role))
 			.findFirst()
 			.orElseThrow(() -> new ParseException("Another role", 0));
-		return new SignedToken(claims.getJWTID(),
-				new Caller(claims.getSubject(), known, (groups != null) ? Set.copyOf(groups) : Set.of()),
-				issued.toInstant(), expires.toInstant());
+		String owner = claims.getStringClaim(OWNER);
+		String project = claims.getStringClaim(PROJECT);
+		Long renewal = claims.getLongClaim(RENEWAL);
+		try {
+			Caller caller = new Caller(claims.getSubject(), known, (groups != null) ? Set.copyOf(groups) : Set.of(),
+					claims.getStringClaim(DEFAULT_GROUP),
+					(owner != null && project != null) ? new Caller.Share(owner, project) : null);
+			return new SignedToken(claims.getJWTID(), caller, issued.toInstant(), expires.toInstant(),
+					(renewal != null) ? Duration.ofSeconds(renewal) : null);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new ParseException("The claims do not fit the role", 0);
+		}
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.crypto.Mac;
 
@@ -66,7 +67,12 @@ final class Tokens {
 	}
 
 	private static List<String> read(Path path) throws IOException {
-		List<String> tokens = SecretFile.lines(path);
+		// quotes can also be a part of a token
+		List<String> tokens = TokenText.lines(TokenText.read(path))
+			.stream()
+			.flatMap((line) -> Stream.of(line, TokenText.bare(line)))
+			.distinct()
+			.toList();
 		if (tokens.isEmpty()) {
 			throw new IOException("which holds no token");
 		}

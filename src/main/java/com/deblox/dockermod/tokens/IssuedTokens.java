@@ -12,13 +12,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.security.ClusterAuthority;
 import com.deblox.dockermod.security.SignedToken;
 import com.deblox.dockermod.security.SignedTokens;
 import com.deblox.dockermod.security.TokenRegister;
@@ -28,6 +30,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.Assert;
 
 /**
  * Issues tokens to people, lists and revokes them. All nodes share the records, and each
@@ -38,14 +41,13 @@ public final class IssuedTokens implements TokenRegister {
 	/** The longest time for which a token is valid, in days. */
 	public static final int MOST_DAYS = 90;
 
-	private static final int MOST_TOKENS = 10_000;
+	static final int MOST_TOKENS = 10_000;
 
-	private static final int MOST_GROUPS = 20;
-
-	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
-
-	private static final Set<String> RESERVED = Set.of(Caller.TOKEN.name(), Caller.LOCAL.name(), Caller.METRICS.name(),
-			Caller.NODE.name());
+	/**
+	 * A node that is cut off does not learn of a revocation, and goes on renewing tokens.
+	 * So a revocation of renewable tokens lasts longer than any token.
+	 */
+	private static final Duration BEYOND_RENEWALS = Duration.ofDays(2L * MOST_DAYS);
 
 	/** The nodes' clocks differ, so a record stays for a while after its token. */
 	private static final Duration KEPT = Duration.ofMinutes(5);
@@ -60,6 +62,8 @@ public final class IssuedTokens implements TokenRegister {
 
 	private final RevocationFile file;
 
+	private final Supplier<List<NodeName>> olderNodes;
+
 	private final Clock clock;
 
 	/** The revoked tokens and names by id. Only time removes one, and no lost map. */
@@ -70,11 +74,12 @@ public final class IssuedTokens implements TokenRegister {
 	private final AtomicBoolean savePending = new AtomicBoolean();
 
 	IssuedTokens(SignedTokens signer, MirroredMap<TokenRecord> records, WriteBarrier barrier, RevocationFile file,
-			Clock clock) {
+			Supplier<List<NodeName>> olderNodes, Clock clock) {
 		this.signer = signer;
 		this.records = records;
 		this.barrier = barrier;
 		this.file = file;
+		this.olderNodes = olderNodes;
 		this.clock = clock;
 		file.read().forEach((record) -> this.revoked.put(record.id(), record));
 		records.addListener((id, before, now) -> learn(now));
@@ -89,44 +94,98 @@ public final class IssuedTokens implements TokenRegister {
 	 * many tokens
 	 */
 	public Issued issue(Caller person, int days) {
-		check(person, days);
-		if (this.records.all().size() >= MOST_TOKENS) {
+		return issue(person, days(days), false);
+	}
+
+	/**
+	 * Issues a token. All nodes accept it at once.
+	 * @param person the name, the role and the groups
+	 * @param life the time for which the token is valid, at most {@value #MOST_DAYS} days
+	 * @param renewable whether its holder can renew it
+	 * @return the token, which is stored nowhere
+	 * @throws EngineException if a name is not allowed, if there are too many tokens, or
+	 * if an older node would misread the token
+	 */
+	public Issued issue(Caller person, Duration life, boolean renewable) {
+		Assert.isTrue(life.toSeconds() > 0 && life.compareTo(Duration.ofDays(MOST_DAYS)) <= 0, "No such life");
+		Assert.isNull(person.share(), "Only a share makes a reader");
+		TokenNames.check(person);
+		if (person.defaultGroup() != null) {
+			requireNoOlderNode("ignores the default group of a token");
+		}
+		if (renewable) {
+			requireNoOlderNode("knows no renewable tokens");
+		}
+		if (size() >= MOST_TOKENS) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "There are " + MOST_TOKENS
 					+ " tokens, the most that the cluster remembers: wait until some have expired");
 		}
-		Instant now = now();
-		TokenRecord all = this.revoked.get(person.name());
-		// a revocation also covers the tokens of its own second
-		Instant issued = (all != null && !now.isAfter(all.token().issued())) ? all.token().issued().plusSeconds(1)
-				: now;
-		String id = person.name() + TokenRecord.SEPARATOR
-				+ HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
-		SignedToken token = new SignedToken(id, person, issued, issued.plus(days, ChronoUnit.DAYS));
-		String text = this.signer.sign(token);
-		write(Map.of(id, new TokenRecord(token, false)));
-		return new Issued(text, token);
+		Instant issued = nextIssue(person.name());
+		Duration whole = life.truncatedTo(ChronoUnit.SECONDS);
+		String id = person.name() + TokenRecord.SEPARATOR + (renewable ? TokenRecord.RENEWABLE : "") + randomId();
+		return register(new SignedToken(id, person, issued, issued.plus(whole), renewable ? whole : null), null);
 	}
 
-	private static void check(Caller person, int days) {
-		checkName("name", person.name());
-		person.groups().forEach((group) -> checkName("group", group));
-		if (person.groups().size() > MOST_GROUPS) {
-			throw BadRequests.badRequest("There are " + person.groups().size() + " groups: use at most " + MOST_GROUPS);
-		}
+	/**
+	 * Checks the life of a token.
+	 * @param days the days that a caller asks for
+	 * @return the life
+	 * @throws EngineException if a token cannot be valid for this time
+	 */
+	public static Duration days(int days) {
 		if (days < 1 || days > MOST_DAYS) {
 			throw BadRequests.badRequest("The token would be valid for " + days + " days: use 1 to " + MOST_DAYS);
 		}
+		return Duration.ofDays(days);
 	}
 
-	private static void checkName(String what, String name) {
-		if (!NAME.matcher(name).matches()) {
-			throw BadRequests.badRequest("The " + what + " is \"" + BadRequests.shown(name)
-					+ "\": use letters, digits, '.', '_' and '-', at most 63, and begin with a letter or a digit");
+	/**
+	 * Renews a token. The new one has the same id and time of issue, so it needs no new
+	 * record, and each revocation covers both.
+	 * @param token the caller's token, or {@code null} if the caller has sent none
+	 * @return the new token
+	 * @throws EngineException if the token is not renewable
+	 */
+	public Issued renew(@Nullable SignedToken token) {
+		Duration life = (token != null) ? token.renewal() : null;
+		if (token == null || life == null) {
+			throw new EngineException(ErrorCode.FORBIDDEN, null, "This request has no renewable token: "
+					+ "an administrator issues one with 'dockermod token create NAME --renewable'");
 		}
-		if (RESERVED.contains(name)) {
-			throw BadRequests.badRequest("The " + what + " is \"" + name
-					+ "\", which the audit log uses for callers without a name: use another");
+		SignedToken renewed = token.until(later(token.expires(), now().plus(life)));
+		String text = this.signer.sign(renewed);
+		extend(renewed);
+		this.barrier.written(Set.of(token.id()));
+		this.barrier.await();
+		return new Issued(text, renewed);
+	}
+
+	void requireNoOlderNode(String lack) {
+		List<NodeName> older = this.olderNodes.get();
+		if (!older.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, older.getFirst()
+					+ " has an older version of DockerMod, which " + lack + ": upgrade " + older.getFirst() + " first");
 		}
+	}
+
+	int size() {
+		return this.records.all().size();
+	}
+
+	/** A revocation of a name also covers the tokens of its own second. */
+	Instant nextIssue(String name) {
+		TokenRecord all = this.revoked.get(name);
+		return (all != null) ? later(now(), all.token().issued().plusSeconds(1)) : now();
+	}
+
+	static String randomId() {
+		return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong(), 12);
+	}
+
+	Issued register(SignedToken token, @Nullable ClusterAuthority authority) {
+		String text = this.signer.sign(token, authority);
+		write(Map.of(token.id(), new TokenRecord(token, false)));
+		return new Issued(text, token);
 	}
 
 	/**
@@ -151,16 +210,16 @@ public final class IssuedTokens implements TokenRegister {
 	public List<TokenRecord> revoke(String idOrName) {
 		boolean isName = idOrName.indexOf(TokenRecord.SEPARATOR) < 0;
 		List<TokenRecord> known = all().stream()
-			.filter((record) -> isName ? record.token().caller().name().equals(idOrName) : record.id().equals(idOrName))
+			.filter((record) -> isName ? record.token().caller().name().equals(idOrName)
+					: (record.id().equals(idOrName) || TokenRecord.parentOf(record.id()).equals(idOrName)))
 			.toList();
 		Map<String, TokenRecord> changed = new HashMap<>();
-		known.forEach((record) -> changed.put(record.id(), record.asRevoked()));
+		known.forEach((record) -> changed.put(record.id(), revocationOf(record)));
 		if (isName) {
-			checkName("name", idOrName);
+			TokenNames.checkName(idOrName);
 			Instant until = known.stream().map((record) -> record.token().issued()).reduce(now(), IssuedTokens::later);
 			changed.put(idOrName, new TokenRecord(
-					new SignedToken(idOrName, new Caller(idOrName), until, until.plus(MOST_DAYS, ChronoUnit.DAYS)),
-					true));
+					new SignedToken(idOrName, new Caller(idOrName), until, until.plus(BEYOND_RENEWALS)), true));
 		}
 		else if (known.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
@@ -178,6 +237,11 @@ public final class IssuedTokens implements TokenRegister {
 		return known.stream().filter((record) -> !record.revoked()).toList();
 	}
 
+	private TokenRecord revocationOf(TokenRecord record) {
+		SignedToken token = record.token();
+		return new TokenRecord(record.isRenewable() ? token.until(now().plus(BEYOND_RENEWALS)) : token, true);
+	}
+
 	/** Returns when all nodes know the records. */
 	private void write(Map<String, TokenRecord> changed) {
 		this.records.putAll(changed);
@@ -192,10 +256,12 @@ public final class IssuedTokens implements TokenRegister {
 	@Override
 	public boolean admits(SignedToken token) {
 		TokenRecord all = this.revoked.get(token.caller().name());
-		if (this.revoked.containsKey(token.id()) || (all != null && !token.issued().isAfter(all.token().issued()))) {
+		if (this.revoked.containsKey(token.id()) || this.revoked.containsKey(TokenRecord.parentOf(token.id()))
+				|| (all != null && !token.issued().isAfter(all.token().issued()))) {
 			return false;
 		}
-		if (this.records.get(token.id()) == null && this.underRecord.add(token.id())) {
+		TokenRecord known = this.records.get(token.id());
+		if ((known == null || isRenewed(known, token)) && this.underRecord.add(token.id())) {
 			Thread.ofVirtual().name("record-token").start(() -> record(token));
 		}
 		return true;
@@ -204,9 +270,7 @@ public final class IssuedTokens implements TokenRegister {
 	/** After a restart of all nodes, a token is known again as soon as it is used. */
 	private void record(SignedToken token) {
 		try {
-			if (this.records.all().size() < MOST_TOKENS) {
-				this.records.shared().putIfAbsent(token.id(), new TokenRecord(token, false));
-			}
+			extend(token);
 		}
 		catch (HazelcastException | HazelcastInstanceNotActiveException ex) {
 			logger.debug("The token {} could not be recorded: {}", token.id(), ex.toString());
@@ -214,6 +278,20 @@ public final class IssuedTokens implements TokenRegister {
 		finally {
 			this.underRecord.remove(token.id());
 		}
+	}
+
+	/** Writes the record of a token, or its later end, but never over a revocation. */
+	private void extend(SignedToken token) {
+		TokenRecord record = new TokenRecord(token, false);
+		TokenRecord there = (size() < MOST_TOKENS) ? this.records.shared().putIfAbsent(token.id(), record)
+				: this.records.shared().get(token.id());
+		if (there != null && isRenewed(there, token)) {
+			this.records.shared().replace(token.id(), there, record);
+		}
+	}
+
+	private static boolean isRenewed(TokenRecord known, SignedToken token) {
+		return !known.revoked() && token.expires().isAfter(known.token().expires());
 	}
 
 	/** May run on Hazelcast's threads, so another thread writes the file. */

@@ -21,6 +21,32 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 	/** Separates the name from the rest of a token's id. No name contains it. */
 	static final char SEPARATOR = ':';
 
+	/** Separates the id of a share from that of the token that asked for it. */
+	static final char OF_SHARE = '.';
+
+	/** Follows the separator in the id of a renewable token. */
+	static final String RENEWABLE = "renewable-";
+
+	public TokenRecord {
+		// the shared map and the file do not keep the time of a renewal
+		token = new SignedToken(token.id(), token.caller(), token.issued(), token.expires());
+	}
+
+	/**
+	 * Whether the holder can renew the token. The id tells that, since a record can come
+	 * from a certificate or from an older node.
+	 * @return whether it is renewable
+	 */
+	public boolean isRenewable() {
+		return id().contains(SEPARATOR + RENEWABLE) && this.token.caller().share() == null;
+	}
+
+	/** Returns the id of the token with which a share ends; else the id itself. */
+	static String parentOf(String id) {
+		int end = id.indexOf(OF_SHARE, id.indexOf(SEPARATOR));
+		return (end >= 0) ? id.substring(0, end) : id;
+	}
+
 	String id() {
 		return this.token.id();
 	}
@@ -29,13 +55,11 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 		return id().indexOf(SEPARATOR) < 0;
 	}
 
-	/** Of two revocations of one name, the later one covers more tokens. */
+	/** Of two revocations of one name or id, the later one covers more tokens. */
 	boolean coversMoreThan(TokenRecord other) {
-		return this.revoked && (!other.revoked || this.token.issued().isAfter(other.token.issued()));
-	}
-
-	TokenRecord asRevoked() {
-		return new TokenRecord(this.token, true);
+		return this.revoked && (!other.revoked || this.token.issued().isAfter(other.token.issued())
+				|| (this.token.issued().equals(other.token.issued())
+						&& this.token.expires().isAfter(other.token.expires())));
 	}
 
 	/** The format between nodes: other versions read these names. */
@@ -43,6 +67,7 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 
 		@Override
 		public TokenRecord read(CompactReader reader) {
+
 			return new TokenRecord(new SignedToken(CompactFields.text(reader, "id"),
 					Caller.parse(CompactFields.text(reader, "caller")),
 					Instant.ofEpochSecond(reader.readInt64("issued")),
@@ -56,6 +81,7 @@ public record TokenRecord(SignedToken token, boolean revoked) {
 			writer.writeInt64("issued", entry.token().issued().getEpochSecond());
 			writer.writeInt64("expires", entry.token().expires().getEpochSecond());
 			writer.writeBoolean("revoked", entry.revoked());
+
 		}
 
 		@Override

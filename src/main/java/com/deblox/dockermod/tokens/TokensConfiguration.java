@@ -2,6 +2,7 @@ package com.deblox.dockermod.tokens;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.WriteBarrier;
@@ -38,7 +39,8 @@ class TokensConfiguration {
 	IssuedTokens issuedTokens(SignedTokens signer, MirroredMap<TokenRecord> tokenRecords, HazelcastInstance hazelcast,
 			Membership membership, MemberProperties members, Clock clock) {
 		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords, new WriteBarrier(hazelcast, tokenRecords),
-				new RevocationFile(CacheFile.named(FILE, members)), clock);
+				new RevocationFile(CacheFile.named(FILE, members)),
+				() -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList(), clock);
 		membership.maintain(tokenRecords, (token) -> true, tokens::restore);
 		return tokens;
 	}

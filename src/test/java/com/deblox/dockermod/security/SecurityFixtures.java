@@ -7,11 +7,13 @@ import java.time.Clock;
  */
 public final class SecurityFixtures {
 
+	private static final ClusterSecret SECRET = new ClusterSecret("a-secret-of-the-tests");
+
 	private SecurityFixtures() {
 	}
 
 	public static SignedTokens signedTokens() {
-		return new SignedTokens(new ClusterSecret("a-secret-of-the-tests"), Clock.systemUTC());
+		return new SignedTokens(SECRET, Clock.systemUTC());
 	}
 
 }

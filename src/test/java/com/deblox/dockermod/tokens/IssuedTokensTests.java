@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.cluster.MirroredMap;
-import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.cluster.TestNode;
+import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.security.SecurityFixtures;
 import com.deblox.dockermod.security.SignedToken;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ class IssuedTokensTests {
 
 	private String map;
 
+	private List<NodeName> older = List.of();
+
 	private IssuedTokens one;
 
 	private IssuedTokens other;
@@ -65,7 +68,7 @@ class IssuedTokensTests {
 	private IssuedTokens tokens(@Nullable Path file) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(node.hazelcast, this.map);
 		return new IssuedTokens(SecurityFixtures.signedTokens(), records, new WriteBarrier(node.hazelcast, records),
-				new RevocationFile(new CacheFile(file)), Clock.systemUTC());
+				new RevocationFile(new CacheFile(file)), () -> this.older, Clock.systemUTC());
 	}
 
 	private static List<String> ids(List<TokenRecord> records) {

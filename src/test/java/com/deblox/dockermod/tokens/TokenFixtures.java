@@ -1,13 +1,13 @@
 package com.deblox.dockermod.tokens;
 
 import java.time.Clock;
+import java.util.List;
 
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.security.SignedTokens;
 import com.hazelcast.core.HazelcastInstance;
-
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -25,7 +25,7 @@ public final class TokenFixtures {
 	public static IssuedTokens on(HazelcastInstance hazelcast, SignedTokens signer) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(hazelcast, "issued-tokens");
 		return new IssuedTokens(signer, records, new WriteBarrier(hazelcast, records),
-				new RevocationFile(new CacheFile(null)), Clock.systemUTC());
+				new RevocationFile(new CacheFile(null)), List::of, Clock.systemUTC());
 	}
 
 }
