@@ -25,7 +25,7 @@ record TokenRequest(Caller person, int days, boolean renewable) {
 
 	static TokenRequest read(InputStream in) throws IOException {
 		JsonFields fields = JsonFields.read(in, "{\"name\": \"alice\", \"role\": \"user\"}",
-				List.of("name", "role", "groups", "defaultGroup", "days", "renewable"));
+				List.of("name", "role", "groups", "days", "defaultGroup", "renewable"));
 		Caller.Role role = role(fields);
 		Set<String> groups = new HashSet<>(fields.texts("groups"));
 		String defaultGroup = fields.textIfThere("defaultGroup");
