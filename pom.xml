@@ -72,6 +72,11 @@
 			<artifactId>nimbus-jose-jwt</artifactId>
 			<version>${nimbus.version}</version>
 		</dependency>
+		<!-- verifies the tokens of the company's provider (OIDC). Spring Boot's starter would add auto-configuration to each node -->
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-oauth2-jose</artifactId>
+		</dependency>
 		<!-- regular expressions of clients: their time grows with the text, and never explodes -->
 		<dependency>
 			<groupId>com.google.re2j</groupId>
@@ -155,6 +160,12 @@
 			<groupId>org.springframework.modulith</groupId>
 			<artifactId>spring-modulith-core</artifactId>
 			<version>${spring-modulith.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<!-- a real provider for the tests of the sign-in. Spring Boot's starter would configure it in each node of the tests -->
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-oauth2-authorization-server</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<!-- an independent parser for the OpenAPI description -->

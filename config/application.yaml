@@ -34,6 +34,23 @@
 #    address: https://host-a.example.com    # the address for browsers, if the node is behind a proxy or has a name
 #    idle-limit: 12h               # a person who does nothing for so long must sign in again
 #    session-limit: 7d             # after this time, everybody must sign in again
+#  oidc:                           # sign-in with the company's provider: see docs/sign-in.md
+#    issuer: https://login.example.com/realms/staff
+#    client-id: dockermod
+#    client-secret-file: /etc/dockermod/oidc-secret
+#    ca-file: /etc/dockermod/oidc-ca.pem    # if Java does not trust the provider's certificate
+#    audience: dockermod           # of access tokens; default: the id of the client
+#    scopes: [openid, profile, email, offline_access]
+#    name-claim: preferred_username
+#    groups-claim: groups
+#    admins: [ops]                 # the provider's groups for each role
+#    users: [developers]
+#    viewers: [support]
+#    groups:                       # a group here: the provider's group
+#      dev: developers
+#    default-groups: [dev]         # owns what its members create
+#    token-life: 12h
+#    contact: an administrator     # whom a refused person should ask
 #  update:                         # see docs/update.md
 #    time: "04:00"                 # for containers with the label dockermod.update=auto
 #    credentials: /etc/dockermod/config.json    # for private registries, as "docker login" writes it

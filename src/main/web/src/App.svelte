@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { keepTicket, moveToAnotherNode } from './api/elsewhere';
   import { node } from './api/node.svelte';
+  import { comeBackFromProvider } from './api/provider';
   import ContainerScreen from './container/ContainerScreen.svelte';
   import { containers } from './data/containers.svelte';
   import { events } from './data/events.svelte';
@@ -24,8 +25,12 @@
   let hasBegun = false;
   let main: HTMLElement;
   let shown = route.path;
+  let refusal = $state('');
 
-  void node.start();
+  void comeBackFromProvider().then((reason) => {
+    refusal = reason;
+    return node.start();
+  });
 
   /** The search is one key away, on each screen. */
   async function onkeydown(event: KeyboardEvent): Promise<void> {
@@ -80,6 +85,11 @@
     {/key}
   {:else if screen === 'logs'}
     {#await import('./logs/LogsScreen.svelte') then { default: LogsScreen }}<LogsScreen />{/await}
+  {:else if node.me.role === 'reader' && screen !== 'events'}
+    <div class="sheet">
+      <h1>A reader may not use this page</h1>
+      <p>This token shows one project with its logs. <a href="/ui/">Go to its containers</a></p>
+    </div>
   {:else if screen === 'nodes'}
     {#await import('./nodes/NodesScreen.svelte') then { default: NodesScreen }}<NodesScreen name={parts[1] ?? ''} />{/await}
   {:else if (screen === 'create' || screen === 'edit' || isVolume) && !node.may('change')}
@@ -115,7 +125,7 @@
 
 <ActionDialog />
 {#if node.signIn !== undefined}
-  <SignIn />
+  <SignIn bind:refusal />
 {/if}
 <Notices />
 

@@ -106,8 +106,12 @@ class AskedNode {
     }
   }
 
-  async signInWith(token: string): Promise<void> {
-    const me = await this.json<Me & { key: string }>('/ui/session', { method: 'POST', body: { token } });
+  signInWith(token: string): Promise<void> {
+    return this.beginSession('/ui/session', { token });
+  }
+
+  async beginSession(path: string, body: Record<string, string>): Promise<void> {
+    const me = await this.json<Me & { key: string }>(path, { method: 'POST', body });
     this.key = me.key;
     store(KEY, this.key);
     this.me = me;
@@ -242,7 +246,7 @@ interface Options {
   signal?: AbortSignal;
 }
 
-function meta(name: string): string {
+export function meta(name: string): string {
   const content = document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content ?? '';
   return content.startsWith('__') ? '' : content;
 }

@@ -70,7 +70,7 @@ export type Right = 'view' | 'logs' | 'change' | 'create' | 'terminal' | 'admini
 
 export interface Me {
   name: string;
-  role: 'admin' | 'user' | 'viewer';
+  role: 'admin' | 'user' | 'viewer' | 'reader';
   groups: string[];
   dockerInstance: string;
   may: Right[];

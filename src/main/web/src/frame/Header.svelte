@@ -7,6 +7,10 @@
 
   const SCREENS = ['Containers', 'Logs', 'Nodes', 'Images', 'Networks', 'Volumes', 'Events'];
 
+  /** A reader sees the containers of one project, and nothing around them. */
+  const OF_READER = ['Containers', 'Logs', 'Events'];
+
+  const screens = $derived(node.me?.role === 'reader' ? OF_READER : SCREENS);
   const current = $derived(route.parts[0] || 'containers');
   const isLive = $derived(events.isLive && node.brokenSince === undefined);
 
@@ -22,14 +26,14 @@
     <span>DockerMod</span>
   </a>
   <nav aria-label="Screens" class="wide">
-    {#each SCREENS as screen (screen)}
+    {#each screens as screen (screen)}
       <a href={addressOf(screen)} aria-current={screen.toLowerCase() === current ? 'page' : undefined}>{screen}</a>
     {/each}
   </nav>
   <div class="narrow">
     <Menu label="Screens: {current}">
       {#snippet button()}☰ <span class="current">{current}</span>{/snippet}
-      {#each SCREENS as screen (screen)}<a href={addressOf(screen)}>{screen}</a>{/each}
+      {#each screens as screen (screen)}<a href={addressOf(screen)}>{screen}</a>{/each}
     </Menu>
   </div>
   <div class="right">

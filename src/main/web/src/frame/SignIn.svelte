@@ -1,6 +1,10 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
+  import { goToProvider, provider } from '../api/provider';
   import Dialog from '../shared/Dialog.svelte';
+
+  /** Why the sign-in with the provider has failed. */
+  let { refusal = $bindable() }: { refusal: string } = $props();
 
   let token = $state('');
   let error = $state('');
@@ -9,7 +13,7 @@
   async function signIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     isBusy = true;
-    error = '';
+    error = refusal = '';
     try {
       await node.signInWith(token.trim());
     } catch (failure) {
@@ -17,13 +21,26 @@
     }
     isBusy = false;
   }
+
+  async function signInWithProvider(): Promise<void> {
+    isBusy = true;
+    error = refusal = '';
+    await goToProvider().catch((failure: Error) => (refusal = failure.message));
+    isBusy = false;
+  }
 </script>
 
 <Dialog title="Sign in to this cluster" cancel="" onclose={() => undefined}>
   {#if node.signIn && node.me}<p>{node.signIn}</p>{/if}
+  {#if provider}
+    <div class="provider">
+      <button class="main" data-first disabled={isBusy} onclick={signInWithProvider}>Sign in with {provider}</button>
+      {#if refusal}<p class="bad" role="alert">{refusal}</p>{/if}
+    </div>
+  {/if}
   <form id="sign-in" onsubmit={signIn}>
     <input class="unseen" type="text" name="username" autocomplete="username" value="token" tabindex="-1" aria-hidden="true" readonly />
-    <label for="token">Token</label>
+    <label for="token">{provider ? 'Or a token' : 'Token'}</label>
     <input
       id="token"
       type="password"
@@ -43,14 +60,23 @@
     </p>
   </form>
   {#snippet buttons()}
-    <button class="main" form="sign-in" disabled={isBusy}>Sign in</button>
+    <button class:main={!provider} form="sign-in" disabled={isBusy}>{provider ? 'Sign in with the token' : 'Sign in'}</button>
   {/snippet}
 </Dialog>
 
 <style>
-  form {
+  form,
+  .provider {
     display: grid;
     gap: 0.4rem;
+  }
+
+  .provider {
+    margin: 0.5rem 0 1rem;
+  }
+
+  .provider button {
+    justify-content: center;
   }
 
   label {

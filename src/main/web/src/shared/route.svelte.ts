@@ -34,6 +34,12 @@ class Route {
     scrollTo(0, 0);
   }
 
+  /** Goes to an address without a new entry in the history. */
+  replace(url: string): void {
+    history.replaceState(null, '', url);
+    this.read();
+  }
+
   /** Changes parameters without a new entry in the history. An empty value removes one. */
   set(values: Record<string, string>): void {
     const query = new URLSearchParams(this.query);

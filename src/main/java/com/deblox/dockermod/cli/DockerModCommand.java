@@ -88,6 +88,8 @@ public final class DockerModCommand implements Runnable {
 		line.addSubcommand(new DoctorCommand())
 			.addSubcommand(new ClusterCommand())
 			.addSubcommand(new TokenCommand())
+			.addSubcommand(new LoginCommand())
+			.addSubcommand(new LogoutCommand())
 			.addSubcommand(new ContextCommand());
 		line.getCommandSpec().addMethodSubcommands();
 		line.setOut(new PrintWriter(this.environment.out(), true, StandardCharsets.UTF_8));
@@ -207,8 +209,8 @@ public final class DockerModCommand implements Runnable {
 		NodeClient client = this.client;
 		if (client == null) {
 			NodeAddress address = this.options.address(this.environment);
-			client = new NodeClient(address, address.dialer(this.options.cacert), this.options.token(this.environment),
-					this.options.closedSocket(this.environment));
+			client = new NodeClient(address, address.dialer(this.options.cacert(this.environment)),
+					this.options.token(this.environment), this.options.closedSocket(this.environment));
 			this.client = client;
 		}
 		return client;

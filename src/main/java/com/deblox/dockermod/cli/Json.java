@@ -38,7 +38,11 @@ final class Json {
 	}
 
 	private static String printable(JsonNode value) {
-		return value.asString("").replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "?");
+		return printable(value.asString(""));
+	}
+
+	static String printable(String text) {
+		return text.replaceAll("[\\p{Cntrl}&&[^\\n\\t]]", "?");
 	}
 
 	static String pretty(JsonNode json) {

@@ -229,10 +229,15 @@ final class NodeClient implements AutoCloseable {
 
 	private CommandException refused(EngineResponse response) {
 		String message = message(response);
+		if (String.valueOf(response.header("WWW-Authenticate")).startsWith("Bearer")) {
+			// the node says why it refuses a sign-in, or a token of the provider
+			return new CommandException(ExitStatus.FAILED, Json.printable(message));
+		}
 		if (message.startsWith("This token of ")) {
 			// the message goes on with what other clients can do
 			return new CommandException(ExitStatus.FAILED,
-					message.substring(0, message.indexOf(": ")) + ": ask an administrator for a new one");
+					message.substring(0, message.indexOf(": ")) + (message.matches("This token of \\S+@.*")
+							? ": run 'dockermod login'" : ": ask an administrator for a new one"));
 		}
 		if (response.status() == 401) {
 			return new CommandException(ExitStatus.FAILED,

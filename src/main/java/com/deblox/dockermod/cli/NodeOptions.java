@@ -34,12 +34,13 @@ final class NodeOptions {
 
 	@Option(names = "--node", paramLabel = "URL", scope = ScopeType.INHERIT,
 			description = "The node to ask: http://host:8080, https://host:8080 or unix:///path. Default: " + NODE
-					+ ", else /run/dockermod/docker.sock if this user can open it, else " + LOOPBACK)
+					+ ", else that of 'dockermod login', else /run/dockermod/docker.sock if this user can open it, else "
+					+ LOOPBACK)
 	private @Nullable String node;
 
 	@Option(names = "--token-file", paramLabel = "FILE", scope = ScopeType.INHERIT,
 			description = "The file with the token for the node. Default: the token in " + TOKEN + ", else the file in "
-					+ TOKEN_FILE)
+					+ TOKEN_FILE + ", else that of 'dockermod login'")
 	private @Nullable Path tokenFile;
 
 	@Option(names = "--cacert", paramLabel = "FILE", scope = ScopeType.INHERIT,
@@ -54,6 +55,10 @@ final class NodeOptions {
 		if (variable != null) {
 			return NodeAddress.parse(variable, NODE);
 		}
+		Login login = new LoginFile(environment).read();
+		if (login != null) {
+			return login.node();
+		}
 		return Files.isWritable(environment.socket()) ? NodeAddress.unix(environment.socket())
 				: NodeAddress.parse(LOOPBACK, "--node");
 	}
@@ -64,7 +69,7 @@ final class NodeOptions {
 	 */
 	@Nullable Path closedSocket(CliEnvironment environment) {
 		Path socket = environment.socket();
-		boolean chosen = this.node != null || environment.variable(NODE) != null;
+		boolean chosen = this.node != null || environment.variable(NODE) != null || login(environment) != null;
 		// a folder that this user cannot read may have the socket
 		return (chosen || Files.notExists(socket) || Files.isWritable(socket)) ? null : socket;
 	}
@@ -75,13 +80,29 @@ final class NodeOptions {
 			return read(file, (this.tokenFile != null) ? "--token-file" : TOKEN_FILE);
 		}
 		String token = environment.variable(TOKEN);
+		if (token == null) {
+			Login login = login(environment);
+			return (login != null) ? new LoginKeeper(environment).current(login).token() : null;
+		}
 		try {
-			return (token != null) ? whole(TokenText.bare(token)) : null;
+			return whole(TokenText.bare(token));
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.USAGE,
 					TOKEN + " has a value " + ex.getMessage() + ": set it to the token, on one line", ex);
 		}
+	}
+
+	/** The certificates to trust, or {@code null} for Java's own. */
+	@Nullable Path cacert(CliEnvironment environment) {
+		Login login = (this.cacert == null && address(environment).isTls()) ? login(environment) : null;
+		return (login != null) ? login.cacert() : this.cacert;
+	}
+
+	/** The sign-in, if it belongs to the chosen node. */
+	private @Nullable Login login(CliEnvironment environment) {
+		Login login = new LoginFile(environment).read();
+		return (login != null && login.isAt(address(environment))) ? login : null;
 	}
 
 	/** The file that the token comes from, or {@code null} if it comes from no file. */

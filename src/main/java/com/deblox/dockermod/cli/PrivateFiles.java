@@ -29,6 +29,10 @@ final class PrivateFiles {
 		this.group = find(group);
 	}
 
+	private PrivateFiles() {
+		this.group = null;
+	}
+
 	private static @Nullable GroupPrincipal find(String group) {
 		try {
 			return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByGroupName(group);
@@ -36,6 +40,11 @@ final class PrivateFiles {
 		catch (IOException ex) {
 			return null;
 		}
+	}
+
+	/** Writes a file that only this user can read. */
+	static void writeOwn(Path file, String text) throws IOException {
+		new PrivateFiles().write(file, text, OWNER_ONLY);
 	}
 
 	void writeSecret(Path file, String text) throws IOException {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.oidc.ProviderCheck;
 
 /**
  * Finds the problems of a cluster in the reports of its nodes.
@@ -41,8 +42,10 @@ final class Diagnosis {
 			diagnosis.users(answer.report());
 			diagnosis.access(answer.report());
 			diagnosis.overlays(answer.report());
+			diagnosis.provider(answer.report());
 		});
 		diagnosis.versions();
+		diagnosis.issuers();
 		diagnosis.templates();
 		diagnosis.images();
 		return diagnosis.findings;
@@ -119,6 +122,23 @@ final class Diagnosis {
 					"On " + node.node() + ", " + ((colon < 0) ? problem : problem.substring(0, colon)),
 					"Networks that span hosts do not work there.",
 					(colon < 0) ? "look into its log: journalctl -u dockermod" : problem.substring(colon + 2));
+		}
+	}
+
+	private void provider(NodeReport node) {
+		String problem = node.signIn().get(ProviderCheck.PROBLEM);
+		if (problem != null) {
+			error("sign-in", node.node(), "On " + node.node() + ", " + problem,
+					"Nobody can sign in there, or renew a sign-in. People who have signed in work on until their token ends.",
+					"on " + node.node() + ": " + node.signIn().get(ProviderCheck.REMEDY));
+		}
+	}
+
+	private void issuers() {
+		Map<String, Set<String>> issuers = group((node) -> node.signIn().getOrDefault(ProviderCheck.ISSUER, "none"));
+		if (issuers.size() > 1) {
+			warning("sign-in", "", "The nodes have different providers for the sign-in: " + listed(issuers),
+					"A sign-in works at some nodes only.", "give each node the same settings dockermod.oidc.*");
 		}
 	}
 

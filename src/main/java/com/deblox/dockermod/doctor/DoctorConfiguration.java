@@ -1,6 +1,7 @@
 package com.deblox.dockermod.doctor;
 
 import java.time.Clock;
+import java.util.Map;
 
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
@@ -10,12 +11,13 @@ import com.deblox.dockermod.docker.DockerUsers;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.deblox.dockermod.images.ImageIndex;
 import com.deblox.dockermod.linux.ControlGroups;
+import com.deblox.dockermod.oidc.ProviderCheck;
 import com.deblox.dockermod.overlay.OverlayCheck;
 import com.deblox.dockermod.security.LocalCallers;
 import com.deblox.dockermod.templates.Templates;
 import com.deblox.dockermod.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
-
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,8 +41,10 @@ class DoctorConfiguration {
 
 	@Bean
 	SelfCheck.Rights hostRights(IssuedTokens tokens, DockerEngine daemon, LocalCallers callers, DockerUsers users,
-			ControlGroups groups) {
-		return new SelfCheck.Rights(new SharedRoot(tokens, daemon), new OpenAccess(callers, users, groups, daemon));
+			ControlGroups groups, ObjectProvider<ProviderCheck> provider) {
+		ProviderCheck check = provider.getIfAvailable();
+		return new SelfCheck.Rights(new SharedRoot(tokens, daemon), new OpenAccess(callers, users, groups, daemon),
+				(check != null) ? check::examine : Map::of);
 	}
 
 	@Bean(initMethod = "open")

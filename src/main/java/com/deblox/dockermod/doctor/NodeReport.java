@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cluster.CompactFields;
+import com.deblox.dockermod.oidc.ProviderCheck;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.serialization.compact.CompactReader;
@@ -34,10 +35,11 @@ import org.jspecify.annotations.Nullable;
  * Docker's rights: program → way to keep it out
  * @param overlays the problems of networks that span hosts, each with its remedy after
  * the last colon
+ * @param signIn the result of its {@link ProviderCheck}; empty without a provider
  */
 record NodeReport(String node, String member, String version, String engineId, String conflict, Instant clock,
 		Duration busy, Map<String, String> templates, List<String> unreadable, Map<String, String> unreachable,
-		boolean sharesRoot, Map<String, String> openTo, List<String> overlays) {
+		boolean sharesRoot, Map<String, String> openTo, List<String> overlays, Map<String, String> signIn) {
 
 	/**
 	 * Serializes a report.
@@ -52,7 +54,8 @@ record NodeReport(String node, String member, String version, String engineId, S
 					Duration.ofMillis(reader.readInt64("busy")), CompactFields.map(reader, "templates"),
 					CompactFields.list(reader, "unreadable"), CompactFields.map(reader, "unreachable"),
 					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"),
-					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of());
+					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of(),
+					CompactFields.mapIfThere(reader, "signIn"));
 		}
 
 		@Override
@@ -70,6 +73,7 @@ record NodeReport(String node, String member, String version, String engineId, S
 			writer.writeBoolean("sharesRoot", nodeReport.sharesRoot());
 			CompactFields.map(writer, "openTo", nodeReport.openTo());
 			CompactFields.list(writer, "overlays", nodeReport.overlays());
+			CompactFields.map(writer, "signIn", nodeReport.signIn());
 		}
 
 		@Override

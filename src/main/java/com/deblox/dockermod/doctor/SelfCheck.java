@@ -69,11 +69,15 @@ final class SelfCheck {
 		TemplateDigests digests = TemplateDigests.of(this.templates);
 		CompletableFuture<List<String>> overlays = CompletableFuture.supplyAsync(this.overlays,
 				Thread::startVirtualThread);
+		CompletableFuture<Map<String, String>> signIn = CompletableFuture.supplyAsync(this.rights.signIn(),
+				Thread::startVirtualThread);
 		Map<String, String> unreachable = PortProbe.failures(others());
+		// the clock must be read after the wait for the provider
+		Map<String, String> provider = signIn.join();
 		return new NodeReport(this.nodes.self().value(), member.getHost() + ":" + member.getPort(), this.version,
 				(engine != null) ? engine.id() : "", conflict(), this.clock.instant(),
 				Duration.ofNanos(System.nanoTime() - start), digests.byName(), digests.unreadable(), unreachable,
-				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlays.join());
+				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlays.join(), provider);
 	}
 
 	private Map<String, String> others() {
@@ -97,12 +101,14 @@ final class SelfCheck {
 	}
 
 	/**
-	 * Examines who has more rights on this host than necessary.
+	 * Examines who gets rights on this host.
 	 *
 	 * @param sharesRoot whether root in the containers of users is root on this host
 	 * @param openTo the programs that can use this node without Docker's rights
+	 * @param signIn examines the company's provider
 	 */
-	record Rights(BooleanSupplier sharesRoot, Supplier<Map<String, String>> openTo) {
+	record Rights(BooleanSupplier sharesRoot, Supplier<Map<String, String>> openTo,
+			Supplier<Map<String, String>> signIn) {
 	}
 
 }

@@ -3,10 +3,12 @@ package com.deblox.dockermod.page;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.oidc.SignIns;
 import com.deblox.dockermod.security.PageProperties;
 import com.deblox.dockermod.security.PageSessions;
 import com.deblox.dockermod.security.PageTickets;
 import com.hazelcast.core.HazelcastInstance;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
@@ -25,8 +27,11 @@ class PageConfiguration {
 	}
 
 	@Bean
-	PageFrame pageFrame(PageProperties properties, NodeName self, PageAddresses addresses) {
-		return new PageFrame(properties.enabled(), new ClassPathResource("ui/index.html"), self, addresses::others);
+	PageFrame pageFrame(PageProperties properties, NodeName self, PageAddresses addresses,
+			ObjectProvider<SignIns> signIns) {
+		String provider = signIns.stream().map(SignIns::providerName).findFirst().orElse("");
+		return new PageFrame(properties.enabled(), new ClassPathResource("ui/index.html"), self, addresses::others,
+				provider);
 	}
 
 	/** The other nodes learn this node's address only if there is a page. */
@@ -43,6 +48,11 @@ class PageConfiguration {
 	@Bean
 	SessionController sessionController(PageSessions sessions, NodeName self) {
 		return new SessionController(sessions, self);
+	}
+
+	@Bean
+	ProviderController providerController(ObjectProvider<SignIns> signIns, PageSessions sessions, NodeName self) {
+		return new ProviderController(signIns.getIfAvailable(), sessions, self);
 	}
 
 	@Bean

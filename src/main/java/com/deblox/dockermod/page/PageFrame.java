@@ -40,13 +40,15 @@ final class PageFrame {
 	 * @param template the frame with placeholders; a jar can be built without the page
 	 * @param self the name of this node
 	 * @param others the addresses of the pages that this page may move to
+	 * @param provider the name of the company's provider, or an empty text
 	 */
-	PageFrame(boolean enabled, Resource template, NodeName self, Supplier<List<String>> others) {
+	PageFrame(boolean enabled, Resource template, NodeName self, Supplier<List<String>> others, String provider) {
 		this.others = others;
 		this.enabled = enabled;
 		this.self = self;
 		try {
-			this.template = template.exists() ? template.getContentAsString(StandardCharsets.UTF_8) : "";
+			this.template = template.exists() ? template.getContentAsString(StandardCharsets.UTF_8)
+				.replace("__PROVIDER__", HtmlUtils.htmlEscape(provider)) : "";
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("The web page cannot be read from the jar", ex);

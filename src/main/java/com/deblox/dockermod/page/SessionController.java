@@ -3,9 +3,9 @@ package com.deblox.dockermod.page;
 import java.io.IOException;
 
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.oidc.SignInBody;
 import com.deblox.dockermod.security.CallerJson;
 import com.deblox.dockermod.security.PageSessions;
-import com.deblox.dockermod.web.BadRequests;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpStatus;
@@ -14,9 +14,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,9 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @RestController
 class SessionController {
-
-	/** Longer than each token. */
-	private static final int MAX_SIZE = 16 * 1024;
 
 	private final PageSessions sessions;
 
@@ -39,21 +33,8 @@ class SessionController {
 
 	@PostMapping("/ui/session")
 	ObjectNode begin(HttpServletRequest request, HttpServletResponse response) throws IOException {
-		String key = this.sessions.begin(request, response, token(request.getInputStream().readNBytes(MAX_SIZE)));
+		String key = this.sessions.begin(request, response, SignInBody.of(request).text("token"));
 		return CallerJson.of(request, this.self).put("key", key);
-	}
-
-	private static String token(byte[] body) {
-		try {
-			JsonNode token = JsonMapper.shared().readTree(body).path("token");
-			if (token.isString()) {
-				return token.stringValue();
-			}
-		}
-		catch (JacksonException ex) {
-			// is refused below; the cause would quote the token
-		}
-		throw BadRequests.badRequest("The body has no token: send a JSON object, as in {\"token\": \"…\"}");
 	}
 
 	@PutMapping("/ui/session")

@@ -1,7 +1,7 @@
 /**
  * Serves the web page, and the sessions of people who use it.
  */
-@ApplicationModule(allowedDependencies = { "cluster", "web", "security", "engine" })
+@ApplicationModule(allowedDependencies = { "oidc", "cluster", "web", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.page;
 

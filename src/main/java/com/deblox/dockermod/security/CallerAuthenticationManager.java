@@ -1,11 +1,11 @@
 package com.deblox.dockermod.security;
 
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.engine.Caller;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.CredentialsExpiredException;
@@ -14,8 +14,8 @@ import org.springframework.security.core.Authentication;
 
 /**
  * Authenticates callers by their token, as {@link Caller#TOKEN} or, with a token for the
- * metrics, as {@link Caller#METRICS}, by a signed token of their own, or by their
- * certificate.
+ * metrics, as {@link Caller#METRICS}, by a signed token of their own or of the provider,
+ * or by their certificate.
  */
 final class CallerAuthenticationManager implements AuthenticationManager {
 
@@ -31,6 +31,8 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 
 	private final ValidSessions sessions;
 
+	private final ProviderTokens provider;
+
 	/**
 	 * Creates the manager.
 	 * @param tokens the tokens of administrators
@@ -39,9 +41,12 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 	 * @param register knows the revoked ones. Without it, no signed token counts
 	 * @param certificates verifies certificates
 	 * @param sessions finds the sessions of the web page
+	 * @param provider verifies the tokens of the company's provider
 	 */
 	CallerAuthenticationManager(Tokens tokens, Tokens metricsTokens, SignedTokens signedTokens,
-			Supplier<@Nullable TokenRegister> register, CallerCertificates certificates, ValidSessions sessions) {
+			Supplier<@Nullable TokenRegister> register, CallerCertificates certificates, ValidSessions sessions,
+			ProviderTokens provider) {
+		this.provider = provider;
 		this.tokens = tokens;
 		this.metricsTokens = metricsTokens;
 		this.signedTokens = signedTokens;
@@ -66,6 +71,9 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 				return CurrentCaller.authentication(ofMetrics ? Caller.METRICS : Caller.TOKEN);
 			}
 			SignedToken signed = this.signedTokens.verify(token);
+			if (signed == null) {
+				signed = this.provider.verify(new String(token, StandardCharsets.ISO_8859_1));
+			}
 			if (signed != null) {
 				return authenticate(signed);
 			}

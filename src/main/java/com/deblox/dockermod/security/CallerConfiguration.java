@@ -48,11 +48,12 @@ class CallerConfiguration {
 	@Bean
 	AuthenticationManager authenticationManager(SecurityProperties properties, MetricsProperties metrics,
 			SignedTokens signedTokens, ObjectProvider<TokenRegister> register, CallerCertificates certificates,
-			ValidSessions validSessions, Clock clock) {
+			ValidSessions validSessions, ObjectProvider<ProviderTokens> provider, Clock clock) {
 		return new CallerAuthenticationManager(
 				Tokens.of(SecurityProperties.TOKEN_FILE, properties.tokenFile(), properties.token(), clock),
 				Tokens.of(MetricsProperties.TOKEN_FILE, metrics.metricsTokenFile(), metrics.metricsToken(), clock),
-				signedTokens, SingletonSupplier.of(register::getIfAvailable), certificates, validSessions);
+				signedTokens, SingletonSupplier.of(register::getIfAvailable), certificates, validSessions,
+				provider.getIfAvailable(() -> (token) -> null));
 	}
 
 	@Bean

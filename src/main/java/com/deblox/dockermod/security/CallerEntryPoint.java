@@ -61,6 +61,10 @@ final class CallerEntryPoint implements AuthenticationEntryPoint {
 	public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException ex)
 			throws IOException {
 		CurrentCaller.refuse(request, ex);
+		if (ex instanceof SignInException failure) {
+			refuse(response, failure);
+			return;
+		}
 		boolean ofPage = PageCredentials.areAskedByPage(request);
 		boolean wrong = ex instanceof BadCredentialsException;
 		LocalCallers.Refusal local = LocalCallers.refusal(request);
@@ -82,6 +86,15 @@ final class CallerEntryPoint implements AuthenticationEntryPoint {
 				((wrong || ex instanceof CredentialsExpiredException) ? ex.getMessage()
 						: (local != null) ? local.reason() + ": " : "Credentials are missing: ")
 						+ (ofPage ? SIGN_IN : this.remedy));
+	}
+
+	private void refuse(HttpServletResponse response, SignInException failure) throws IOException {
+		if (failure.status() == HttpServletResponse.SC_UNAUTHORIZED) {
+			delayIfFrequent();
+			this.refused.count(RefusedCallers.Reason.WRONG_TOKEN);
+			response.setHeader("WWW-Authenticate", "Bearer error=\"invalid_token\"");
+		}
+		ErrorWriter.sendToAnyClient(response, failure.status(), failure.getMessage());
 	}
 
 	private static boolean isScript(HttpServletRequest request) {

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.security;
 
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.servlet.http.Cookie;
@@ -30,13 +32,19 @@ record PageCredentials(String key, List<String> sessions) {
 
 	private static final String ENTRY = "/ui/enter";
 
+	/** The steps of a sign-in with the company's provider, at the page. */
+	private static final Set<String> SIGN_IN = Set.of("/ui/sign-in", "/ui/signed-in");
+
+	/** The same steps of the command. */
+	private static final Pattern LOGIN = Pattern.compile("/sign-in/(device|poll|browser|code|renew|end)");
+
 	/** Returns the halves, or {@code null} if the request is not the page's. */
 	static @Nullable PageCredentials of(HttpServletRequest request) {
 		String key = request.getHeader(HEADER);
 		if (key == null && mayHaveProtocol(request)) {
 			key = Credentials.protocol(request, PROTOCOL);
 		}
-		return (key != null) ? new PageCredentials(key, sessions(request)) : null;
+		return (key != null) ? new PageCredentials(key, cookies(request, cookieName(request))) : null;
 	}
 
 	/** Other paths forward the protocols to a daemon, which must not get the key. */
@@ -44,9 +52,8 @@ record PageCredentials(String key, List<String> sessions) {
 		return request.getRequestURI().equals("/bus") || request.getRequestURI().startsWith("/cluster/");
 	}
 
-	private static List<String> sessions(HttpServletRequest request) {
+	static List<String> cookies(HttpServletRequest request, String name) {
 		Cookie[] cookies = request.getCookies();
-		String name = cookieName(request);
 		return (cookies == null) ? List.of()
 				: Stream.of(cookies).filter((cookie) -> cookie.getName().equals(name)).map(Cookie::getValue).toList();
 	}
@@ -57,14 +64,15 @@ record PageCredentials(String key, List<String> sessions) {
 	}
 
 	/**
-	 * Whether a request gets the page, or begins or ends a session. These requests need
-	 * no credentials, and those that a browser adds do not count.
+	 * Whether a request gets the page, or begins or ends a session or a sign-in. These
+	 * requests need no credentials, and those that a browser adds do not count.
 	 */
 	static boolean areNotNeeded(HttpServletRequest request) {
 		String path = request.getRequestURI();
 		return switch (request.getMethod()) {
 			case "GET", "HEAD" -> isPage(path);
-			case "POST" -> path.equals(SESSION) || path.equals(ENTRY);
+			case "POST" ->
+				path.equals(SESSION) || path.equals(ENTRY) || SIGN_IN.contains(path) || LOGIN.matcher(path).matches();
 			case "DELETE" -> path.equals(SESSION);
 			default -> false;
 		};

@@ -13,11 +13,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals what a browser keeps for the nodes: encrypted JWTs under a key that comes from
- * the secret of the cluster. Each node can open them, and nobody else can read or change
- * them. Thread-safe.
+ * Seals what a browser or the command keeps for the nodes: encrypted JWTs under a key
+ * that comes from the secret of the cluster. Each node can open them, and nobody else can
+ * read or change them. Thread-safe.
  */
-final class PageSeal {
+public final class PageSeal {
 
 	/**
 	 * {@code {"enc":"A256GCM","alg":"dir"}}. A text with another header is no sealed one,
@@ -25,8 +25,10 @@ final class PageSeal {
 	 */
 	private static final String HEADER = "eyJlbmMiOiJBMjU2R0NNIiwiYWxnIjoiZGlyIn0";
 
-	/** Longer texts cannot be sealed ones. */
-	private static final int LONGEST = 4096;
+	/**
+	 * Longer texts cannot be sealed ones. The longest holds a provider's refresh token.
+	 */
+	private static final int LONGEST = 24 * 1024;
 
 	private final ClusterSecret secret;
 
@@ -40,7 +42,7 @@ final class PageSeal {
 	 * @param claims the claims
 	 * @return the sealed text, without characters that a cookie or a form would change
 	 */
-	String seal(String use, JWTClaimsSet.Builder claims) {
+	public String seal(String use, JWTClaimsSet.Builder claims) {
 		try {
 			EncryptedJWT jwt = new EncryptedJWT(JWEHeader.parse(new Base64URL(HEADER)), claims.audience(use).build());
 			jwt.encrypt(new DirectEncrypter(this.secret.pageKeys().getFirst()));
@@ -64,10 +66,13 @@ final class PageSeal {
 	}
 
 	/**
-	 * Returns the claims, or {@code null} if no node has sealed them for this use. They
-	 * may have expired.
+	 * Opens a sealed text.
+	 * @param use what the claims are for
+	 * @param sealed the text
+	 * @return the claims, or {@code null} if no node has sealed them for this use. They
+	 * may have expired
 	 */
-	@Nullable JWTClaimsSet open(String use, String sealed) {
+	public @Nullable JWTClaimsSet open(String use, String sealed) {
 		if (sealed.length() > LONGEST || !sealed.startsWith(HEADER + '.')) {
 			return null;
 		}

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -28,6 +29,8 @@ import org.springframework.security.core.Authentication;
 public final class PageSessions {
 
 	static final String USE = "session";
+
+	private static final String SIGN_IN = "dockermod-sign-in";
 
 	private static final int KEY_SIZE = 32;
 
@@ -108,6 +111,28 @@ public final class PageSessions {
 		setCookie(request, response, "", Duration.ZERO);
 	}
 
+	/**
+	 * Keeps a begun sign-in with the company's provider in the browser.
+	 * @param request the request
+	 * @param response the response, not yet committed
+	 * @param path the only path that gets the cookie
+	 * @param sealed the sign-in
+	 * @param age the time for which the browser keeps it; zero removes it
+	 */
+	public void keepSignIn(HttpServletRequest request, HttpServletResponse response, String path, String sealed,
+			Duration age) {
+		setCookie(request, response, ResponseCookie.from(SIGN_IN, sealed).path(path).maxAge(age));
+	}
+
+	/**
+	 * Returns the begun sign-ins of a browser. Another port of the host can add some.
+	 * @param request the request
+	 * @return the sealed sign-ins
+	 */
+	public List<String> signIns(HttpServletRequest request) {
+		return PageCredentials.cookies(request, SIGN_IN);
+	}
+
 	static PageSession require(HttpServletRequest request) {
 		PageSession session = CurrentCaller.session(request);
 		if (session == null) {
@@ -131,15 +156,14 @@ public final class PageSessions {
 	}
 
 	private void setCookie(HttpServletRequest request, HttpServletResponse response, String value, Duration age) {
+		setCookie(request, response,
+				ResponseCookie.from(PageCredentials.cookieName(request), value).path("/").maxAge(age));
+	}
+
+	private void setCookie(HttpServletRequest request, HttpServletResponse response,
+			ResponseCookie.ResponseCookieBuilder cookie) {
 		response.addHeader(HttpHeaders.SET_COOKIE,
-				ResponseCookie.from(PageCredentials.cookieName(request), value)
-					.httpOnly(true)
-					.secure(this.own.isSecure(request))
-					.sameSite("Strict")
-					.path("/")
-					.maxAge(age)
-					.build()
-					.toString());
+				cookie.httpOnly(true).secure(this.own.isSecure(request)).sameSite("Strict").build().toString());
 	}
 
 	private String newKey() {

@@ -160,6 +160,11 @@ public final class IssuedTokens implements TokenRegister {
 		return new Issued(text, renewed);
 	}
 
+	/** Signs a token without a record. */
+	Issued sign(SignedToken token) {
+		return new Issued(this.signer.sign(token), token);
+	}
+
 	void requireNoOlderNode(String lack) {
 		List<NodeName> older = this.olderNodes.get();
 		if (!older.isEmpty()) {
@@ -261,7 +266,8 @@ public final class IssuedTokens implements TokenRegister {
 			return false;
 		}
 		TokenRecord known = this.records.get(token.id());
-		if ((known == null || isRenewed(known, token)) && this.underRecord.add(token.id())) {
+		if ((known == null || isRenewed(known, token)) && !SignInTokens.include(token)
+				&& this.underRecord.add(token.id())) {
 			Thread.ofVirtual().name("record-token").start(() -> record(token));
 		}
 		return true;

@@ -8,7 +8,6 @@ import java.util.Map;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.images.ImageFixtures;
 import com.deblox.dockermod.templates.Templates;
-
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -34,7 +33,7 @@ public final class DoctorFixtures {
 	 */
 	public static ClusterCheck on(TestNode node) {
 		new SelfCheck("1.2.3", node.nodes, node.identity, () -> null, new Templates(Path.of("templates")),
-				node.hazelcast, Clock.systemUTC(), new SelfCheck.Rights(() -> false, Map::of), List::of)
+				node.hazelcast, Clock.systemUTC(), new SelfCheck.Rights(() -> false, Map::of, Map::of), List::of)
 			.open();
 		return new ClusterCheck(node.nodes, ImageFixtures.index(), node.hazelcast, Clock.systemUTC());
 	}

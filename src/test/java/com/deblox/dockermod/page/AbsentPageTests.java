@@ -44,7 +44,8 @@ class AbsentPageTests {
 
 	@Test
 	void whyAbsentWhenTheJarHasNoPageNamesTheBuild() {
-		assertThat(new PageFrame(true, new ClassPathResource("nowhere"), new NodeName("node1"), List::of).whyAbsent())
+		assertThat(
+				new PageFrame(true, new ClassPathResource("nowhere"), new NodeName("node1"), List::of, "").whyAbsent())
 			.contains("built without the web page");
 	}
 

@@ -31,6 +31,7 @@ final class SettingsPage {
 		GROUPS.put("Secret and tokens", List.of("dockermod.security."));
 		GROUPS.put("The web page", List.of("dockermod.page."));
 		GROUPS.put("Users", List.of("dockermod.users."));
+		GROUPS.put("Sign-in with a provider", List.of("dockermod.oidc."));
 		GROUPS.put("TLS for callers", List.of("server.ssl."));
 		GROUPS.put("Requests",
 				List.of("dockermod.task-timeout", "dockermod.new-container-timeout", "dockermod.max-instances"));

@@ -64,6 +64,22 @@ class WrongSettingsTests {
 			dockermod.page.idle-limit | 1s | is 1s: use 1m to 365d
 			dockermod.page.session-limit | 366d | is 366d: use 1m to 365d
 			dockermod.networks.subnets | 10.1.2.0/25 | has '10.1.2.0/25': write a range of at least 256 IPv4 addresses, such as 10.100.0.0/16
+			dockermod.oidc.admins | * | has '*', so everybody at the provider would be root on all hosts: name their groups
+			dockermod.oidc.audience | | is empty: set a value, or leave it out
+			dockermod.oidc.ca-file | WHERE/none | is WHERE/none, which does not exist: use a file that holds PEM certificates
+			dockermod.oidc.client-id | web | is set without dockermod.oidc.issuer: set the address of the provider, too
+			dockermod.oidc.client-secret-file | WHERE/empty | is WHERE/empty, which is empty: use a file that holds the secret of the client
+			dockermod.oidc.contact | | is empty: set a value, or leave it out
+			dockermod.oidc.default-groups | dev | has 'dev': use names from dockermod.oidc.groups
+			dockermod.oidc.groups | dev | is dev: use names, each with a value
+			dockermod.oidc.groups-claim | | is empty: set a value, or leave it out
+			dockermod.oidc.issuer | http://login.invalid | is 'http://login.invalid': use an address with https, as in https://login.example.com/realms/staff
+			dockermod.oidc.issuer | https://login.invalid | is set without dockermod.oidc.client-id: create a client at the provider, and set its id
+			dockermod.oidc.name-claim | | is empty: set a value, or leave it out
+			dockermod.oidc.scopes | profile | lacks openid: add it
+			dockermod.oidc.token-life | 8d | is 8d: use 5m to 7d
+			dockermod.oidc.users | dev | is set without dockermod.oidc.issuer: set the address of the provider, too
+			dockermod.oidc.viewers | dev | is set without dockermod.oidc.issuer: set the address of the provider, too
 			dockermod.overlay.encrypted | some | is some: use true or false
 			dockermod.overlay.subnets | 10.1.2.0/24 | has '10.1.2.0/24': write a range of at least 4096 IPv4 addresses, such as 10.100.0.0/16
 			dockermod.placement.host-labels | =k3d | has '=k3d': use names of labels, or a name and a value, such as app=k3d

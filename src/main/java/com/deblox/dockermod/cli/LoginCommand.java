@@ -1,0 +1,182 @@
+package com.deblox.dockermod.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code dockermod login}.
+ */
+@Command(name = "login", description = "Signs you in with your company's provider, and sets up the docker command. "
+		+ "Later commands ask this node, and renew the sign-in themselves. If you are signed in, it only renews.")
+final class LoginCommand implements Callable<Integer> {
+
+	/** A node forgets a begun sign-in after this time. */
+	private static final Duration TIME = Duration.ofMinutes(15);
+
+	/** The standard for the device flow adds this time, if the provider asks for it. */
+	private static final Duration SLOWER = Duration.ofSeconds(5);
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Option(names = "--browser",
+			description = "Use a browser on this machine, also if the provider offers a code for " + "any device")
+	private boolean browser;
+
+	@Option(names = "--browser-port", paramLabel = "PORT",
+			description = "The port of 127.0.0.1 to which the provider sends the browser back (default: a free one)")
+	private int port;
+
+	@Override
+	public Integer call() {
+		CliEnvironment environment = this.parent.environment();
+		LoginFile file = new LoginFile(environment);
+		LoginKeeper keeper = new LoginKeeper(environment);
+		NodeAddress node = this.parent.options.address(environment);
+		Path cacert = this.parent.options.cacert(environment);
+		if (node.isUnix()) {
+			throw new CommandException(ExitStatus.USAGE, "You are an administrator at " + node
+					+ " without a sign-in: name a node with --node, as in http://host-a:8080");
+		}
+		try (NodeClient client = new NodeClient(node, node.dialer(cacert), null)) {
+			Consumer<JsonNode> keep = (answer) -> report(answer,
+					keeper.keep(Login.of(node, cacert, answer, environment.clock().instant())));
+			if (!file.locked(() -> renew(file.read(), client, keep))) {
+				JsonNode answer = signIn(client);
+				file.locked(() -> {
+					keep.accept(answer);
+					return true;
+				});
+			}
+		}
+		catch (DateTimeException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The server at " + node + " is not DockerMod: name a node with --node", ex);
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	/** Returns whether the provider has renewed the sign-in without the person. */
+	private static boolean renew(@Nullable Login former, NodeClient client, Consumer<JsonNode> keep) {
+		if (former == null || former.renewal().isEmpty() || !former.isAt(client.address())) {
+			return false;
+		}
+		JsonNode answer;
+		try {
+			answer = step(client, "renew", Map.of("renewal", former.renewal()));
+		}
+		catch (CommandException ex) {
+			// a new sign-in meets the same problem, or mends it
+			return false;
+		}
+		keep.accept(answer);
+		return true;
+	}
+
+	private JsonNode signIn(NodeClient client) {
+		JsonNode device = (this.browser || this.port != 0) ? Json.read("{}") : begin(client, "device", Map.of());
+		return device.has("flow") ? onDevice(client, device) : inBrowser(client);
+	}
+
+	private JsonNode onDevice(NodeClient client, JsonNode begun) {
+		show("Open this address in a browser on any device, and confirm the code " + Json.text(begun, "code") + ":",
+				begun);
+		Duration interval = Duration.ofSeconds(Math.clamp(begun.path("interval").asInt(5), 1, 60));
+		Deadline deadline = Deadline.in(TIME);
+		// the first poll does not wait, so a wrong setting shows at once
+		while (!deadline.isExpired()) {
+			JsonNode answer = step(client, "poll", Map.of("flow", begun.path("flow").asString("")));
+			if (answer.has("token")) {
+				return answer;
+			}
+			interval = answer.path("slowDown").asBoolean(false) ? interval.plus(SLOWER) : interval;
+			try {
+				Thread.sleep(interval);
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				break;
+			}
+		}
+		throw LoopbackRedirect.nobodyCame();
+	}
+
+	private JsonNode inBrowser(NodeClient client) {
+		try (LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
+			JsonNode begun = begin(client, "browser", Map.of("redirect", redirect.address()));
+			String state = begun.path("state").asString("");
+			redirect.expect(state);
+			show("Open this address in a browser on this machine:", begun);
+			return step(client, "code",
+					Map.of("flow", begun.path("flow").asString(""), "state", state, "code", redirect.awaitCode(TIME)));
+		}
+	}
+
+	private static JsonNode begin(NodeClient client, String step, Map<String, String> fields) {
+		try {
+			return step(client, step, fields);
+		}
+		catch (CommandException ex) {
+			throw !ex.isAboutRights() ? ex
+					: new CommandException(ExitStatus.FAILED,
+							"The node at " + client.address()
+									+ " offers no sign-in: ask an administrator for a token, or to upgrade the node",
+							ex);
+		}
+	}
+
+	private static JsonNode step(NodeClient client, String step, Map<String, String> fields) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode();
+		fields.forEach(body::put);
+		return client.exchange("POST", DockerPath.of("sign-in", step), body);
+	}
+
+	/** Also opens the address, if the person sits at a desktop. */
+	private void show(String request, JsonNode begun) {
+		String address = Json.text(begun, "address");
+		this.parent.err().printNow(request + "\n  " + address);
+		CliEnvironment environment = this.parent.environment();
+		Path opener = environment.program("xdg-open");
+		if (opener != null && environment.terminal() && address.startsWith("https://")
+				&& (environment.variable("DISPLAY") != null || environment.variable("WAYLAND_DISPLAY") != null)) {
+			try {
+				new ProcessBuilder(opener.toString(), address).redirectErrorStream(true)
+					.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+					.start();
+			}
+			catch (IOException ex) {
+				// the person opens the printed address
+			}
+		}
+	}
+
+	private void report(JsonNode answer, String docker) {
+		List<String> groups = Json.texts(answer, "groups");
+		Output out = this.parent.out();
+		out.print("You are signed in as " + Json.text(answer, "name") + ", with the role " + Json.text(answer, "role")
+				+ (groups.isEmpty() ? "" : " and the groups " + String.join(", ", groups)) + ", until "
+				+ Json.text(answer, "expires") + ".");
+		out.print(answer.path("renewal").asString("").isEmpty()
+				? "The provider sent no refresh token, so you must sign in again then."
+				: "Each dockermod command renews the sign-in when it is time.");
+		out.printNow(docker.strip());
+	}
+
+}
