@@ -29,7 +29,7 @@ services:
       # show the node which requests on loopback come from other containers
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - socket:/run/dockermod
-      # the files of compose projects
+      # the files of compose projects, and the audit records
       - state:/var/lib/dockermod
       - ./secret:/run/secrets/secret:ro
       - ./token:/run/secrets/token:ro

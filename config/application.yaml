@@ -86,6 +86,9 @@
 #    encrypted: true               # false: without WireGuard, for a wire that you trust
 #  audit:
 #    exec-arguments: false         # true: the audit contains the arguments of exec
+#    log-reads: false              # true: the audit records who reads whose logs
+#    max-size: 100MB               # the disk space for the records of this node
+#    folder: /var/lib/dockermod/audit
 #  bus:
 #    max-sessions: 2000             # the maximum number of clients of the bus
 

@@ -33,7 +33,8 @@ launch_node() {
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
   # These are variables, because an older build refuses unknown settings in its file.
-  DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
+  DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
+    DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "$java" "@$application/jvm.options" "$faster" -jar "$application/dockermod.jar" "$@"
 }
 

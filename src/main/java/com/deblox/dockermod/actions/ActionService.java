@@ -11,6 +11,7 @@ import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.observability.RequestObservation;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.shutdown.ShutdownParticipant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,6 +115,7 @@ public final class ActionService implements ShutdownParticipant {
 		try (LogContext _ = LogContext.of(id)) {
 			ActionResult result = request.execute();
 			observation.setCreated(result.created());
+			result.created().forEach((created) -> observation.subjects().add(Subject.Kind.CONTAINER, created));
 			observation.setResponse(result.node(), result.status(), result.error());
 			return result;
 		}

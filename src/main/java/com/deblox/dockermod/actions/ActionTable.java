@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.observability.RequestObservation;
+import com.deblox.dockermod.observability.RequestSubjects;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -118,7 +120,25 @@ final class ActionTable {
 		}
 		action.check(fields);
 		observation.setContainer(fields.path("id").asString(null));
+		observeSubjects(action, fields, observation);
 		return new ActionRequest(action, fields, head.context(), head.registryAuth());
+	}
+
+	/** A create that succeeds names its containers in its result. */
+	private static void observeSubjects(Action action, ObjectNode fields, RequestObservation observation) {
+		RequestSubjects subjects = observation.subjects();
+		switch (action.name()) {
+			case "logs-container" -> observation.setReadsLogs();
+			case "rename-container" -> subjects.addNewName(fields.path("name").asString(""));
+			case "pull-image", "delete-image" -> subjects.add(Subject.Kind.IMAGE, fields.path("image").asString(""));
+			case "move" -> {
+				subjects.add(Subject.Kind.PROJECT, fields.path("project").asString(""));
+				subjects.add(Subject.Kind.VOLUME, fields.path("volume").asString(""));
+			}
+			default -> {
+				// the field "id" names all
+			}
+		}
 	}
 
 	private Action find(@Nullable JsonNode name) {

@@ -98,9 +98,9 @@ final class ContainerActions {
 	/** Replaces the container by a new one with another image or other settings. */
 	ActionResult update(ActionRequest request) {
 		ObjectNode change = UpdateFields.changeOf(request.message());
-		return EnvelopeWriter
-			.one(Envelope.of(this.update.run(path(request), change, request.registryAuth(), request.context()),
-					request.context().id()));
+		NodeResponse response = this.update.run(path(request), change, request.registryAuth(), request.context());
+		return EnvelopeWriter.one(Envelope.of(response, request.context().id()))
+			.withCreated(CreateActions.createdId(response).toList());
 	}
 
 	private ActionResult stopping(ActionRequest request, String operation,

@@ -119,7 +119,7 @@ final class CreateActions {
 				ReplyStatus.ofSeveral(envelopes.stream().map(Envelope::status).toList()));
 	}
 
-	private static Stream<String> createdId(NodeResponse response) {
+	static Stream<String> createdId(NodeResponse response) {
 		return (response instanceof NodeResponse.Answered answered) ? Stream.ofNullable(answered.createdId())
 				: Stream.empty();
 	}

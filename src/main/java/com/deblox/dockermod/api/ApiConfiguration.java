@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 
 import com.deblox.dockermod.actions.PlacementPreview;
+import com.deblox.dockermod.audit.ClusterAudit;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.compose.Projects;
 import com.deblox.dockermod.doctor.ClusterCheck;
@@ -109,6 +110,11 @@ class ApiConfiguration {
 	@Bean
 	ProjectsController projectsController(Projects projects) {
 		return new ProjectsController(projects);
+	}
+
+	@Bean
+	AuditController auditController(ClusterAudit audit) {
+		return new AuditController(audit);
 	}
 
 	@Bean

@@ -148,6 +148,11 @@ final class Drain {
 		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(this.node) && node.draining());
 	}
 
+	/** The ids of the containers that this drain has tried to stop. */
+	Set<String> tried() {
+		return this.tried;
+	}
+
 	int done() {
 		return this.tried.size();
 	}

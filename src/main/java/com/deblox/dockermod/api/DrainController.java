@@ -1,7 +1,9 @@
 package com.deblox.dockermod.api;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.cluster.Node;
@@ -10,6 +12,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.moves.Evacuation;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.web.BadRequests;
@@ -64,7 +67,7 @@ class DrainController {
 		RequestContext context = ObservedRequests.context(request);
 		this.administration.drain(node.value(), context);
 		if (stop || move) {
-			empty(node, move, timeout, context, response);
+			empty(node, move, timeout, request, response);
 		}
 		else {
 			response.setStatus(HttpServletResponse.SC_NO_CONTENT);
@@ -78,7 +81,7 @@ class DrainController {
 	}
 
 	/** Two drains of one node would each report only some of the containers. */
-	private void empty(NodeName node, boolean move, @Nullable Integer timeout, RequestContext context,
+	private void empty(NodeName node, boolean move, @Nullable Integer timeout, HttpServletRequest request,
 			HttpServletResponse response) {
 		String verb = move ? "moved" : "stopped";
 		Node now = this.cluster.node(node.value());
@@ -94,10 +97,10 @@ class DrainController {
 		}
 		try {
 			if (move) {
-				moveAll(node, context, response);
+				moveAll(node, request, response);
 			}
 			else {
-				stopAll(node, timeout, context, response);
+				stopAll(node, timeout, request, response);
 			}
 		}
 		finally {
@@ -105,8 +108,9 @@ class DrainController {
 		}
 	}
 
-	private void stopAll(NodeName node, @Nullable Integer timeout, RequestContext context,
+	private void stopAll(NodeName node, @Nullable Integer timeout, HttpServletRequest request,
 			HttpServletResponse response) {
+		RequestContext context = ObservedRequests.context(request);
 		Drain drain = new Drain(this.cluster, this.containers, node, timeout, context);
 		try {
 			drain.run(drain.remaining(), response);
@@ -116,11 +120,21 @@ class DrainController {
 					"The client that drained {} has disconnected: {} of {} containers are stopped, and the node stays in the draining state [{}]",
 					node, drain.done(), drain.total(), context.id());
 		}
+		finally {
+			drain.tried().forEach((id) -> ObservedRequests.about(request, Subject.Kind.CONTAINER, id));
+		}
 	}
 
-	private void moveAll(NodeName node, RequestContext context, HttpServletResponse response) {
+	private void moveAll(NodeName node, HttpServletRequest request, HttpServletResponse response) {
+		RequestContext context = ObservedRequests.context(request);
+		Set<String> begun = new HashSet<>();
 		try {
-			this.evacuation.run(node, context, (line) -> Drain.write(line, response));
+			this.evacuation.run(node, context, (line) -> {
+				if (line.has("id") && begun.add(line.path("id").asString(""))) {
+					MovesController.about(request, line.path("kind").asString(""), line.path("name").asString(""));
+				}
+				Drain.write(line, response);
+			});
 		}
 		catch (IOException ex) {
 			logger.info(

@@ -15,6 +15,7 @@ import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.engine.UploadStream;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.BadRequests;
@@ -107,6 +108,7 @@ class FilesController {
 	private EngineRequest address(String method, DockerPath operation, FileAddress file, HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
 		ObservedRequests.audit(request, file.container());
+		ObservedRequests.about(request, Subject.Kind.VOLUME, file.volume());
 		this.rights.checkUse(context, "use the files of containers and volumes");
 		NodeResponse.Answered found = NodeResponse.Answered.of(execute(inspect(file, context)));
 		DockerPath path = (file.volume() != null) ? operation.with("volume", file.volume())

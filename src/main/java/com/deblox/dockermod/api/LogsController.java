@@ -40,8 +40,11 @@ class LogsController {
 		LogQuery query = LogQuery.of(tail, selected.since(), selected.until(), follow,
 				LogQuery.Search.of(selected.search(), regex, context));
 		List<String> containers = (selected.container() != null) ? selected.container() : List.of();
+		ObservedRequests.readsLogs(request,
+				containers.subList(0, Math.min(containers.size(), LiveLogs.MOST_OF_REQUEST)));
 		this.responses.send(request, response, follow,
-				() -> this.logs.open(containers, selected.q(), query, requestContext, ClientStreams.isSocket(request)));
+				() -> this.logs.open(containers, selected.q(), query, requestContext, ClientStreams.isSocket(request),
+						(matches) -> ObservedRequests.readsLogs(request, matches)));
 	}
 
 	/**

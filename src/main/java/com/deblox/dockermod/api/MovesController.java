@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.moves.MoveOrder;
 import com.deblox.dockermod.moves.Moves;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.web.BadRequests;
 import com.deblox.dockermod.web.StreamedResponse;
 import jakarta.servlet.ServletException;
@@ -98,6 +99,8 @@ class MovesController {
 			JsonNode result = this.moves.restore(node, request.getInputStream(), ObservedRequests.context(request));
 			ObservedRequests.describe(request, "node=" + result.path("dockerInstance").asString("") + " volumes="
 					+ result.path("volumes").valueStream().map(JsonNode::asString).collect(Collectors.joining(",")));
+			result.path("volumes")
+				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
 			write(HttpServletResponse.SC_OK, result, response);
 		}
 		catch (EngineException ex) {
@@ -114,7 +117,21 @@ class MovesController {
 		JsonNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
 		ObservedRequests.describe(request,
 				fields(body, "project", "container", "volume", "name", "from", "to") + options);
-		return MoveOrder.read(body);
+		MoveOrder order = MoveOrder.read(body);
+		about(request, order.kind(), order.name());
+		return order;
+	}
+
+	/** An order can leave open whether its name is that of a project or a container. */
+	static void about(HttpServletRequest request, String kind, String name) {
+		ObservedRequests.about(request, (subjects) -> {
+			switch (kind) {
+				case "project" -> subjects.add(Subject.Kind.PROJECT, name);
+				case "container" -> subjects.add(Subject.Kind.CONTAINER, name);
+				case "volume" -> subjects.add(Subject.Kind.VOLUME, name);
+				default -> subjects.addProjectOrContainer(name);
+			}
+		});
 	}
 
 	/** The status also has the nodes that the cluster chose. */

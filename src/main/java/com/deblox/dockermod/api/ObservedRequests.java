@@ -1,14 +1,16 @@
 package com.deblox.dockermod.api;
 
 import java.io.IOException;
-
 import java.util.List;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.observability.RequestObservation;
+import com.deblox.dockermod.observability.RequestSubjects;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.security.CurrentCaller;
 import com.deblox.dockermod.web.RequestIds;
 import jakarta.servlet.DispatcherType;
@@ -56,6 +58,27 @@ final class ObservedRequests implements HandlerInterceptor {
 			observation.setOperation(observation.operation(), true);
 			observation.setContainer(container);
 			describe(request, String.valueOf(request.getQueryString()));
+		}
+	}
+
+	/** Names objects for the audit, before the request changes them. */
+	static void about(HttpServletRequest request, Consumer<RequestSubjects> naming) {
+		if (request.getAttribute(OBSERVATION) instanceof RequestObservation observation) {
+			naming.accept(observation.subjects());
+		}
+	}
+
+	static void about(HttpServletRequest request, Subject.Kind kind, @Nullable String reference) {
+		if (reference != null) {
+			about(request, (subjects) -> subjects.add(kind, reference));
+		}
+	}
+
+	/** A request reads the logs of containers. */
+	static void readsLogs(HttpServletRequest request, List<String> containers) {
+		if (request.getAttribute(OBSERVATION) instanceof RequestObservation observation) {
+			observation.setReadsLogs();
+			containers.forEach((container) -> observation.subjects().add(Subject.Kind.CONTAINER, container));
 		}
 	}
 

@@ -3,9 +3,11 @@ package com.deblox.dockermod.api;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.compose.Projects;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.web.StreamedResponse;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -82,6 +84,10 @@ class ProjectsController {
 	}
 
 	private static Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
+		// compose sends requests of its own, which name the containers
+		String owner = Objects.requireNonNullElse(ObservedRequests.context(request).caller().ownerOfNew(null), "");
+		ObservedRequests.about(request,
+				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));
 		return new Projects.Target(name, node, ObservedRequests.context(request));
 	}
 

@@ -79,6 +79,7 @@ public final class DockerModCommand implements Runnable {
 			.addSubcommand(new PsCommand())
 			.addSubcommand(new LogsCommand())
 			.addSubcommand(new EventsCommand())
+			.addSubcommand(new AuditCommand())
 			.addSubcommand(new UpdateCommand())
 			.addSubcommand(new MoveCommand())
 			.addSubcommand(new BackupCommand())

@@ -64,8 +64,8 @@ final class LogsCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		String since = (this.since != null) ? TextFormat.epochSeconds(this.since, this.parent.environment().clock())
-				: null;
+		String since = (this.since != null)
+				? TextFormat.epochSeconds("--since", this.since, this.parent.environment().clock()) : null;
 		Map<String, Source> sources = new LinkedHashMap<>();
 		DockerPath path = DockerPath.of("cluster", "logs")
 			.with("follow", this.follow ? true : null)

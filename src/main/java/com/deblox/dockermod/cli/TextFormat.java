@@ -15,7 +15,9 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.engine.DockerFormat;
@@ -29,7 +31,7 @@ final class TextFormat {
 
 	private static final int SHORT_ID = 12;
 
-	private static final Pattern AGO = Pattern.compile("(\\d+h)?(\\d+m)?(\\d+s)?");
+	private static final Pattern AGO = Pattern.compile("(?:(\\d+)W)?(?:(\\d+)D)?((?:\\d+H)?(?:\\d+M)?(?:\\d+S)?)");
 
 	private static final Pattern EPOCH = Pattern.compile("\\d{1,12}(\\.\\d{1,9})?");
 
@@ -90,26 +92,44 @@ final class TextFormat {
 	}
 
 	/**
-	 * Translates the value of {@code --since} for the Docker API.
-	 * @param text {@code 10m}, {@code 1h30m}, {@code 2026-01-31},
-	 * {@code 2026-01-31T10:00:00}, the same with a zone, or seconds since 1970
+	 * Translates the value of an option such as {@code --since} for a node.
+	 * @param option the name of the option
+	 * @param text {@code yesterday}, {@code today}, {@code now}, {@code 1h30m},
+	 * {@code 3d}, {@code 2w}, {@code 2026-01-31}, {@code 2026-01-31T10:00:00}, the same
+	 * with a zone or with a space, or seconds since 1970
 	 * @param clock the current time, and the zone of times without one
 	 * @return seconds since 1970
 	 */
-	static String epochSeconds(String text, Clock clock) {
+	static String epochSeconds(String option, String text, Clock clock) {
 		if (EPOCH.matcher(text).matches()) {
 			return text;
 		}
 		try {
-			Instant instant = (!text.isEmpty() && AGO.matcher(text).matches())
-					? clock.instant().minus(Duration.parse("PT" + text.toUpperCase(Locale.ROOT)))
-					: parse(text, clock.getZone());
-			return DockerFormat.unixTime(instant);
+			Instant instant = parse(text.strip().toUpperCase(Locale.ROOT), clock);
+			return DockerFormat.unixTime(instant.isBefore(Instant.EPOCH) ? Instant.EPOCH : instant);
 		}
-		catch (DateTimeException | ArithmeticException ex) {
+		catch (DateTimeException | ArithmeticException | NumberFormatException ex) {
 			throw new CommandException(ExitStatus.USAGE,
-					"--since is '" + text + "': use a time such as 10m, 1h30m, 2026-01-31 or 2026-01-31T10:00:00Z", ex);
+					option + " is '" + text
+							+ "': use a time such as 10m, 1h30m, 3d, yesterday, 2026-01-31 or 2026-01-31T10:00:00Z",
+					ex);
 		}
+	}
+
+	private static Instant parse(String text, Clock clock) {
+		Matcher ago = AGO.matcher(text);
+		if (!text.isEmpty() && ago.matches()) {
+			long days = 7L * Integer.parseInt(Objects.toString(ago.group(1), "0"))
+					+ Integer.parseInt(Objects.toString(ago.group(2), "0"));
+			return clock.instant()
+				.minus(Duration.parse("P" + days + "D" + (ago.group(3).isEmpty() ? "" : "T" + ago.group(3))));
+		}
+		return switch (text) {
+			case "NOW" -> clock.instant();
+			case "TODAY" -> LocalDate.now(clock).atStartOfDay(clock.getZone()).toInstant();
+			case "YESTERDAY" -> LocalDate.now(clock).minusDays(1).atStartOfDay(clock.getZone()).toInstant();
+			default -> parse(text.replace(' ', 'T'), clock.getZone());
+		};
 	}
 
 	private static Instant parse(String text, ZoneId zone) {

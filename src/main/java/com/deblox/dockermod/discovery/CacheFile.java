@@ -42,6 +42,14 @@ public final class CacheFile {
 	}
 
 	/**
+	 * Returns the place of the file.
+	 * @return the path, or {@code null} if this node stores nothing
+	 */
+	public @Nullable Path path() {
+		return this.path;
+	}
+
+	/**
 	 * Whether this node stores what is written.
 	 * @return whether it does
 	 */

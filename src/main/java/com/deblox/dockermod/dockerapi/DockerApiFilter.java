@@ -71,6 +71,8 @@ final class DockerApiFilter extends HttpFilter {
 
 	private final transient WaitingClients clients = new WaitingClients();
 
+	private final transient DockerSubjects subjects = new DockerSubjects();
+
 	DockerApiFilter(DockerPathReader paths, RouteTable routes, SupportedVersions versions, RequestReader reader,
 			RoleRights rights, OpenStreams streams, Observations observations) {
 		this.paths = paths;
@@ -105,17 +107,10 @@ final class DockerApiFilter extends HttpFilter {
 			DockerPath versioned = path.withVersion(this.versions.check(path.version()));
 			Operation operation = Operations.find(request.getMethod(), path.segments());
 			// before the body is read: the client may send too much, or leave
-			observation.setOperation(operation.name(), operation.isChange(request.getMethod()));
-			if (operation.isOnContainer()) {
-				observation.setContainer(path.containerReference());
-			}
+			this.subjects.observePath(observation, request.getMethod(), operation, path);
 			EngineRequest engineRequest = this.reader.read(request, versioned, id);
-			if (!READING_METHODS.contains(request.getMethod())) {
-				// before a handler prepares anything for it
-				this.rights.check(engineRequest);
-			}
-			observeExec(observation, engineRequest);
-			EngineResponse engineResponse = execute(request, engineRequest);
+			EngineResponse engineResponse = READING_METHODS.contains(request.getMethod())
+					? execute(request, engineRequest) : change(request, engineRequest, observation);
 			observeResponse(observation, engineResponse);
 			if (engineRequest.streaming() != null) {
 				this.streams.count(engineResponse);
@@ -133,6 +128,22 @@ final class DockerApiFilter extends HttpFilter {
 			send(response, observation, new EngineException(ErrorCode.INTERNAL, null,
 					"The request failed on this node. The log of the node shows the reason under the request id "
 							+ id));
+		}
+	}
+
+	private EngineResponse change(HttpServletRequest request, EngineRequest engineRequest,
+			RequestObservation observation) {
+
+		try {
+			// before a handler prepares anything for it
+			this.rights.check(engineRequest);
+			observeExec(observation, engineRequest);
+			DockerSubjects.addOfBody(engineRequest, observation.subjects());
+			return this.subjects.addOfResponse(engineRequest, execute(request, engineRequest), observation.subjects());
+		}
+		catch (EngineException ex) {
+			DockerSubjects.addRefused(engineRequest, observation.subjects());
+			throw ex;
 		}
 	}
 

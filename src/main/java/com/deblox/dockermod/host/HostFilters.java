@@ -2,6 +2,7 @@ package com.deblox.dockermod.host;
 
 import java.util.List;
 
+import com.deblox.dockermod.audit.AuditFilter;
 import com.deblox.dockermod.compose.ComposeFilter;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineFilter;
@@ -26,12 +27,13 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code overlays},
  * {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first four turn one request into several, which must all
- * pass {@code rights}. {@code rights} comes before the filters that ask the daemon or
- * change a request, so that none of them works for a caller who may not ask. The ids come
- * late, because all filters before them work with the ids of the cluster, and only the
- * daemon with its own.
+ * The reasons for the order: the first one needs no daemon, and the next four turn one
+ * request into several, which must all pass {@code rights}. {@code rights} comes before
+ * the filters that ask the daemon or change a request, so that none of them works for a
+ * caller who may not ask. The ids come late, because all filters before them work with
+ * the ids of the cluster, and only the daemon with its own.
  *
+ * @param audit searches in the audit records of this node, for administrators
  * @param moves runs moves and backups for administrators, and freezes the containers that
  * move
  * @param compose runs compose, whose requests come back with the rights of its caller
@@ -53,15 +55,15 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if
  * {@code subnets} or the daemon chose it
  */
-record HostFilters(MoveFilter moves, ComposeFilter compose, RecreationFilter recreation, FilesFilter files,
-		IndexFilter index, RightsFilter rights, MeasuresFilter measures, FailedStarts starts, TakenPorts ports,
-		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
-		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+record HostFilters(AuditFilter audit, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation,
+		FilesFilter files, IndexFilter index, RightsFilter rights, MeasuresFilter measures, FailedStarts starts,
+		TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
+		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.moves, this.compose, this.recreation, this.files, this.index, this.rights, this.measures,
-				this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
-				this.networkGuard);
+		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.index, this.rights,
+				this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds,
+				this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -77,6 +77,15 @@ public final class ResourceIndex {
 	}
 
 	/**
+	 * Returns the named volumes of all nodes.
+	 * @return the entries, sorted by name; a view that changes
+	 */
+	public Collection<ResourceEntry> volumes() {
+		String prefix = ResourceEntry.prefix(ResourceEntry.Kind.VOLUME);
+		return this.map.all().subMap(prefix, true, prefix + Character.MAX_VALUE, false).values();
+	}
+
+	/**
 	 * Finds the networks of a name.
 	 * @param name the name
 	 * @return an entry for each node that has such a network

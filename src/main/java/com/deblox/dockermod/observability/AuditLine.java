@@ -3,10 +3,10 @@ package com.deblox.dockermod.observability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import com.deblox.dockermod.engine.LogContext;
 import com.deblox.dockermod.engine.RequestId;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -14,71 +14,78 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * Builds and writes one line of the audit log: for people as {@code name=value}, and for
  * programs as fields of the <a href="https://www.elastic.co/docs/reference/ecs">Elastic
- * Common Schema</a>. Text of a client is quoted and cut, so that it cannot look like
- * another line or field.
+ * Common Schema</a>. Text of a client is quoted, so that it cannot look like another line
+ * or field.
  */
 final class AuditLine {
 
-	/** The name of the logger, which operators use to send the audit elsewhere. */
-	static final String LOGGER = "dockermod.audit";
+	private static final Logger logger = LoggerFactory.getLogger(AuditSink.LOGGER);
 
-	private static final Logger logger = LoggerFactory.getLogger(LOGGER);
-
-	private static final int MAX_LENGTH = 512;
-
-	/** One request can create a thousand containers; its label finds the others. */
-	private static final int MAX_CREATED = 20;
+	/** One request can create a thousand containers; the stored records have all. */
+	private static final int MAX_LISTED = 20;
 
 	private final StringBuilder text = new StringBuilder();
 
 	private final Map<String, Object> fields = new LinkedHashMap<>();
 
-	AuditLine caller(String name, String clientAddress) {
-		return add("who", "user.name", name).add("from", "source.address", clientAddress);
+	private AuditLine() {
 	}
 
-	/** The operation is one of a limited set, or null if the request was not parsed. */
-	AuditLine request(String entryPoint, @Nullable String operation, String request) {
-		this.fields.put("dockermod.surface", entryPoint);
-		this.fields.put("event.action", cut((operation != null) ? operation : request));
-		return add("what", "dockermod.request", request);
-	}
-
-	AuditLine container(@Nullable String reference) {
-		return (reference != null) ? add("container", "dockermod.container", reference) : this;
-	}
-
-	AuditLine command(List<String> command, boolean privileged) {
-		if (!command.isEmpty()) {
-			add("runs", "process.command_line", String.join(" ", command));
+	static void write(AuditRecord record) {
+		AuditLine line = new AuditLine();
+		line.add("who", "user.name", record.who()).add("from", "source.address", record.from());
+		line.fields.put("dockermod.surface", record.surface());
+		line.fields.put("event.action", record.action());
+		line.add("what", "dockermod.request", record.what());
+		if (record.container() != null) {
+			line.add("container", "dockermod.container", record.container());
 		}
-		return privileged ? add("privileged", "dockermod.privileged", "true") : this;
-	}
-
-	AuditLine created(List<String> ids) {
-		if (ids.isEmpty()) {
-			return this;
+		if (!record.command().isEmpty()) {
+			line.add("runs", "process.command_line", String.join(" ", record.command()));
 		}
-		List<String> shown = ids.subList(0, Math.min(MAX_CREATED, ids.size()));
-		this.fields.put("dockermod.made", shown);
-		String more = (ids.size() > shown.size()) ? " and " + (ids.size() - shown.size()) + " more" : "";
-		append("made", String.join(",", shown) + more);
-		return this;
-	}
-
-	AuditLine node(@Nullable String name) {
-		return (name != null) ? add("node", "dockermod.node", name) : this;
+		if (record.privileged()) {
+			line.add("privileged", "dockermod.privileged", "true");
+		}
+		line.addAll("made", "dockermod.made", record.made());
+		if (record.node() != null) {
+			line.add("node", "dockermod.node", record.node().value());
+		}
+		line.addResult(record.status(), record.outcome().label());
+		line.addSubjects(record.subjects());
+		line.write(record.id());
 	}
 
 	/** The status is 0 if there was no response. */
-	AuditLine result(int status, String outcome) {
+	private void addResult(int status, String outcome) {
 		this.fields.put("http.response.status_code", status);
 		append("status", Integer.toString(status));
 		this.fields.put("event.outcome", (status > 0 && status < 400) ? "success" : "failure");
-		return add("result", "dockermod.result", outcome);
+		add("result", "dockermod.result", outcome);
 	}
 
-	void write(RequestId id) {
+	/** These come last, so that programs find the older fields at their places. */
+	private void addSubjects(List<Subject> subjects) {
+		addAll("names", "dockermod.names", values(subjects, Subject::name));
+		addAll("ids", "dockermod.ids", values(subjects, Subject::id));
+		addAll("projects", "dockermod.projects", values(subjects, Subject::project));
+		addAll("services", "dockermod.services", values(subjects, Subject::service));
+		addAll("owners", "dockermod.owners", values(subjects, Subject::owner));
+	}
+
+	private static List<String> values(List<Subject> subjects, Function<Subject, String> property) {
+		return subjects.stream().map(property).filter((value) -> !value.isEmpty()).distinct().toList();
+	}
+
+	private void addAll(String name, String field, List<String> values) {
+		if (!values.isEmpty()) {
+			List<String> shown = values.subList(0, Math.min(MAX_LISTED, values.size()));
+			this.fields.put(field, shown);
+			String more = (values.size() > shown.size()) ? " and " + (values.size() - shown.size()) + " more" : "";
+			append(name, String.join(",", shown) + more);
+		}
+	}
+
+	private void write(RequestId id) {
 		try (LogContext _ = LogContext.of(id)) {
 			LoggingEventBuilder line = logger.atInfo();
 			for (Map.Entry<String, Object> field : this.fields.entrySet()) {
@@ -89,14 +96,9 @@ final class AuditLine {
 	}
 
 	private AuditLine add(String name, String field, String value) {
-		String cut = cut(value);
-		this.fields.put(field, cut);
-		append(name, cut);
+		this.fields.put(field, value);
+		append(name, value);
 		return this;
-	}
-
-	private static String cut(String value) {
-		return (value.length() > MAX_LENGTH) ? value.substring(0, MAX_LENGTH) + "…" : value;
 	}
 
 	private void append(String name, String value) {

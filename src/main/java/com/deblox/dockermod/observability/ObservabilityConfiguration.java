@@ -6,10 +6,9 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.info.InfoContributor;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.tomcat.ConfigurableTomcatWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -19,12 +18,12 @@ import org.springframework.context.annotation.Configuration;
  * The beans for metrics, the audit log and {@code /actuator/info}.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(ObservabilityConfiguration.AuditProperties.class)
+@EnableConfigurationProperties(AuditProperties.class)
 class ObservabilityConfiguration {
 
 	@Bean
-	Observations observations(ObservationRegistry registry) {
-		return new Observations(registry);
+	Observations observations(ObservationRegistry registry, ObjectProvider<SubjectIndex> index) {
+		return new Observations(registry, index.getIfAvailable(() -> SubjectIndex.EMPTY));
 	}
 
 	@Bean
@@ -33,13 +32,24 @@ class ObservabilityConfiguration {
 	}
 
 	@Bean
-	RequestAudit requestAudit(AuditProperties properties) {
-		return new RequestAudit(properties.execArguments());
+	RequestAudit requestAudit(AuditProperties properties, ObjectProvider<AuditSink> store) {
+		return new RequestAudit(properties, logAnd(store));
 	}
 
 	@Bean
-	WebServerFactoryCustomizer<ConfigurableTomcatWebServerFactory> refusedRequestAudit() {
-		return (factory) -> factory.addEngineValves(new RefusedRequestAudit());
+	WebServerFactoryCustomizer<ConfigurableTomcatWebServerFactory> refusedRequestAudit(
+			ObjectProvider<AuditSink> store) {
+		return (factory) -> factory.addEngineValves(new RefusedRequestAudit(logAnd(store)));
+	}
+
+	private static AuditSink logAnd(ObjectProvider<AuditSink> provider) {
+		AuditSink store = provider.getIfAvailable();
+		return (record) -> {
+			if (store != null) {
+				store.add(record);
+			}
+			AuditLine.write(record);
+		};
 	}
 
 	@Bean
@@ -62,18 +72,6 @@ class ObservabilityConfiguration {
 			.tag("commit", ProgramVersion.commit())
 			.tag("node", self.value())
 			.register(registry);
-	}
-
-	/**
-	 * The settings of the audit log.
-	 *
-	 * @param execArguments whether the audit contains the arguments of programs that run
-	 * in containers by exec. The arguments can contain passwords. The audit always
-	 * contains the name of the program
-	 */
-	@ConfigurationProperties("dockermod.audit")
-	record AuditProperties(@DefaultValue("false") boolean execArguments) {
-
 	}
 
 }

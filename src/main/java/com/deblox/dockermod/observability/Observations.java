@@ -16,8 +16,15 @@ public final class Observations {
 
 	private final ObservationRegistry registry;
 
+	private final SubjectIndex index;
+
 	public Observations(ObservationRegistry registry) {
+		this(registry, SubjectIndex.EMPTY);
+	}
+
+	public Observations(ObservationRegistry registry, SubjectIndex index) {
 		this.registry = registry;
+		this.index = index;
 	}
 
 	/**
@@ -28,7 +35,7 @@ public final class Observations {
 	 * @return the observation, to be filled with what becomes known of the request
 	 */
 	public RequestObservation begin(EntryPoint entryPoint, RequestContext requestContext, String clientAddress) {
-		RequestObservation request = new RequestObservation(entryPoint, requestContext, clientAddress);
+		RequestObservation request = new RequestObservation(entryPoint, requestContext, clientAddress, this.index);
 		// no scope is opened, because another thread may end the request
 		request.setObservation(Observation.start(NAME, () -> request, this.registry));
 		return request;

@@ -2,6 +2,8 @@ package com.deblox.dockermod.observability;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 
 import com.deblox.dockermod.security.CurrentCaller;
 import com.deblox.dockermod.web.RequestIds;
@@ -26,7 +28,9 @@ final class RefusedRequestAudit extends ValveBase {
 
 	private static final Duration WINDOW = Duration.ofMinutes(1);
 
-	private static final Logger logger = LoggerFactory.getLogger(AuditLine.LOGGER);
+	private static final Logger logger = LoggerFactory.getLogger(AuditSink.LOGGER);
+
+	private final AuditSink sink;
 
 	private long windowStart = System.nanoTime();
 
@@ -34,8 +38,9 @@ final class RefusedRequestAudit extends ValveBase {
 
 	private long skipped;
 
-	RefusedRequestAudit() {
+	RefusedRequestAudit(AuditSink sink) {
 		super(true);
+		this.sink = sink;
 	}
 
 	@Override
@@ -47,10 +52,10 @@ final class RefusedRequestAudit extends ValveBase {
 		if ((status == 401 || status == 403) && !CurrentCaller.isKnown(request) && (isChange(request) || hasCredentials)
 				&& acquireLine()) {
 			String name = CurrentCaller.refusedName(request);
-			new AuditLine().caller((name != null) ? name : "nobody", CurrentCaller.from(request))
-				.request("http", null, request.getMethod() + " " + request.getRequestURI())
-				.result(status, "refused")
-				.write(RequestIds.of(request));
+			String what = request.getMethod() + " " + request.getRequestURI();
+			this.sink.add(new AuditRecord(Instant.now(), RequestIds.of(request), (name != null) ? name : "nobody",
+					CurrentCaller.from(request), AuditRecord.NO_SURFACE, what, what, null, List.of(), false, List.of(),
+					null, status, false, List.of()));
 		}
 	}
 

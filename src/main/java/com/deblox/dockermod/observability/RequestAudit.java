@@ -1,39 +1,39 @@
 package com.deblox.dockermod.observability;
 
+import java.time.Instant;
 import java.util.List;
 
-import com.deblox.dockermod.engine.NodeName;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 
 /**
- * Writes an audit line for each change that a front end of this node served. Only the
- * node that the client asked writes the line, not the nodes that it forwards requests to.
- * The line of a stream is written when the head of the response is sent.
+ * Makes an entry of the audit for each change that a front end of this node served. Only
+ * the node that the client asked makes it, not the nodes that it forwards requests to.
+ * The entry of a stream is made when the head of the response is sent.
  */
 final class RequestAudit implements ObservationHandler<RequestObservation> {
 
-	private final boolean withArguments;
+	private final AuditProperties settings;
 
-	RequestAudit(boolean withArguments) {
-		this.withArguments = withArguments;
+	private final AuditSink sink;
+
+	RequestAudit(AuditProperties settings, AuditSink sink) {
+		this.settings = settings;
+		this.sink = sink;
 	}
 
 	@Override
 	public void onStop(RequestObservation request) {
-		if (!request.isChanging()) {
+		boolean isWanted = request.isChanging() || (request.readsLogs() && this.settings.logReads());
+		if (!isWanted || !AuditSink.isSwitchedOn()) {
 			return;
 		}
 		List<String> command = request.command();
-		NodeName node = request.node();
-		new AuditLine().caller(request.context().caller().name(), request.clientAddress())
-			.request(request.entryPoint().label(), request.operation(), request.request())
-			.container(request.container())
-			.command(this.withArguments ? command : command.stream().limit(1).toList(), request.isPrivileged())
-			.created(request.created())
-			.node((node != null) ? node.value() : null)
-			.result(request.status(), request.outcome().label())
-			.write(request.context().id());
+		this.sink.add(new AuditRecord(Instant.now(), request.context().id(), request.context().caller().name(),
+				request.clientAddress(), request.entryPoint().label(), request.operation(), request.request(),
+				request.container(), this.settings.execArguments() ? command : command.stream().limit(1).toList(),
+				request.isPrivileged(), request.created(), request.node(), request.status(), request.readsLogs(),
+				request.subjects().resolve(request.node())));
 	}
 
 	@Override

@@ -35,9 +35,13 @@ public final class RequestObservation extends Observation.Context implements Aut
 
 	private final String clientAddress;
 
+	private final RequestSubjects subjects;
+
 	private String operation = UNKNOWN;
 
 	private boolean changing;
+
+	private boolean readsLogs;
 
 	private Supplier<String> request = () -> "";
 
@@ -59,7 +63,8 @@ public final class RequestObservation extends Observation.Context implements Aut
 
 	private Observation observation = Observation.NOOP;
 
-	RequestObservation(EntryPoint entryPoint, RequestContext context, String clientAddress) {
+	RequestObservation(EntryPoint entryPoint, RequestContext context, String clientAddress, SubjectIndex index) {
+		this.subjects = new RequestSubjects(index, context.caller(), () -> this.changing);
 		this.entryPoint = entryPoint;
 		this.context = context;
 		this.clientAddress = clientAddress;
@@ -91,11 +96,19 @@ public final class RequestObservation extends Observation.Context implements Aut
 	}
 
 	/**
-	 * Sets the container that the request is about.
+	 * Sets the container that the request is about, after the kind of the request.
 	 * @param container the client's reference, or {@code null} for none
 	 */
 	public void setContainer(@Nullable String container) {
 		this.container = container;
+		if (container != null) {
+			this.subjects.add(Subject.Kind.CONTAINER, container);
+		}
+	}
+
+	/** Marks a request that reads logs. The audit has it if a setting asks for it. */
+	public void setReadsLogs() {
+		this.readsLogs = true;
 	}
 
 	/**
@@ -167,6 +180,15 @@ public final class RequestObservation extends Observation.Context implements Aut
 
 	public boolean isChanging() {
 		return this.changing;
+	}
+
+	public boolean readsLogs() {
+		return this.readsLogs;
+	}
+
+	/** The objects that the request is about. The front end adds to them. */
+	public RequestSubjects subjects() {
+		return this.subjects;
 	}
 
 	/** The text of the request; empty if it could not be parsed. */

@@ -2,6 +2,7 @@ package com.deblox.dockermod.streams;
 
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The merged logs of containers on any nodes.
  */
 public final class LiveLogs {
+
+	/** The most containers that one request may name. */
+	public static final int MOST_OF_REQUEST = Selection.MOST;
 
 	/** Each open log needs about 90 KB. */
 	private static final int MOST = 500;
@@ -51,12 +55,13 @@ public final class LiveLogs {
 	 * @param context the caller
 	 * @param toPage whether the client is a page. It may skip lines when there are too
 	 * many, and learns in the lines which containers are missing
+	 * @param matches receives the ids of the containers that a search has found
 	 * @return the lines; the caller closes them
 	 * @throws com.deblox.dockermod.engine.EngineException if the caller has no right to
 	 * read logs, or if there is none of the containers
 	 */
 	public JsonLines open(List<String> references, @Nullable String terms, LogQuery query, RequestContext context,
-			boolean toPage) {
+			boolean toPage, Consumer<List<String>> matches) {
 		this.rights.check(EngineRequest.of("GET", DockerPath.of("containers", "any", "logs"), context,
 				Deadline.untilCallerLeaves()));
 		boolean isSearch = terms != null && !terms.isBlank();
@@ -66,6 +71,9 @@ public final class LiveLogs {
 		}
 		Selection selection = isSearch ? this.finder.search(String.valueOf(terms), context)
 				: this.finder.find(references, context);
+		if (isSearch) {
+			matches.accept(selection.containers().stream().map(Container::id).toList());
+		}
 		if (!toPage) {
 			selection.checkFound();
 		}

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.updates;
 
+import java.util.List;
 import java.util.function.Function;
 
 import com.deblox.dockermod.engine.DockerPath;
@@ -10,6 +11,7 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.observability.RequestObservation;
+import com.deblox.dockermod.observability.Subject;
 
 /**
  * Gives the update of each container a line in the audit log, if it has no request of its
@@ -38,6 +40,11 @@ public record UpdateAudit(Observations observations, EntryPoint entryPoint, Stri
 			observation.setContainer(target.name());
 			try {
 				NodeResponse response = update.apply(DockerPath.of("containers", target.reference()));
+				String id = (response instanceof NodeResponse.Answered answered) ? answered.createdId() : null;
+				if (id != null) {
+					observation.setCreated(List.of(id));
+					observation.subjects().add(Subject.Kind.CONTAINER, id);
+				}
 				observation.setResponse(target.node(), response.status(),
 						response.isError() ? response.errorMessage() : null);
 				return response;

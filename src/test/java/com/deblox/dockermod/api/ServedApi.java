@@ -14,6 +14,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.actions.ActionFixtures;
 import com.deblox.dockermod.actions.PlacementPreview;
+import com.deblox.dockermod.audit.AuditFixtures;
+import com.deblox.dockermod.audit.ClusterAudit;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TestNode;
@@ -52,16 +54,15 @@ import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import org.junit.jupiter.api.BeforeEach;
-import org.springframework.test.context.bean.override.mockito.MockitoBean;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs this API in a real web server, on a cluster of one node with a fake daemon, and
@@ -260,6 +261,11 @@ abstract class ServedApi {
 		@Bean
 		Templates templates() {
 			return new Templates(Path.of("templates"));
+		}
+
+		@Bean
+		ClusterAudit audit(ClusterEngine cluster) {
+			return AuditFixtures.audit(cluster);
 		}
 
 		@Bean

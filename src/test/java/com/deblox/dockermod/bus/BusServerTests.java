@@ -155,7 +155,7 @@ class BusServerTests {
 			await().until(() -> counted("stop-container", "success") > before);
 			await().until(() -> !audit.lines().isEmpty());
 			assertThat(audit.lines()).containsExactly("who=token from=127.0.0.1 what=stop-container "
-					+ "container=b276fbe node=node1 status=200 result=success");
+					+ "container=b276fbe node=node1 status=200 result=success names=b276fbe");
 			assertThat(audit.fields()).containsEntry("dockermod.surface", "bus");
 			assertThat(audit.ids()).containsExactly(answer.header("request-id"));
 			assertThat(counted("stop-container", "success")).isEqualTo(before + 1);

@@ -46,7 +46,7 @@ class DockerModCommandTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "nodes", "ps", "logs", "events", "move", "backup", "restore", "drain", "undrain",
+	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backup", "restore", "drain", "undrain",
 			"register", "unregister", "context", "completion", "help", "manual", "version", "cluster create",
 			"cluster invite", "cluster join", "cluster leave" })
 	void helpDescribesOptionsAndExitStatus(String command) {

@@ -148,9 +148,9 @@ class LogsCommandTests {
 	@Test
 	void logsWhenSinceIsInvalidFails() {
 		container("web", "node1");
-		CommandResult result = CommandResult.at(this.node, "logs", "--since", "yesterday", "web");
+		CommandResult result = CommandResult.at(this.node, "logs", "--since", "soon", "web");
 		assertThat(result.status()).isEqualTo(2);
-		assertThat(result.err()).contains("--since is 'yesterday'", "10m");
+		assertThat(result.err()).contains("--since is 'soon'", "10m");
 	}
 
 }

@@ -6,7 +6,6 @@ import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.Operations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import org.springframework.beans.BeanUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +35,7 @@ class HostFiltersTests {
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
 			"GET, host/stats, RightsFilter MeasuresFilter", "GET, invented, RightsFilter",
+			"GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

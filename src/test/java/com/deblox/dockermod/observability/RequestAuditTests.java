@@ -13,6 +13,9 @@ import com.deblox.dockermod.engine.RequestId;
 import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +33,9 @@ class RequestAuditTests {
 	private final AuditLog log = new AuditLog();
 
 	RequestAuditTests() {
-		this.registry.observationConfig().observationHandler(new RequestAudit(false));
+		this.registry.observationConfig()
+			.observationHandler(new RequestAudit(new AuditProperties(false, false, null, DataSize.ofMegabytes(1)),
+					AuditLine::write));
 	}
 
 	@AfterEach
@@ -48,7 +53,7 @@ class RequestAuditTests {
 			assertThat(this.log.lines()).isEmpty();
 		}
 		assertThat(this.log.lines()).containsExactly("who=token from=10.0.0.7 what=\"POST /v1.41/containers/web/stop\" "
-				+ "container=web node=node2 status=204 result=success");
+				+ "container=web node=node2 status=204 result=success names=web");
 		assertThat(this.log.ids()).containsExactly(this.requestContext.id().value());
 		assertThat(this.log.fields())
 			.isEqualTo(Map.ofEntries(Map.entry("user.name", "token"), Map.entry("source.address", "10.0.0.7"),
@@ -56,7 +61,7 @@ class RequestAuditTests {
 					Map.entry("dockermod.request", "POST /v1.41/containers/web/stop"),
 					Map.entry("dockermod.container", "web"), Map.entry("dockermod.node", "node2"),
 					Map.entry("http.response.status_code", 204), Map.entry("dockermod.result", "success"),
-					Map.entry("event.outcome", "success")));
+					Map.entry("event.outcome", "success"), Map.entry("dockermod.names", List.of("web"))));
 	}
 
 	@Test
@@ -113,9 +118,11 @@ class RequestAuditTests {
 		assertThat(this.log.lines()).hasSize(1)
 			.first()
 			.asString()
-			.hasSizeLessThan(1000)
+			.hasSizeLessThan(1500)
+			.doesNotContain("\n", "\u001b")
 			.contains("container=\"web\\\" status=200\\u000a2026-01-01 who=admin\\u2028\\u001b[31m\\\\xxx")
-			.endsWith("…\" status=404 result=refused");
+			.contains("…\" status=404 result=refused names=\"web\\\" status=200\\u000a")
+			.endsWith("…\"");
 	}
 
 	@Test
@@ -132,6 +139,33 @@ class RequestAuditTests {
 		}
 		assertThat(this.log.lines().getFirst()).contains(" made=a1 ");
 		assertThat(this.log.lines().getLast()).contains(",id19 and 980 more\" status=207 result=partial");
+	}
+
+	@Test
+	void closeWhenObjectsAreKnownAddsThemAfterTheResult() {
+		try (RequestObservation requestObservation = begin("10.0.0.7")) {
+			requestObservation.setOperation("POST /containers/prune", true);
+			IntStream.range(0, 21)
+				.forEach((i) -> requestObservation.subjects()
+					.add(new Subject(Subject.Kind.CONTAINER, "web-" + i, "a" + i, "shop", "web", "nginx", "@dev",
+							"node2")));
+			requestObservation.setResponse(null, 200, null);
+		}
+		assertThat(this.log.lines()).singleElement()
+			.asString()
+			.contains("result=success names=\"web-0,web-1,")
+			.endsWith(",a19 and 1 more\" projects=shop services=web owners=@dev");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void closeWhenRequestReadsLogsFollowsTheSetting(boolean logReads) {
+		AuditRecords records = new AuditRecords(SubjectIndex.EMPTY, logReads);
+		try (RequestObservation requestObservation = records.begin(Caller.TOKEN)) {
+			requestObservation.setOperation("logs-container", false);
+			requestObservation.setReadsLogs();
+		}
+		assertThat(records.all()).hasSize(logReads ? 1 : 0);
 	}
 
 	private RequestObservation begin(String from) {

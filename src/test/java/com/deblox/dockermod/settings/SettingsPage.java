@@ -48,7 +48,7 @@ final class SettingsPage {
 
 	private static final Map<String, String> TYPES = Map.of("java.lang.Integer", "number", "java.lang.Double", "number",
 			"java.time.Duration", "time", "java.nio.file.Path", "path", "java.lang.Boolean", "`true` or `false`",
-			"java.net.URI", "address");
+			"java.net.URI", "address", "org.springframework.util.unit.DataSize", "size");
 
 	private final Map<String, JsonNode> settings = new TreeMap<>();
 

@@ -46,6 +46,8 @@ class WrongSettingsTests {
 	/** Setting, value, and the sentence that follows them; WHERE stands for a folder. */
 	private static final String WRONG = """
 			dockermod.audit.exec-arguments | some | is some: use true or false
+			dockermod.audit.log-reads | some | is some: use true or false
+			dockermod.audit.max-size | 10KB | is 10240 bytes: use 1MB to 1GB
 			dockermod.bus.max-sessions | 0 | is 0: use 1 to 5000
 			dockermod.bus.max-sessions | many | is many: use a whole number
 			dockermod.cluster-address | my cluster | is 'my cluster': use letters, digits, '_', '.' and '-', at most 64
@@ -181,7 +183,7 @@ class WrongSettingsTests {
 			.collect(Collectors.toCollection(TreeSet::new));
 		// found out when it is used: by the network that there is, and when there is
 		// something to remember
-		tried.addAll(Set.of("dockermod.members.interface", "dockermod.members.remembered"));
+		tried.addAll(Set.of("dockermod.members.interface", "dockermod.members.remembered", "dockermod.audit.folder"));
 		// each update reads this file, and names its mistakes
 		tried.add("dockermod.update.credentials");
 		assertThat(tried).isEqualTo(settings());

@@ -1,0 +1,65 @@
+package com.deblox.dockermod.audit;
+
+import java.nio.file.Path;
+import java.time.Clock;
+
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.observability.AuditProperties;
+import com.deblox.dockermod.observability.AuditSink;
+import com.deblox.dockermod.observability.SubjectIndex;
+import com.deblox.dockermod.routing.Cluster;
+import com.deblox.dockermod.security.RoleRights;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Declares the beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+class AuditConfiguration {
+
+	private static final String FOLDER = "audit";
+
+	@Bean
+	SubjectIndex subjectIndex(ContainerIndex containers, ResourceIndex resources) {
+		return new IndexedSubjects(containers, resources);
+	}
+
+	/**
+	 * The web server needs the writer before the node joins a cluster, and the index
+	 * comes later. A node without a folder has no such bean.
+	 */
+	@Bean(initMethod = "start")
+	@Nullable AuditWriter auditWriter(AuditProperties settings, MemberProperties members, ObjectProvider<SubjectIndex> index,
+			Clock clock) {
+		Path folder = folder(settings, members);
+		return (folder == null || !AuditSink.isSwitchedOn()) ? null : new AuditWriter(
+				new AuditFolder(folder, settings.maxSize().toBytes(), clock), SingletonSupplier.of(index::getObject));
+	}
+
+	private static @Nullable Path folder(AuditProperties settings, MemberProperties members) {
+		if (settings.folder() != null) {
+			return settings.folder();
+		}
+		String state = System.getenv("STATE_DIRECTORY");
+		return (state != null) ? Path.of(state, FOLDER) : CacheFile.named(FOLDER, members).path();
+	}
+
+	@Bean
+	AuditFilter auditFilter(NodeName self, RoleRights rights, ObjectProvider<AuditWriter> writer) {
+		return new AuditFilter(self, rights, writer.getIfAvailable());
+	}
+
+	@Bean
+	ClusterAudit clusterAudit(Cluster cluster, RoleRights rights) {
+		return new ClusterAudit(cluster, rights);
+	}
+
+}

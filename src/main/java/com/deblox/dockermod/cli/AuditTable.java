@@ -1,0 +1,111 @@
+package com.deblox.dockermod.cli;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Prints the records of the audit, with a row for each object. Callers wrote much of this
+ * text, so no cell can hold a line break, a command for the terminal, or the gap between
+ * two columns.
+ */
+final class AuditTable {
+
+	/** Control characters, invisible ones, and all spaces but the ordinary one. */
+	private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}&&[^ ]]");
+
+	/** A longer cell could wrap, and look like another row. */
+	private static final int LONGEST_CELL = 64;
+
+	private static final Pattern ROUTE = Pattern.compile("([A-Z]+) (?:/cluster)?/([a-z]+)(/.*)?");
+
+	private static final Map<String, String> SPECIAL = Map.of("POST /images/create", "image pull",
+			"GET /containers/{id}/archive", "container cp from", "PUT /containers/{id}/archive", "container cp to",
+			"GET /cluster/logs", "container logs", "GET /cluster/files/content", "file download",
+			"PUT /cluster/files/content", "file upload", "GET /cluster/files", "file list", "POST /cluster/tokens",
+			"token create");
+
+	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
+	private AuditTable() {
+	}
+
+	static void print(JsonNode records, ZoneId zone, Output out) {
+		Table table = new Table("TIME (" + zone.getId().replace("Etc/", "") + ")", "WHO", "ACTION", "RESULT", "NAME",
+				"ID", "PROJECT", "OWNER", "NODE");
+		for (JsonNode record : records) {
+			Instant time = TextFormat.instant(record.path("time"));
+			JsonNode subjects = record.path("subjects");
+			for (JsonNode subject : subjects.isEmpty() ? List.of(record.path("none")) : subjects) {
+				String name = subjects.isEmpty() ? text(record, "what")
+						: subject.path("name").asString(text(subject, "image"));
+				table.row(Stream
+					.of((time != null) ? TIME.format(time.atZone(zone)) : "", text(record, "who"), action(record),
+							result(record), name, TextFormat.shortId(text(subject, "id")), project(subject),
+							text(subject, "owner"), subject.path("node").asString(text(record, "node")))
+					.map(AuditTable::cell)
+					.toArray(String[]::new));
+			}
+		}
+		table.print(out);
+	}
+
+	/** Words a route as the docker command does: {@code container stop}. */
+	private static String action(JsonNode record) {
+		String action = text(record, "action");
+		Matcher route = ROUTE.matcher(action);
+		if (text(record, "surface").equals("http")) {
+			return "sign in";
+		}
+		if (SPECIAL.containsKey(action)) {
+			action = SPECIAL.get(action);
+		}
+		else if (route.matches()) {
+			String rest = Objects.toString(route.group(3), "").replaceAll("/(\\{\\w+}|\\*\\*)", "").replace('/', ' ');
+			action = route.group(2).replaceFirst("s$", "") + rest + (route.group(1).equals("DELETE") ? " rm" : "");
+		}
+		return action + (record.has("privileged") ? " --privileged" : "")
+				+ (record.has("runs") ? ": " + text(record, "runs") : "");
+	}
+
+	private static String result(JsonNode record) {
+		int status = record.path("status").asInt(0);
+		return text(record, "result") + ((status >= 400) ? " " + status : "");
+	}
+
+	private static String project(JsonNode subject) {
+		return text(subject, "project") + (subject.has("service") ? "/" + text(subject, "service") : "");
+	}
+
+	private static String text(JsonNode json, String field) {
+		return json.path(field).asString("");
+	}
+
+	private static String cell(String text) {
+		String safe = escaped(text.replace("\\", "\\\\")).replaceAll("^ | $|(?<= ) ", "\\\\u0020");
+		if (safe.codePointCount(0, safe.length()) > LONGEST_CELL) {
+			return safe.substring(0, safe.offsetByCodePoints(0, LONGEST_CELL - 1)) + "…";
+		}
+		return safe.isEmpty() ? "-" : safe;
+	}
+
+	/** Writes the characters that a terminal must not get as JSON would. */
+	static String escaped(String text) {
+		return UNSAFE.matcher(text)
+			.replaceAll((unsafe) -> unsafe.group()
+				.chars()
+				.mapToObj((c) -> String.format(Locale.ROOT, "\\\\u%04x", c))
+				.collect(Collectors.joining()));
+	}
+
+}
