@@ -57,6 +57,21 @@
 #  users:                          # see docs/users.md
 #    folders: [/srv/shared]        # folders of the host that users may mount
 #    registries: [docker.io]       # registries from which users may pull
+#    ports: [80, 443]              # ports below 1024 that users may publish
+#  limits:                         # of each user and each group, as in limits.yaml; see docs/users.md
+#    containers: 50
+#    memory: 25%
+#    processors: 20
+#    networks: 10
+#    volumes: 50
+#    ports: 30
+#    container-memory: 512m
+#    container-processors: 1
+#    log-size: 100m
+#    users:
+#      ci: {containers: 200}
+#    groups:
+#      dev: {memory: 64g}
 #  members:                        # how this node finds the others, in addition to hazelcast.yaml
 #    interface: eth0               # an interface, an address or a network of this host, but no Docker bridge
 #    port: 5701

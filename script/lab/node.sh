@@ -20,7 +20,7 @@ node_is_ready() {
 # Starts the process with the given arguments. DOCKERMOD_LAB_BUILD is the directory of another build than this clone's, which
 # starts without Java's cache, and with the fast compiler: to make a cache takes longer than a few starts without it.
 launch_node() {
-  local host=$1 folder application java faster
+  local host=$1 folder application java faster user limit
   shift
   folder=$(folder_of "$host")
   if [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
@@ -32,7 +32,12 @@ launch_node() {
   fi
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
-  # These are variables, because an older build refuses unknown settings in its file.
+  # These are variables, because an older build refuses unknown settings in its file. The users greedy and hungry have limits.
+  for user in GREEDY HUNGRY; do
+    for limit in CONTAINERS=8 MEMORY=1g PROCESSORS=4 NETWORKS=3 VOLUMES=3 PORTS=2 CONTAINERMEMORY=256m LOGSIZE=10m; do
+      local -x "DOCKERMOD_LIMITS_USERS_${user}_$limit"
+    done
+  done
   DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
     DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "$java" "@$application/jvm.options" "$faster" -jar "$application/dockermod.jar" "$@"

@@ -2,9 +2,12 @@
 spring:
   application:
     name: dockermod
-  # 'dockermod cluster create' and 'join' write cluster.yaml. The user's application.yaml overrides it.
+  # 'dockermod cluster create' and 'join' write cluster.yaml, and the package writes limits.yaml. The user's application.yaml
+  # overrides both.
   config:
-    import: optional:file:${dockermod.folder:.}/cluster.yaml
+    import:
+      - optional:file:${dockermod.folder:.}/cluster.yaml
+      - optional:file:${dockermod.folder:.}/limits.yaml
   threads:
     virtual:
       enabled: true

@@ -11,6 +11,7 @@ import com.deblox.dockermod.doctor.ClusterCheck;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.events.ClusterEvents;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
@@ -75,6 +76,11 @@ class ApiConfiguration {
 	@Bean
 	EventsController eventsController(ClusterEvents events, Cluster cluster) {
 		return new EventsController(events, cluster);
+	}
+
+	@Bean
+	LimitsController limitsController(ClusterUsage usage, RoleRights rights) {
+		return new LimitsController(usage, rights);
 	}
 
 	@Bean

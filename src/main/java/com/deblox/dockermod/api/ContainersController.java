@@ -37,7 +37,6 @@ import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -120,7 +119,7 @@ class ContainersController {
 		Comparator<ContainerEntry> order = ContainerQuery.order(sort);
 		acquirePermit();
 		try {
-			return ContainerPage.of(containers, (container) -> caller.sees(container.owner())
+			return ContainerPage.of(containers, (container) -> container.isVisibleTo(caller)
 					&& nodes.containsKey(container.node()) && query.matches(container), order, offset, limit);
 		}
 		finally {

@@ -4,7 +4,7 @@
  * placement.
  */
 @ApplicationModule(allowedDependencies = { "audit", "compose", "actions", "moves", "updates", "doctor", "events",
-		"streams", "routing", "templates", "tokens", "problems", "index", "cluster", "web", "observability", "security",
+		"streams", "routing", "templates", "tokens", "limits", "problems", "index", "cluster", "web", "observability", "security",
 		"engine" })
 @NullMarked
 package com.deblox.dockermod.api;

@@ -81,6 +81,7 @@ public final class DockerModCommand implements Runnable {
 			.addSubcommand(new EventsCommand())
 			.addSubcommand(new AuditCommand())
 			.addSubcommand(new UpdateCommand())
+			.addSubcommand(new LimitsCommand())
 			.addSubcommand(new MoveCommand())
 			.addSubcommand(new BackupCommand())
 			.addSubcommand(new RestoreCommand())

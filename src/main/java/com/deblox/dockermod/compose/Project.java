@@ -10,7 +10,8 @@ import com.deblox.dockermod.web.BadRequests;
  * same name.
  *
  * @param name the name of the project
- * @param owner the user who keeps its files, or an empty string for the administrators
+ * @param owner the user or the group that keeps its files, or an empty string for the
+ * administrators
  * @param node the name of its home
  */
 record Project(String name, String owner, String node) {
@@ -27,7 +28,7 @@ record Project(String name, String owner, String node) {
 	}
 
 	static String ownerOf(Caller caller) {
-		return caller.isAdmin() ? "" : caller.name();
+		return caller.isAdmin() ? "" : caller.defaultOwner();
 	}
 
 	String key() {

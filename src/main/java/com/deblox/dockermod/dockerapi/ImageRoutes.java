@@ -76,7 +76,10 @@ final class ImageRoutes {
 		Engine one = holders.one((path) -> List.of(image(name(path))), this::checkHolders);
 		Engine all = holders.all(REMOVE_TIMEOUT);
 		Engine thisNode = (request) -> cluster.execute(this.requests.toNode(request));
-		Engine prune = SumHandler.prune(cluster);
+		// "docker system prune" also asks for these two, and no image belongs to a user
+		Engine prune = (request) -> request.caller().isAdmin() ? SumHandler.prune(cluster).execute(request)
+				: EngineResponse.of(cluster.self(), 200, Map.of("Content-Type", List.of("application/json")),
+						DaemonJson.write(JsonNodeFactory.instance.objectNode().put("SpaceReclaimed", 0)));
 		return Map.ofEntries(
 				Map.entry("GET /images/json",
 						(request) -> new ResponseMerger(cluster).merge(request, this::mergeLists)),

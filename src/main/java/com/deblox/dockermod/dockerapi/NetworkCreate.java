@@ -43,6 +43,7 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 			// a daemon words the error
 			return this.requests.execute(addressed);
 		}
+		this.locations.nameOwner(spec, request.caller());
 		if (spec.get(LABELS) instanceof ObjectNode labels) {
 			// only nodes may say which network this is
 			labels.remove(List.of(Labels.NETWORK_ID, Labels.HOME, Labels.OVERLAY));
@@ -101,6 +102,10 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 			if (!response.isError()) {
 				this.supply.use().created(name, node);
 			}
+			else if (response.status() == 409 && isOfOther(node, name, request)) {
+				response.close();
+				throw EngineException.nameTaken("network", name);
+			}
 			return response;
 		});
 	}
@@ -119,8 +124,9 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 		for (Node node : this.requests.cluster().nodes()) {
 			boolean isHolder = holders.contains(node.name());
 			if (node.state() == NodeState.UP) {
-				if (isHolder && !node.name().equals(target) && has(node.name(), name, request)) {
-					throw taken(name, request.caller(), node.name().value());
+				if (isHolder && !node.name().equals(target) && has(node.name(), name, request.privileged())) {
+					throw isOfOther(node.name(), name, request) ? EngineException.nameTaken("network", name)
+							: taken(name, request.caller(), node.name().value());
 				}
 			}
 			else if (isHolder || users.contains(node.name())) {
@@ -130,10 +136,13 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 		}
 	}
 
+	private boolean isOfOther(NodeName node, String name, EngineRequest request) {
+		return !request.caller().isAdmin() && !has(node, name, request) && has(node, name, request.privileged());
+	}
+
 	/** The index can be late after a removal. */
 	private boolean has(NodeName node, String name, EngineRequest request) {
 		EngineRequest inspect = this.requests.create("GET", NetworkNames.path(name), request)
-			.privileged()
 			.withDeadline(this.requests.quick().get());
 		return this.requests.cluster().executeOn(List.of(node), inspect).getFirst().status() != 404;
 	}

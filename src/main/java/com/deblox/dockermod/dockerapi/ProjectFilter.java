@@ -4,7 +4,7 @@ import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.placement.ComposeProject;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.Locations;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +31,8 @@ record ProjectFilter(Locations locations, NodeName self) {
 	Locations.@Nullable ProjectCopy of(EngineRequest request) {
 		for (String label : DaemonJson.names(DaemonJson.readParameter(request, "filters").path("label"))) {
 			if (label.startsWith(LABEL)) {
-				return this.locations.copy(ComposeProject.named(label.substring(LABEL.length()), request.caller()),
+				String name = label.substring(LABEL.length());
+				return this.locations.copy(ContainerEntry.project(name, this.locations.ownerOf(name, request.caller())),
 						this.self);
 			}
 			if (this.locations.isHostLabel(label)) {

@@ -162,6 +162,10 @@ final class VolumeRoutes {
 	private EngineResponse create(EngineRequest request) {
 		EngineRequest addressed = this.requests.toNode(request);
 		JsonNode spec = DaemonJson.readSpec(request, "volume");
+		if (!request.caller().isAdmin() && spec instanceof ObjectNode ofUser) {
+			this.locations.nameOwner(ofUser, request.caller());
+			addressed = addressed.withBody(DaemonJson.write(ofUser));
+		}
 		// only an administrator may make a second volume of a name; a daemon words the
 		// errors for invalid names
 		if ((ClusterRequests.namesNode(request) && request.caller().isAdmin()) || name(spec).contains("/")) {

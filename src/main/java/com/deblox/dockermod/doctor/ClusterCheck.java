@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
@@ -61,6 +62,9 @@ public final class ClusterCheck {
 
 	private final Supplier<Map<String, List<NodeName>>> outdated;
 
+	/** The findings that this node knows without asking another one. */
+	private final Supplier<List<Finding>> ofSettings;
+
 	private final HazelcastInstance hazelcast;
 
 	private final Clock clock;
@@ -72,15 +76,17 @@ public final class ClusterCheck {
 	 * @param hazelcast the Hazelcast member of this node
 	 * @param clock the clock of this node
 	 */
-	public ClusterCheck(Nodes nodes, ImageIndex images, HazelcastInstance hazelcast, Clock clock) {
-		this(nodes.self(), nodes::all, images::outdated, hazelcast, clock);
+	public ClusterCheck(Nodes nodes, ImageIndex images, Supplier<List<Finding>> ofSettings, HazelcastInstance hazelcast,
+			Clock clock) {
+		this(nodes.self(), nodes::all, images::outdated, ofSettings, hazelcast, clock);
 	}
 
 	ClusterCheck(NodeName self, Supplier<List<Node>> nodes, Supplier<Map<String, List<NodeName>>> outdated,
-			HazelcastInstance hazelcast, Clock clock) {
+			Supplier<List<Finding>> ofSettings, HazelcastInstance hazelcast, Clock clock) {
 		this.self = self;
 		this.nodes = nodes;
 		this.outdated = outdated;
+		this.ofSettings = ofSettings;
 		this.hazelcast = hazelcast;
 		this.clock = clock;
 	}
@@ -106,7 +112,8 @@ public final class ClusterCheck {
 				.put("clockAheadMillis", answer.ahead().toMillis());
 		}
 		ArrayNode findings = result.putArray("findings");
-		Diagnosis.of(report).forEach((finding) -> findings.add(finding.json()));
+		Stream.concat(Diagnosis.of(report).stream(), this.ofSettings.get().stream())
+			.forEach((finding) -> findings.add(finding.json()));
 		return result;
 	}
 

@@ -10,6 +10,7 @@ import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.docker.DockerUsers;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.deblox.dockermod.images.ImageIndex;
+import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.linux.ControlGroups;
 import com.deblox.dockermod.oidc.ProviderCheck;
 import com.deblox.dockermod.overlay.OverlayCheck;
@@ -55,8 +56,9 @@ class DoctorConfiguration {
 	}
 
 	@Bean
-	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, HazelcastInstance hazelcast, Clock clock) {
-		return new ClusterCheck(nodes, images, hazelcast, clock);
+	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, IssuedTokens tokens, ClusterUsage usage,
+			HazelcastInstance hazelcast, Clock clock) {
+		return new ClusterCheck(nodes, images, new LimitsCheck(tokens, usage, hazelcast), hazelcast, clock);
 	}
 
 }

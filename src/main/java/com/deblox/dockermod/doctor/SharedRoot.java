@@ -28,10 +28,14 @@ record SharedRoot(IssuedTokens tokens, Engine daemon) implements BooleanSupplier
 
 	@Override
 	public boolean getAsBoolean() {
-		boolean hasUsers = this.tokens.all()
+		return hasUsers(this.tokens) && !hasUserNamespace();
+	}
+
+	static boolean hasUsers(IssuedTokens tokens) {
+		return tokens.all()
 			.stream()
 			.anyMatch((record) -> !record.revoked() && record.token().caller().role() == Caller.Role.USER);
-		return hasUsers && !hasUserNamespace();
+
 	}
 
 	/** A daemon that does not answer is another finding. */

@@ -170,6 +170,27 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	}
 
 	/**
+	 * Whether the caller may see that a container exists.
+	 * @param owner the verified owner, or {@code null} for none
+	 * @param project the name of its compose project, or {@code null} for none
+	 * @return as {@link #sees(String)}, and {@code true} for the project of a reader
+	 */
+	public boolean sees(@Nullable String owner, @Nullable String project) {
+		return (this.share == null) ? sees(owner)
+				: this.share.project().equals(project) && this.share.owner().equals((owner != null) ? owner : "");
+	}
+
+	/**
+	 * Whether the role of the caller allows an operation, at least on some objects.
+	 * @param operation the operation
+	 * @return whether it does
+	 */
+	public boolean may(Operation operation) {
+		return (this.role == Role.READER) ? operation.traits().contains("shared")
+				: this.role.compareTo(operation.leastRole()) <= 0;
+	}
+
+	/**
 	 * The owner of an object that the caller creates.
 	 * @param requested the label {@value #OWNER} that the caller sent, or {@code null}
 	 * @return the requested owner, if the caller may give the object away: an
@@ -180,9 +201,14 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 		if (isAdmin()) {
 			return (requested == null || requested.isEmpty()) ? null : requested;
 		}
-		if (requested != null && owns(requested)) {
-			return requested;
-		}
+		return (requested != null && owns(requested)) ? requested : defaultOwner();
+	}
+
+	/**
+	 * The owner of what a user creates without naming an owner.
+	 * @return the default group, or the user
+	 */
+	public String defaultOwner() {
 		return (this.defaultGroup != null) ? GROUP + this.defaultGroup : this.name;
 	}
 
@@ -221,15 +247,6 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 
 		public String label() {
 			return this.label;
-		}
-
-		/**
-		 * Whether this role may do what another one may do.
-		 * @param other the other role
-		 * @return whether it may
-		 */
-		public boolean includes(Role other) {
-			return compareTo(other) <= 0;
 		}
 
 	}

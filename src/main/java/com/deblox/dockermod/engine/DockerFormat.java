@@ -1,8 +1,13 @@
 package com.deblox.dockermod.engine;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and converts ids, names and times of the Docker Engine API.
@@ -17,6 +22,25 @@ public final class DockerFormat {
 	private static final Pattern BEGINNING_OF_ID = Pattern.compile("[0-9a-f]{1,64}");
 
 	private DockerFormat() {
+	}
+
+	/**
+	 * Adds warnings to the answer of a create or an update. Clients print them.
+	 * @param answer the JSON of the daemon
+	 * @param warnings the warnings
+	 * @return the new JSON, or the same bytes if they are no JSON object
+	 */
+	public static byte[] withWarnings(byte[] answer, List<String> warnings) {
+		try {
+			if (JsonMapper.shared().readTree(answer) instanceof ObjectNode object) {
+				warnings.forEach(object.withArrayProperty("Warnings")::add);
+				return JsonMapper.shared().writeValueAsBytes(object);
+			}
+		}
+		catch (JacksonException ex) {
+			// the client reports what it cannot read
+		}
+		return answer;
 	}
 
 	/**

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public class EngineException extends RuntimeException {
 
+	/** The remedy for a name that somebody else has. */
+	public static final String CHOOSE_ANOTHER = "choose another name. For a compose project, use 'docker compose -p NAME', "
+			+ "or write COMPOSE_PROJECT_NAME=NAME into its file .env";
+
 	private static final String UNIX = "unix://";
 
 	private final ErrorCode errorCode;
@@ -96,6 +100,17 @@ public class EngineException extends RuntimeException {
 	 */
 	public static EngineException callerLeft(@Nullable NodeName node, Throwable cause) {
 		return new EngineException(ErrorCode.INTERNAL, node, "The caller left", cause);
+	}
+
+	/**
+	 * Creates the failure for a name that somebody else has. It does not say who.
+	 * @param kind {@code volume} or {@code network}
+	 * @param name the name
+	 * @return the failure
+	 */
+	public static EngineException nameTaken(String kind, String name) {
+		return new EngineException(ErrorCode.CONFLICT, null,
+				kind + " with name " + name + " already exists, and belongs to somebody else: " + CHOOSE_ANOTHER);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public record EventData(EventKind kind, Instant time, @Nullable String container
 
 	/** Changes of nodes are visible to everybody. */
 	boolean isVisibleTo(Caller caller) {
-		return this.containerId == null || caller.sees(this.owner);
+		return this.containerId == null || caller.sees(this.owner, this.labels.get(Labels.PROJECT));
 	}
 
 }

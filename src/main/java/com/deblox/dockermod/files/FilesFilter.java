@@ -54,7 +54,7 @@ public final class FilesFilter implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
-		if (!request.caller().role().includes(request.operation().leastRole())) {
+		if (!request.caller().may(request.operation())) {
 			throw new EngineException(ErrorCode.FORBIDDEN, this.self,
 					"A viewer may not use files: ask an administrator");
 		}

@@ -10,6 +10,7 @@ import com.deblox.dockermod.files.FilesFilter;
 import com.deblox.dockermod.images.ImageIdFilter;
 import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.index.IndexFilter;
+import com.deblox.dockermod.limits.LimitsFilter;
 import com.deblox.dockermod.measures.MeasuresFilter;
 import com.deblox.dockermod.measures.TakenPorts;
 import com.deblox.dockermod.moves.MoveFilter;
@@ -43,6 +44,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * client has the response
  * @param rights lets each caller see and change only what the caller's role and ownership
  * allow. The filters after it check nobody
+ * @param limits holds users to the limits of the owner
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
  * @param ports names the program that has a port
@@ -56,13 +58,12 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code subnets} or the daemon chose it
  */
 record HostFilters(AuditFilter audit, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation,
-		FilesFilter files, IndexFilter index, RightsFilter rights, MeasuresFilter measures, FailedStarts starts,
+		FilesFilter files, IndexFilter index, RightsFilter rights, LimitsFilter limits, MeasuresFilter measures, FailedStarts starts,
 		TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
 		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.index, this.rights,
-				this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds,
+		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.index, this.rights, this.limits, this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds,
 				this.subnets, this.networkGuard);
 	}
 

@@ -78,6 +78,15 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	}
 
 	/**
+	 * Whether a caller may see that the container exists.
+	 * @param caller the caller
+	 * @return whether the caller may
+	 */
+	public boolean isVisibleTo(Caller caller) {
+		return caller.sees(owner(), this.labels.get(Labels.PROJECT));
+	}
+
+	/**
 	 * The compose project of the container.
 	 * @return the project, as in {@link #project(String, String)}, or an empty string
 	 */

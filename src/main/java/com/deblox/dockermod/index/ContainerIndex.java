@@ -166,11 +166,11 @@ public final class ContainerIndex {
 	 */
 	public List<ContainerEntry> find(String reference, int limit, Caller caller) {
 		ContainerEntry exact = byId(reference);
-		if (exact != null && caller.sees(exact.owner())) {
+		if (exact != null && exact.isVisibleTo(caller)) {
 			return List.of(exact);
 		}
 		List<ContainerEntry> named = byName(reference);
-		named.removeIf((container) -> !caller.sees(container.owner()));
+		named.removeIf((container) -> !container.isVisibleTo(caller));
 		return named.isEmpty() ? byPrefix(reference, limit, caller) : named;
 	}
 
@@ -187,7 +187,7 @@ public final class ContainerIndex {
 			if (found.size() == limit || !entry.id().startsWith(prefix)) {
 				break;
 			}
-			if (caller.sees(entry.owner())) {
+			if (entry.isVisibleTo(caller)) {
 				found.add(entry);
 			}
 		}

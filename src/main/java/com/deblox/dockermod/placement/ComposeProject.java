@@ -34,16 +34,6 @@ public final class ComposeProject {
 				caller.ownerOfNew(labels.path(Caller.OWNER).asString("")));
 	}
 
-	/**
-	 * Returns the project that a caller means by a name.
-	 * @param name the name of the project
-	 * @param caller the caller
-	 * @return the project, as above
-	 */
-	public static String named(String name, Caller caller) {
-		return ContainerEntry.project(name, caller.ownerOfNew(null));
-	}
-
 	/** Returns the name of a project, for a message to its owner. */
 	static String name(String project) {
 		return project.substring(project.indexOf('/') + 1);

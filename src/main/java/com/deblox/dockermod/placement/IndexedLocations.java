@@ -2,6 +2,7 @@ package com.deblox.dockermod.placement;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
@@ -46,6 +47,17 @@ final class IndexedLocations implements Locations {
 	@Override
 	public @Nullable NodeName home(JsonNode spec, NodeName asked, EngineRequest request) {
 		return this.placement.homeOf(spec, asked, request);
+	}
+
+	@Override
+	public @Nullable String ownerOf(String name, Caller caller) {
+		if (caller.isAdmin() || name.isEmpty()) {
+			return caller.ownerOfNew(null);
+		}
+		return Stream.concat(Stream.of(caller.defaultOwner()), caller.owners().stream())
+			.filter((owner) -> !this.placement.projects().homes(ContainerEntry.project(name, owner)).isEmpty())
+			.findFirst()
+			.orElse(caller.defaultOwner());
 	}
 
 	@Override

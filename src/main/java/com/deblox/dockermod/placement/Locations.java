@@ -4,10 +4,12 @@ import java.util.Set;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Knows the nodes of volumes and compose projects, for the requests of Docker's own API.
@@ -26,6 +28,31 @@ public interface Locations {
 	 * apart, and not on the asked node
 	 */
 	@Nullable NodeName home(JsonNode spec, NodeName asked, EngineRequest request);
+
+	/**
+	 * Finds the owner of a compose project that a caller names.
+	 * @param name the name of the project, or an empty string for none
+	 * @param caller the caller
+	 * @return the user or the user's group that has such a project, else the owner of
+	 * what the caller creates; {@code null} for an administrator
+	 */
+	@Nullable String ownerOf(String name, Caller caller);
+
+	/**
+	 * Writes the owner into the spec of a user that names none. So a member of a group
+	 * cannot split a compose project of the group between two owners.
+	 * @param spec the create spec of a container, a network or a volume
+	 * @param caller the caller
+	 */
+	default void nameOwner(ObjectNode spec, Caller caller) {
+		JsonNode labels = spec.path("Labels");
+		String owner = ownerOf(labels.path(Labels.PROJECT).asString(""), caller);
+		// the host words the error for labels of another type
+		if (owner != null && labels.path(Caller.OWNER).asString("").isEmpty()
+				&& (labels.isObject() || labels.isNull() || labels.isMissingNode())) {
+			spec.withObjectProperty("Labels").put(Caller.OWNER, owner);
+		}
+	}
 
 	/**
 	 * Forgets where a new project was begun, since it has no networks after all.

@@ -109,8 +109,7 @@ final class VolumeFilter implements PlacementFilter {
 	 */
 	static void checkFree(String volume, ResourceIndex resources) {
 		if (!resources.nodes(ResourceEntry.Kind.VOLUME, volume).isEmpty()) {
-			throw new EngineException(ErrorCode.CONFLICT, null,
-					"The name " + volume + " is in use by another volume: choose another name");
+			throw EngineException.nameTaken("volume", volume);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
@@ -41,6 +42,8 @@ public final class ContainerCreator implements AutoCloseable {
 
 	private final SingleCreate single;
 
+	private final Function<ContainerOrder, UserOrders.Prepared> preparation;
+
 	private final CreateLimit limit = new CreateLimit();
 
 	/** Creates that wait for a slow daemon must not delay those with a time limit. */
@@ -50,13 +53,15 @@ public final class ContainerCreator implements AutoCloseable {
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("create-", 0).factory());
 
 	public ContainerCreator(AccessCheck accessCheck, Placement placement, OperationDeadlines deadlines,
-			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single) {
+			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single,
+			Function<ContainerOrder, UserOrders.Prepared> preparation) {
 		this.accessCheck = accessCheck;
 		this.placement = placement;
 		this.deadlines = deadlines;
 		this.images = images;
 		this.networks = networks;
 		this.single = single;
+		this.preparation = preparation;
 	}
 
 	/**
@@ -68,6 +73,11 @@ public final class ContainerCreator implements AutoCloseable {
 	 */
 	public List<NodeResponse> create(ContainerOrder order) {
 		checkAccess(order);
+		UserOrders.Prepared prepared = this.preparation.apply(order);
+		return createAll(prepared.order()).stream().map(prepared::warn).toList();
+	}
+
+	private List<NodeResponse> createAll(ContainerOrder order) {
 		try (Assignments assignments = this.placement.assign(order)) {
 			SingleCreate.SharedOrder shared = share(order, assignments);
 			List<CompletableFuture<NodeResponse>> pending = new ArrayList<>(order.count());
@@ -95,8 +105,9 @@ public final class ContainerCreator implements AutoCloseable {
 	 */
 	public CreatePreview preview(ContainerOrder order) {
 		checkAccess(order);
-		try (Assignments assignments = this.placement.preview(order)) {
-			return new CreatePreviewer(share(order, assignments), assignments, this.single).run();
+		ContainerOrder prepared = this.preparation.apply(order).order();
+		try (Assignments assignments = this.placement.preview(prepared)) {
+			return new CreatePreviewer(share(prepared, assignments), assignments, this.single).run();
 		}
 	}
 

@@ -8,14 +8,15 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.networks.OverlayProperties;
 import com.deblox.dockermod.peer.Engines;
+import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.placement.Placement;
+import com.deblox.dockermod.rights.ComposeSubstitutes;
 import com.deblox.dockermod.routing.AccessCheck;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.NameClaims;
 import com.deblox.dockermod.routing.NetworkUse;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.routing.PlaceClaims;
-
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -71,8 +72,10 @@ class ProvisioningConfiguration {
 
 	@Bean
 	ContainerCreator containerCreator(AccessCheck accessCheck, Placement placement, OperationDeadlines deadlines,
-			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single) {
-		return new ContainerCreator(accessCheck, placement, deadlines, images, networks, single);
+			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single, Locations locations,
+			ComposeSubstitutes substitutes) {
+		return new ContainerCreator(accessCheck, placement, deadlines, images, networks, single,
+				new UserOrders(locations, substitutes, images));
 	}
 
 }

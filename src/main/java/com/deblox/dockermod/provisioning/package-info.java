@@ -2,8 +2,8 @@
  * Creates containers on the chosen nodes, with the image, the networks and the name that
  * each one needs.
  */
-@ApplicationModule(
-		allowedDependencies = { "placement", "routing", "index", "peer", "images", "networks", "cluster", "engine" })
+@ApplicationModule(allowedDependencies = { "placement", "routing", "index", "rights", "peer", "images", "networks",
+		"cluster", "engine" })
 @NullMarked
 package com.deblox.dockermod.provisioning;
 

@@ -47,7 +47,7 @@ record ContainerReferences(UserObjects objects, EngineRequest request) {
 
 	String networkMode(String mode, String path) {
 		if (mode.equals(HOST)) {
-			throw Refusal.forbidden("The network of the host");
+			throw Refusal.forbiddenValue(mode, "NetworkMode");
 		}
 		if (mode.startsWith(CONTAINER)) {
 			return ofContainer(mode, path);
@@ -60,7 +60,7 @@ record ContainerReferences(UserObjects objects, EngineRequest request) {
 
 	private String ofContainer(String mode, String path) {
 		if (!mode.startsWith(CONTAINER)) {
-			throw Refusal.forbidden("The value " + mode + " of " + path);
+			throw Refusal.forbiddenValue(mode, path);
 		}
 		return CONTAINER + this.objects.container(mode.substring(CONTAINER.length()), this.request);
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.rights;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import com.deblox.dockermod.engine.EngineRequest;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,21 @@ final class ContainerSpec {
 	 */
 	private static final String NO_NEW_PRIVILEGES = "no-new-privileges";
 
-	/** Docker's own capabilities, without the one that fakes packets. */
+	/**
+	 * Docker's own capabilities, without the one that fakes packets. Locked memory counts
+	 * against the limit of the container.
+	 */
 	private static final Set<String> CAPABILITIES = Set.of("AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID",
-			"KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT");
+			"IPC_LOCK", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT");
 
 	private static final String NET_RAW = "NET_RAW";
+
+	/** These kernel settings apply only to the container's own network and IPC. */
+	private static final Pattern SYSCTLS = Pattern.compile("net\\.core\\.somaxconn|net\\.unix\\.max_dgram_qlen"
+			+ "|net\\.ipv4\\.(ip_local_port_range|ip_local_reserved_ports|ip_unprivileged_port_start|ping_group_range"
+			+ "|tcp_(syncookies|max_syn_backlog|tw_reuse|fin_timeout|keepalive_(time|intvl|probes)|retries2|rmem|wmem))"
+			+ "|net\\.ipv6\\.conf\\.(all|default|lo|eth\\d+)\\.disable_ipv6"
+			+ "|kernel\\.(shm(max|all|mni|_rmid_forced)|msg(max|mnb|mni)|sem)|fs\\.mqueue\\.(msg|msgsize|queues)_max");
 
 	private static final Set<String> LOG_OPTIONS = Set.of("max-size", "max-file", "compress", "labels", "labels-regex",
 			"env", "env-regex", "tag", "mode", "max-buffer-size");
@@ -125,12 +136,14 @@ final class ContainerSpec {
 		return resources(new Fields()).with(FLAG, "AutoRemove", "PublishAllPorts", "ReadonlyRootfs", "Init")
 			.with(NUMBER, "ShmSize")
 			.with(Fields.listOf(NUMBER), "ConsoleSize")
-			.with(TEXTS, "Dns", "DnsOptions", "DnsSearch", "ExtraHosts", "CapDrop")
+			.with(TEXTS, "Dns", "DnsOptions", "DnsSearch", "ExtraHosts", "CapDrop", "GroupAdd")
+			.with(Fields.textsNamed(SYSCTLS.asMatchPredicate()), "Sysctls")
+			.with(ContainerSpec::oomScore, "OomScoreAdj")
 			.with(Fields::texts, "Tmpfs")
 			.with(RESTART_POLICY.asRule(), "RestartPolicy")
 			.with(Fields.listOf(ULIMIT.asRule()), "Ulimits")
 			.with(new Fields().with(Fields.oneOf("", "json-file", "local", "none"), "Type")
-				.with(ContainerSpec::logOptions, "Config")
+				.with(Fields.textsNamed(LOG_OPTIONS::contains), "Config")
 				.asRule(), "LogConfig")
 			.with(Fields.oneOf("", "private"), "CgroupnsMode")
 			.with(Fields.oneOf("", "local"), "VolumeDriver")
@@ -183,26 +196,24 @@ final class ContainerSpec {
 	private static String capability(String name, String path) {
 		String capability = name.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "");
 		if (!CAPABILITIES.contains(capability)) {
-			throw Refusal.forbidden("The capability " + name);
+			throw Refusal.forbiddenValue(name, path);
 		}
 		return capability;
 	}
 
 	private static @Nullable String securityOption(String option, String path) {
 		if (!option.matches(NO_NEW_PRIVILEGES + "([:=]true)?")) {
-			throw Refusal.forbidden("The security option " + option);
+			throw Refusal.forbiddenValue(option, path);
 		}
 		return null;
 	}
 
-	private static JsonNode logOptions(JsonNode sent, String path) {
-		JsonNode options = Fields.texts(sent, path);
-		for (String option : options.propertyNames()) {
-			if (!LOG_OPTIONS.contains(option)) {
-				throw Refusal.forbidden("The log option " + option);
-			}
+	/** A lower score would let the kernel kill the processes of others first. */
+	private static JsonNode oomScore(JsonNode value, String path) {
+		if (Fields.number(value, path) < 0) {
+			throw Refusal.forbiddenValue(value.toString(), path);
 		}
-		return options;
+		return value;
 	}
 
 }

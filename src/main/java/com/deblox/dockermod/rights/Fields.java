@@ -63,7 +63,7 @@ final class Fields {
 			Rule rule = this.rules.get(field.getKey());
 			String name = path + field.getKey();
 			if (rule == null && !isEmpty(field.getValue())) {
-				throw Refusal.forbidden("The field " + name);
+				throw Refusal.forbiddenField(name);
 			}
 			JsonNode value = (rule != null && !field.getValue().isNull()) ? rule.check(field.getValue(), name) : null;
 			if (value != null) {
@@ -105,7 +105,7 @@ final class Fields {
 	static Rule oneOf(String... texts) {
 		return text((value, path) -> {
 			if (!List.of(texts).contains(value)) {
-				throw Refusal.forbidden("The value " + value + " of " + path);
+				throw Refusal.forbiddenValue(value, path);
 			}
 			return value;
 		});
@@ -146,6 +146,18 @@ final class Fields {
 	/** Each value of an object must follow a rule. Its names are free. */
 	static Rule mapOf(Rule rule) {
 		return (value, path) -> writeMap(value, path, rule);
+	}
+
+	/** The value must be an object of texts. Other names are for administrators. */
+	static Rule textsNamed(Predicate<String> isAllowed) {
+		return (value, path) -> {
+			for (String name : value.propertyNames()) {
+				if (!isAllowed.test(name)) {
+					throw Refusal.forbiddenValue(name, path);
+				}
+			}
+			return texts(value, path);
+		};
 	}
 
 	/** Reads a whole number. */

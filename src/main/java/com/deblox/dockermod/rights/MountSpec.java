@@ -1,12 +1,19 @@
 package com.deblox.dockermod.rights;
 
-import java.util.LinkedHashSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.ErrorCode;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.rights.Fields.FLAG;
@@ -22,11 +29,15 @@ final class MountSpec {
 
 	private static final Set<String> VOLUME_OPTIONS = Set.of("ro", "rw", "z", "Z", "nocopy");
 
+	/** Many compose files give their containers the time zone of the host. */
+	private static final Set<String> TIME_ZONE = Set.of("/etc/localtime", "/etc/timezone");
+
 	private final List<String> folders;
 
 	private final String owner;
 
-	private final Set<String> volumes = new LinkedHashSet<>();
+	/** The labels of each volume, in case it is new. */
+	private final Map<String, JsonNode> volumes = new LinkedHashMap<>();
 
 	/**
 	 * Creates the mounts.
@@ -43,7 +54,7 @@ final class MountSpec {
 	 * creates the missing ones.
 	 */
 	void ensureVolumes(UserObjects objects, EngineRequest request) {
-		this.volumes.forEach((volume) -> objects.ensureVolume(volume, this.owner, request));
+		this.volumes.forEach((name, labels) -> objects.ensureVolume(name, labels, request));
 	}
 
 	static @Nullable JsonNode newVolumes(JsonNode sent, String path) {
@@ -56,16 +67,22 @@ final class MountSpec {
 	}
 
 	/** Checks {@code source:target:options}. */
-	String bind(String bind, String path) {
+	@Nullable String bind(String bind, String path) {
+		if (bind.matches("[A-Za-z]:\\\\.*:.*")) {
+			throw refuseFolder(bind.substring(0, bind.indexOf(':', 2)));
+		}
 		List<String> parts = List.of(bind.split(":", -1));
 		if (parts.size() > 3 || (parts.size() == 1 && !bind.startsWith("/"))) {
 			throw Refusal.wrong(path, "a list of source:target:options");
+		}
+		if (parts.size() > 1 && TIME_ZONE.contains(parts.getFirst())) {
+			return exists(parts.getFirst()) ? parts.getFirst() + ":" + parts.get(1) + ":ro" : null;
 		}
 		if (parts.size() > 1) {
 			boolean isVolume = source(parts.getFirst());
 			for (String option : (parts.size() > 2) ? parts.get(2).split(",", -1) : new String[0]) {
 				if (!(isVolume ? VOLUME_OPTIONS.contains(option) : List.of("ro", "rw").contains(option))) {
-					throw Refusal.forbidden("The mount option " + option);
+					throw Refusal.forbidden("The option " + option + " of -v (compose: volumes)", "leave it out");
 				}
 			}
 		}
@@ -76,36 +93,63 @@ final class MountSpec {
 	private boolean source(String source) {
 		if (source.startsWith("/")) {
 			if (!this.folders.contains(source)) {
-				throw Refusal.forbidden("The folder " + source + " of the host");
+				throw refuseFolder(source);
 			}
 			return false;
 		}
-		addVolume(source);
+		addVolume(source, MissingNode.getInstance());
 		return true;
 	}
 
-	private void addVolume(String name) {
+	/** The daemon would create a folder in place of a missing file. */
+	private static boolean exists(String file) {
+		return Files.isRegularFile(Path.of(file));
+	}
+
+	private EngineException refuseFolder(String source) {
+		if (source.endsWith("docker.sock")) {
+			return Refusal.forbidden("The socket " + source + " in -v (compose: volumes)",
+					"it gives root access to the host. Leave it out, or ask an administrator to create the container");
+		}
+		return new EngineException(ErrorCode.FORBIDDEN, null, "The path " + source
+				+ " in -v (compose: volumes) would be one of the cluster's host, not of your machine, and only administrators "
+				+ "may mount those: for data, write the name of a volume (data:/data). For files of your machine, use "
+				+ "'docker cp', or in a compose file 'configs:' with 'content:'"
+				+ (this.folders.isEmpty() ? "" : ". You may mount " + String.join(", ", this.folders)));
+	}
+
+	private void addVolume(String name, JsonNode labels) {
 		if (!UserObjects.isName(name)) {
 			throw Refusal.wrong("The source of a mount", "the name of a volume, or an absolute path");
 		}
-		this.volumes.add(name);
+		this.volumes.putIfAbsent(name,
+				OwnerLabel.write(labels.isNull() ? MissingNode.getInstance() : labels, this.owner));
 	}
 
-	ObjectNode mount(JsonNode sent, String path) {
+	@Nullable ObjectNode mount(JsonNode sent, String path) {
+		String file = sent.path("Source").asString("");
+		if (sent.path("Type").asString("").equals("bind") && TIME_ZONE.contains(file)) {
+			return !exists(file) ? null
+					: JsonNodeFactory.instance.objectNode()
+						.put("Type", "bind")
+						.put("Source", file)
+						.put("Target", sent.path("Target").asString(""))
+						.put("ReadOnly", true);
+		}
 		Fields fields = new Fields().with(TEXT, "Target", "Consistency").with(FLAG, "ReadOnly");
 		switch (sent.path("Type").asString("")) {
 			case "tmpfs" -> fields.with(Fields.oneOf("tmpfs"), "Type")
 				.with(new Fields().with(NUMBER, "SizeBytes", "Mode").asRule(), "TmpfsOptions");
 			case "bind" -> fields.with(Fields.oneOf("bind"), "Type").with(Fields.text((source, name) -> {
 				if (!source.startsWith("/")) {
-					throw Refusal.wrong(name, "an absolute path");
+					throw refuseFolder(source);
 				}
 				source(source);
 				return source;
-			}), "Source");
+			}), "Source").with(new Fields().with((value, name) -> null, "CreateMountpoint").asRule(), "BindOptions");
 			case "volume" -> fields.with(Fields.oneOf("volume"), "Type").with(Fields.text((source, name) -> {
 				if (!source.isEmpty()) {
-					addVolume(source);
+					addVolume(source, sent.path("VolumeOptions").path("Labels"));
 				}
 				return source;
 			}), "Source")
@@ -114,7 +158,7 @@ final class MountSpec {
 					.with((labels, name) -> OwnerLabel.write(labels, this.owner), "Labels")
 					.with(new Fields().with(Fields.oneOf("", "local"), "Name").asRule(), "DriverConfig")
 					.asRule(), "VolumeOptions");
-			default -> throw Refusal.forbidden("A mount of the type " + sent.path("Type"));
+			default -> throw Refusal.forbidden("A mount of the type " + sent.path("Type"), "use a volume or tmpfs");
 		}
 		return fields.write(sent, path + ".");
 	}

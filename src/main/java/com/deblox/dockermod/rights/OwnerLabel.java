@@ -33,10 +33,10 @@ final class OwnerLabel {
 	static String of(JsonNode labels, Caller caller) {
 		String owner = labels.path(Caller.OWNER).asString("");
 		if (owner.isEmpty()) {
-			return caller.name();
+			return caller.defaultOwner();
 		}
 		if (!caller.owns(owner)) {
-			throw Refusal.forbidden("The owner " + owner);
+			throw Refusal.forbidden("The owner " + owner, "use " + String.join(" or ", caller.owners()));
 		}
 		return owner;
 	}

@@ -13,7 +13,26 @@ final class Refusal {
 
 	/** Nobody but an administrator may do this. */
 	static EngineException forbidden(String what) {
-		return new EngineException(ErrorCode.FORBIDDEN, null, what + " is for administrators only: ask one of them");
+		return forbidden(what, "ask one of them");
+	}
+
+	/** The same, if the user has a way out. */
+	static EngineException forbidden(String what, String remedy) {
+		return new EngineException(ErrorCode.FORBIDDEN, null, what + " is for administrators only: " + remedy);
+	}
+
+	/** The same for a field of a spec, which the message names as people write it. */
+	static EngineException forbiddenField(String path) {
+		DockerOption option = DockerOption.of(path);
+		return (option != null) ? forbidden("The option " + option.names(), option.remedy())
+				: forbidden("The field " + path, DockerOption.LEAVE_OUT);
+	}
+
+	/** The same for one value of a field. */
+	static EngineException forbiddenValue(String value, String path) {
+		DockerOption option = DockerOption.of(path);
+		return forbidden("The value " + value + " of " + ((option != null) ? option.names() : path),
+				(option != null) ? option.remedy() : DockerOption.LEAVE_OUT);
 	}
 
 	/** The value of a field is not valid for anybody. */

@@ -21,9 +21,19 @@ class RightsConfiguration {
 	}
 
 	@Bean
+	HostPorts hostPorts(TakenPorts ports, UsersProperties settings) {
+		return new HostPorts(ports.ofNode(), settings.ports());
+	}
+
+	@Bean
+	ComposeSubstitutes composeSubstitutes(HostPorts ports, UsersProperties settings) {
+		return new ComposeSubstitutes(ports, settings.folders());
+	}
+
+	@Bean
 	RightsFilter rightsFilter(NodeName self, VerifiedOwners owners, ImageIndex images, UsersProperties settings,
-			TakenPorts ports) {
-		return new RightsFilter(self, owners, images::isOnlyInCluster, new HostPorts(ports.ofNode()), settings);
+			HostPorts ports) {
+		return new RightsFilter(self, owners, images::isOnlyInCluster, ports, settings);
 	}
 
 }

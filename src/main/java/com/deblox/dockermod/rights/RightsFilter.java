@@ -65,7 +65,8 @@ public final class RightsFilter implements EngineFilter {
 		return switch (role) {
 			case ADMIN -> create(request, objects);
 			case USER -> answer(new UserEngine(objects, events, this.images, this.ports, this.settings), request);
-			case VIEWER, READER -> answer(new ViewerEngine(objects, events), request);
+			case VIEWER -> answer(new ViewerEngine(objects, events), request);
+			case READER -> answer(new ReaderEngine(objects, new ViewerEngine(objects, events)), request);
 		};
 	}
 

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
@@ -81,7 +80,7 @@ final class UserEngine implements Engine {
 	private EngineResponse executeChecked(EngineRequest request) {
 		DockerPath path = request.path();
 		return switch (request.operation().name()) {
-			case "GET /info" -> this.lists.info(request);
+			case "GET /info" -> this.lists.info(request, () -> this.objects.containers(request));
 			case "GET /events" -> this.events.select(this.engine.execute(request), request);
 			case "GET /system/df" -> this.lists.diskUsage(request);
 			case "GET /containers/json" -> this.lists.containers(request);
@@ -112,8 +111,7 @@ final class UserEngine implements Engine {
 				checkExec(request);
 				yield this.engine.execute(request);
 			}
-			case "GET /host/search" -> this.engine.execute(withContainers("container", request));
-			case "GET /host/stats" -> this.engine.execute(withContainers("containers", request));
+			case "GET /host/search", "GET /host/stats" -> this.engine.execute(withContainer(request));
 			default -> switch (path.segments().getFirst()) {
 				case "containers" -> this.engine.execute(withContainer(withoutBody(request)));
 				case "images", "auth" -> this.images.execute(request);
@@ -133,21 +131,7 @@ final class UserEngine implements Engine {
 	}
 
 	private EngineRequest withContainer(EngineRequest request) {
-		return request.withPath(
-				request.path().withContainer(this.objects.container(request.path().containerReference(), request)));
-	}
-
-	/** Checks the containers in a parameter, and writes their ids. */
-	private EngineRequest withContainers(String parameter, EngineRequest request) {
-		String references = request.path().parameter(parameter);
-		if (references == null) {
-			return request;
-		}
-		String ids = Stream.of(references.split(",", -1))
-			.filter((reference) -> !reference.isEmpty())
-			.map((reference) -> this.objects.container(reference, request))
-			.collect(Collectors.joining(","));
-		return request.withPath(request.path().without(parameter).with(parameter, ids));
+		return UserRequests.withIds(request, (reference) -> this.objects.container(reference, request));
 	}
 
 	private void checkExec(EngineRequest request) {
@@ -207,14 +191,15 @@ final class UserEngine implements Engine {
 
 	/** The daemon selects by the label, which an image can have, too. */
 	private EngineResponse prune(EngineRequest request) {
-		boolean isForged = this.objects.labelled(request.caller().name(), request)
+		String owner = UserObjects.pruned(request);
+		boolean isForged = this.objects.labelled(Caller.OWNER, owner, request)
 			.stream()
 			.anyMatch((row) -> !this.objects.ownsContainer(row, request.caller()));
 		if (isForged) {
 			throw new EngineException(ErrorCode.CONFLICT, this.objects.self(), "On " + this.objects.self()
 					+ ", an image has the label of your containers: remove them one by one");
 		}
-		return this.engine.execute(UserObjects.onlyOf(request.caller().name(), request).write());
+		return this.engine.execute(UserObjects.onlyOf(owner, request).write());
 	}
 
 	static JsonNode read(EngineRequest request) {

@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.Labels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -82,11 +83,12 @@ final class UserEvents {
 		}
 		return switch (event.path("Type").asString("")) {
 			// the action of an exec has its command
-			case "container" ->
-				caller.sees(this.objects.owners().ownerOf(id)) && (caller.owns(this.objects.owners().ownerOf(id))
-						|| !event.path("Action").asString("").startsWith("exec_"));
+			case "container" -> caller.sees(this.objects.owners().ownerOf(id),
+					actor.path("Attributes").path(Labels.PROJECT).asString(null))
+					&& (caller.owns(this.objects.owners().ownerOf(id))
+							|| !event.path("Action").asString("").startsWith("exec_"));
 			case "volume", "network" -> caller.sees(ownerOf(event, id, request)) && seesContainer(actor, caller);
-			case "image" -> true;
+			case "image" -> caller.role() != Caller.Role.READER;
 			default -> false;
 		};
 	}

@@ -86,7 +86,8 @@ record UserImages(UserObjects objects, UserLists lists, LocalImages local, Users
 
 	private void checkRegistry(String registry) {
 		if (!this.settings.registries().contains(registry)) {
-			throw Refusal.forbidden("The registry " + registry);
+			throw Refusal.forbidden("The registry " + registry, "use " + String.join(" or ", this.settings.registries())
+					+ ", or ask an administrator to add it to dockermod.users.registries");
 		}
 	}
 

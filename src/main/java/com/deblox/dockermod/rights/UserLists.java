@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.engine.ApiVersion;
 import com.deblox.dockermod.engine.DiskUsage;
@@ -116,12 +117,9 @@ record UserLists(UserObjects objects) {
 	}
 
 	/** Replaces the counts of containers in {@code GET /info}. */
-	EngineResponse info(EngineRequest request) {
+	EngineResponse info(EngineRequest request, Supplier<List<JsonNode>> containers) {
 		return change(this.objects.engine().execute(request), (answer) -> {
-			List<String> states = this.objects.containers(request)
-				.stream()
-				.map((row) -> row.path("State").asString(""))
-				.toList();
+			List<String> states = containers.get().stream().map((row) -> row.path("State").asString("")).toList();
 			long running = states.stream().filter("running"::equals).count();
 			long paused = states.stream().filter("paused"::equals).count();
 			answer.put("Containers", states.size())
@@ -131,7 +129,8 @@ record UserLists(UserObjects objects) {
 		});
 	}
 
-	private EngineResponse select(EngineResponse response, Predicate<JsonNode> isOwn) {
+	/** Leaves rows out of a list. */
+	EngineResponse select(EngineResponse response, Predicate<JsonNode> isOwn) {
 		if (response.isError()) {
 			return response;
 		}

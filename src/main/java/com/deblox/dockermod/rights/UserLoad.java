@@ -39,7 +39,8 @@ final class UserLoad {
 	 * @throws EngineException {@code BUSY} if the user has too many
 	 */
 	Runnable begin(EngineRequest request) {
-		String name = request.caller().name();
+		// the readers of a project must not hold up the person who has shared it
+		String name = ((request.caller().share() != null) ? "A reader of " : "") + request.caller().name();
 		Semaphore permits = (request.streaming() != null)
 				? this.streams.computeIfAbsent(name, (user) -> new Semaphore(MAX_STREAMS))
 				: this.requests.computeIfAbsent(name, (user) -> new Semaphore(MAX_REQUESTS));

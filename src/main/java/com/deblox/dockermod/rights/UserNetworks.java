@@ -27,7 +27,8 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 		return switch (request.operation().name()) {
 			case "GET /networks" -> this.lists.networks(request);
 			case "POST /networks/create" -> create(request);
-			case "POST /networks/prune" -> engine.execute(UserObjects.onlyOf(request.caller().name(), request).write());
+			case "POST /networks/prune" ->
+				engine.execute(UserObjects.onlyOf(UserObjects.pruned(request), request).write());
 			case "GET /networks/{id}" -> {
 				JsonNode network = find(request);
 				yield this.objects.answer(200, isOwn(network, request) ? withOwnContainers(network, request)
@@ -89,22 +90,13 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 			.with(FLAG, "CheckDuplicate", "Internal", "Attachable", "EnableIPv4", "EnableIPv6")
 			.with(Fields.oneOf("", "local"), "Scope")
 			.with(new Fields().with(Fields.oneOf("", "default"), "Driver").asRule(), "IPAM")
-			.with(UserNetworks::options, "Options")
+			.with(Fields.textsNamed(OPTIONS::contains), "Options")
 			.with((labels, path) -> OwnerLabel.write(labels, owner), "Labels")
 			.write(sent, "");
 		spec.set("Labels", OwnerLabel.write(spec.path("Labels"), owner));
 		// without it, an older daemon makes a second network of the same name
 		spec.put("CheckDuplicate", true);
 		return this.objects.engine().execute(UserEngine.write(request, spec));
-	}
-
-	private static JsonNode options(JsonNode sent, String path) {
-		for (String option : sent.propertyNames()) {
-			if (!OPTIONS.contains(option)) {
-				throw Refusal.forbidden("The network option " + option);
-			}
-		}
-		return Fields.texts(sent, path);
 	}
 
 }

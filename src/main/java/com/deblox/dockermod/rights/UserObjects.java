@@ -72,7 +72,7 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 		return request.caller()
 			.owners()
 			.stream()
-			.flatMap((owner) -> labelled(owner, request).stream())
+			.flatMap((owner) -> labelled(Caller.OWNER, owner, request).stream())
 			.filter((row) -> ownsContainer(row, request.caller()))
 			.toList();
 	}
@@ -82,10 +82,10 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 		return caller.owns(this.owners.ownerOf(row.path("Id").asString("")));
 	}
 
-	/** Lists all containers with the label of an owner, which proves nothing. */
-	List<JsonNode> labelled(String owner, EngineRequest request) {
+	/** Lists all containers with a label, which proves nothing. */
+	List<JsonNode> labelled(String label, String value, EngineRequest request) {
 		ObjectNode filters = JsonNodeFactory.instance.objectNode();
-		filters.putArray("label").add(Caller.OWNER + "=" + owner);
+		filters.putArray("label").add(label + "=" + value);
 		JsonNode list = get(DockerPath.of("containers", "json").with("all", "1").with("filters", filters), request);
 		return (list != null) ? list.valueStream().toList() : List.of();
 	}
@@ -146,25 +146,21 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	 * Makes sure that a volume that a new container names belongs to the caller. The
 	 * daemon would create a missing one without an owner.
 	 * @param name the name
-	 * @param owner the owner of the container
+	 * @param labels the labels of a new volume, with the owner of the container
 	 * @param request the request of the caller
 	 */
-	void ensureVolume(String name, String owner, EngineRequest request) {
+	void ensureVolume(String name, JsonNode labels, EngineRequest request) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", name);
-		spec.putObject("Labels").put(Caller.OWNER, owner);
+		spec.set("Labels", labels);
+		// as the user, whose limits apply
 		EngineRequest create = EngineRequest
-			.of("POST", DockerPath.of("volumes", "create"), request.context().privileged(), request.deadline())
+			.of("POST", DockerPath.of("volumes", "create"), request.context(), request.deadline())
 			.withHeader("Content-Type", "application/json")
 			.withBody(JsonMapper.shared().writeValueAsBytes(spec));
 		JsonNode volume = read(create);
 		if (volume == null || !ownsVolume(volume, request)) {
-			throw taken("volume", name);
+			throw EngineException.nameTaken("volume", name);
 		}
-	}
-
-	static EngineException taken(String kind, String name) {
-		return new EngineException(ErrorCode.CONFLICT, null,
-				"The name " + name + " is in use by another " + kind + ": choose another name");
 	}
 
 	/**
@@ -186,6 +182,22 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	static @Nullable String ownerIn(JsonNode labels) {
 		String owner = labels.path(Caller.OWNER).asString("");
 		return owner.isEmpty() ? null : owner;
+	}
+
+	/**
+	 * Returns the owner whose objects a prune removes: the one in its filter, or the one
+	 * of what the user creates.
+	 */
+	static String pruned(EngineRequest request) {
+		String prefix = Caller.OWNER + "=";
+		return DockerFilters.of(request)
+			.remove("label")
+			.stream()
+			.filter((label) -> label.startsWith(prefix))
+			.map((label) -> label.substring(prefix.length()))
+			.filter(request.caller()::owns)
+			.findFirst()
+			.orElse(request.caller().defaultOwner());
 	}
 
 	/** Selects the objects with the label of an owner. */

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.ApiVersion;
 import com.deblox.dockermod.engine.DockerPath;
@@ -57,7 +60,7 @@ final class UserRequests {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
 					"Version " + version + " of the API is too old: use " + OLDEST + " or newer");
 		}
-		if (!request.caller().role().includes(operation.leastRole())
+		if (!request.caller().may(operation)
 				|| (request.method().equals("HEAD") && !WITH_HEAD.contains(operation.name()))) {
 			throw Refusal.forbidden(request.method() + " /" + String.join("/", request.path().segments()));
 		}
@@ -70,6 +73,32 @@ final class UserRequests {
 			.withHeaders(headers)
 			.withStreaming(streaming(request));
 		return (operation.hasBody() && operation.mode() != StreamMode.UPLOAD) ? checked : checked.withBody(null);
+	}
+
+	/**
+	 * Checks the containers that a request names, and writes their full ids.
+	 * @param request a request for one container, or for the search or the stats of a
+	 * host
+	 * @param find returns the id of a container, and fails if the caller may not use it
+	 * @return the request for the daemon
+	 */
+	static EngineRequest withIds(EngineRequest request, UnaryOperator<String> find) {
+		DockerPath path = request.path();
+		if (request.operation().isOnContainer()) {
+			return request.withPath(path.withContainer(find.apply(path.containerReference())));
+		}
+		for (String parameter : List.of("container", "containers")) {
+			String references = path.parameter(parameter);
+			if (references != null) {
+				path = path.without(parameter)
+					.with(parameter,
+							Stream.of(references.split(",", -1))
+								.filter((reference) -> !reference.isEmpty())
+								.map(find)
+								.collect(Collectors.joining(",")));
+			}
+		}
+		return request.withPath(path);
 	}
 
 	private static List<DockerPath.Parameter> parameters(EngineRequest request) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.rights;
 
 import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +19,8 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 		Engine engine = this.objects.engine();
 		return switch (request.operation().name()) {
 			case "GET /volumes" -> this.lists.volumes(request);
-			case "POST /volumes/prune" -> engine.execute(UserObjects.onlyOf(request.caller().name(), request).write());
+			case "POST /volumes/prune" ->
+				engine.execute(UserObjects.onlyOf(UserObjects.pruned(request), request).write());
 			case "POST /volumes/create" -> create(request);
 			default -> {
 				String name = request.path().segments().getLast();
@@ -42,7 +44,7 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 		// the daemon answers with the volume that has the name already
 		return this.lists.change(this.objects.engine().execute(UserEngine.write(request, spec)), (volume) -> {
 			if (!request.caller().owns(UserObjects.ownerIn(volume.path("Labels")))) {
-				throw UserObjects.taken("volume", volume.path("Name").asString(""));
+				throw EngineException.nameTaken("volume", volume.path("Name").asString(""));
 			}
 		});
 	}

@@ -2,6 +2,7 @@ package com.deblox.dockermod.rights;
 
 import java.util.List;
 
+import com.deblox.dockermod.settings.Ranges;
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -15,11 +16,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * a link to any other folder
  * @param registries the registries from which users may pull images, as in
  * docker.io,registry.example.com:5000
+ * @param ports ports of the host below 1024 that users may publish, as in 80,443
  */
 @ConfigurationProperties("dockermod.users")
-record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker.io") List<String> registries) {
+record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker.io") List<String> registries,
+		@DefaultValue List<Integer> ports) {
 
 	UsersProperties {
+		ports.forEach((port) -> Ranges.number("dockermod.users.ports", port, 1, 1023));
 		for (String folder : folders) {
 			if (!folder.matches("(/[^/:]+)+") || folder.matches(".*/\\.{1,2}(/.*)?")) {
 				throw new WrongSettingException("dockermod.users.folders has '" + folder

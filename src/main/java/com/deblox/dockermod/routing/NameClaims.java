@@ -42,7 +42,7 @@ public final class NameClaims {
 	private static final String REMEDY = ". You have to remove (or rename) that container to be able to reuse that name.";
 
 	/** Users must not learn about the containers of others. */
-	private static final String BY_ANOTHER = "container of another user: choose another name";
+	private static final String BY_ANOTHER = "container of another user: " + EngineException.CHOOSE_ANOTHER;
 
 	private final IMap<String, Claim> claims;
 

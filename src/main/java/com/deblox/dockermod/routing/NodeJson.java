@@ -5,7 +5,6 @@ import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.index.Load;
-
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -32,7 +31,7 @@ public final class NodeJson {
 		out.put("draining", node.draining());
 		out.put("since", node.since().toString());
 		out.put("address", node.address());
-		if (caller.role() != Caller.Role.USER) {
+		if (caller.isAdmin() || caller.role() == Caller.Role.VIEWER) {
 			out.put("containers", load.containers());
 			out.put("running", load.running());
 		}

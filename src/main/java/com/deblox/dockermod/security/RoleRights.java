@@ -34,7 +34,7 @@ public final class RoleRights {
 	 * @throws EngineException {@code FORBIDDEN} if the caller may not send it
 	 */
 	public void check(EngineRequest request) {
-		if (request.caller().role() == Caller.Role.VIEWER && request.operation().leastRole() != Caller.Role.VIEWER) {
+		if (onlyReads(request.caller()) && !request.caller().may(request.operation())) {
 			throw refused(request.caller(),
 					"use " + request.method() + " /" + String.join("/", request.path().segments()));
 		}
@@ -59,9 +59,13 @@ public final class RoleRights {
 	 * @throws EngineException {@code FORBIDDEN} if the caller may only view the cluster
 	 */
 	public void checkUse(RequestContext requestContext, String operation) {
-		if (requestContext.caller().role() == Caller.Role.VIEWER) {
+		if (onlyReads(requestContext.caller())) {
 			throw refused(requestContext.caller(), operation);
 		}
+	}
+
+	private static boolean onlyReads(Caller caller) {
+		return caller.role() == Caller.Role.VIEWER || caller.role() == Caller.Role.READER;
 	}
 
 	private static EngineException refused(Caller caller, String operation) {

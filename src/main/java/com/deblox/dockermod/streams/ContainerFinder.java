@@ -50,7 +50,7 @@ record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDeadlines
 			.collect(Collectors.toSet());
 		List<ContainerEntry> matches = this.index.all()
 			.stream()
-			.filter((entry) -> context.caller().sees(entry.owner()) && registered.contains(entry.node())
+			.filter((entry) -> entry.isVisibleTo(context.caller()) && registered.contains(entry.node())
 					&& search.test(entry))
 			.sorted(Comparator.comparing(ContainerFinder::nameOf).thenComparing(ContainerEntry::id))
 			.toList();

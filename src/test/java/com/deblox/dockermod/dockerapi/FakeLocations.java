@@ -40,6 +40,11 @@ final class FakeLocations implements Locations {
 	}
 
 	@Override
+	public @Nullable String ownerOf(String name, Caller caller) {
+		return caller.ownerOfNew(null);
+	}
+
+	@Override
 	public void endProject(String project) {
 		this.homes.remove(project);
 	}

@@ -60,7 +60,8 @@ class ClusterCheckTests {
 	}
 
 	private static ClusterReport examine() {
-		return new ClusterCheck(new NodeName("node1"), List::of, Map::of, hazelcast, Clock.systemUTC()).report();
+		return new ClusterCheck(new NodeName("node1"), List::of, Map::of, List::of, hazelcast, Clock.systemUTC())
+			.report();
 	}
 
 	private static NodeReport checkup(Instant clock, Duration busy) {

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class OperationsTests {
 
 	private static final Set<String> TRAITS = Set.of("stream", "upload", "hijack", "body", "unaudited", "audited",
-			"wait", "endless", "follow", "live");
+			"shared", "wait", "endless", "follow", "live");
 
 	@Test
 	void rowsAreReadableAndUnique() {

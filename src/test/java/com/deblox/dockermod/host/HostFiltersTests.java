@@ -27,10 +27,10 @@ class HostFiltersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "GET, containers/x/json, RightsFilter OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter RightsFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/start, MoveFilter RightsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, networks/create, IndexFilter RightsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
+			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, networks/create, IndexFilter RightsFilter LimitsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",

@@ -65,7 +65,8 @@ class PlacementOfUsersTests {
 		String spec = "{\"HostConfig\":{\"Binds\":[\"data:/d\"]}}";
 		EngineException taken = failure(spec, ALICE);
 		assertThat(taken.errorCode()).isEqualTo(ErrorCode.CONFLICT);
-		assertThat(taken).hasMessage("The name data is in use by another volume: choose another name");
+		assertThat(taken).hasMessageStartingWith(
+				"volume with name data already exists, and belongs to somebody else: choose another name");
 		assertThat(candidates(spec, BOB)).containsExactly(RoutingCluster.C);
 		assertThat(candidates(spec, Requests.ORIGIN)).containsExactly(RoutingCluster.C);
 	}
@@ -78,7 +79,7 @@ class PlacementOfUsersTests {
 		assertThat(candidates(SHOP, ALICE)).containsExactly(RoutingCluster.B);
 		assertThat(candidates(SHOP, BOB)).containsExactly(RoutingCluster.C);
 		assertThat(candidates(SHOP, Requests.ORIGIN)).as("a new project").containsExactly(RoutingCluster.A);
-		assertThat(this.cluster.placement.projects().copy(ComposeProject.named("shop", ALICE.caller()), null)).isNull();
+		assertThat(this.cluster.placement.projects().copy("alice/shop", null)).isNull();
 	}
 
 	@Test

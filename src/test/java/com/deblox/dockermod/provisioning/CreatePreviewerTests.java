@@ -121,7 +121,7 @@ class CreatePreviewerTests {
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(
 					() -> this.creator.preview(order("{}", "web", null, PullPolicy.MISSING, Requests.ofUser("alice"))))
-			.withMessageEndingWith("container of another user: choose another name");
+			.withMessageContaining("container of another user: choose another name");
 	}
 
 	private static void runs(FakeDocker docker, String containers) {

@@ -53,14 +53,14 @@ class UserEngineTests {
 	UserEngineTests() {
 		this.daemon.answers(this::answer);
 		this.engine = new RightsFilter(new NodeName("node1"), new VerifiedOwners(this.daemon),
-				(image, tag) -> image.equals("built"), new HostPorts(Set.of(5701, 8080)),
-				new UsersProperties(List.of("/srv/shared"), List.of("docker.io")))
+				(image, tag) -> image.equals("built"), new HostPorts(Set.of(5701, 8080), List.of(443)),
+				new UsersProperties(List.of("/srv/shared"), List.of("docker.io"), List.of(443)))
 			.before(this.daemon);
 	}
 
 	private static String container(String id, String field) {
 		return """
-				{"Id":"%s","Config":{"Labels":{"dockermod.owner":"alice"}},"HostConfig":{"ContainerIDFile":"%s"}}"""
+				{"Id":"%s","Config":{"Labels":{"dockermod.owner":"alice","com.docker.compose.project":"web"}},"HostConfig":{"ContainerIDFile":"%s"}}"""
 			.formatted(id, field);
 	}
 
@@ -160,6 +160,45 @@ class UserEngineTests {
 		assertThat(hostConfig.path("SecurityOpt")).hasToString("[\"no-new-privileges\"]");
 		assertThat(hostConfig.path("CapDrop")).hasToString("[\"NET_RAW\"]");
 		assertThat(hostConfig.has("Privileged") || hostConfig.has("MaskedPaths")).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			"DeviceRequests":[{"Count":-1}]       | The option --gpus (compose: gpus
+			"Privileged":true                     | The option --privileged (compose: privileged)
+			"NetworkMode":"host"                  | The value host of --network (compose: network_mode)
+			"CapAdd":["NET_ADMIN"]                | The value NET_ADMIN of --cap-add (compose: cap_add)
+			"Sysctls":{"vm.swappiness":"1"}       | The value vm.swappiness of --sysctl (compose: sysctls)
+			"LogConfig":{"Type":"syslog"}         | --log-driver (compose: logging.driver)
+			"Binds":["/home/a/src:/app"]          | write the name of a volume
+			"PortBindings":{"80/tcp":[{"HostPort":"8080"}]} | with -p (compose: ports), such as 28080
+			""")
+	void refusalNamesTheOptionAsPeopleWriteIt(String field, String words) {
+		assertThat(Requests.text(send(ALICE, "POST", DockerPath.of("containers", "create"),
+				"{\"Image\":\"busybox\",\"HostConfig\":{" + field + "}}")))
+			.contains(words);
+	}
+
+	@Test
+	void createWhenUserHasDefaultGroupGivesItTheContainer() {
+		send(Caller.parse("user/alice/dev/dev"), "POST", DockerPath.of("containers", "create"), """
+				{"Image":"busybox","HostConfig":{"Binds":["/etc/localtime:/etc/localtime:rw"]}}""");
+		assertThat(changes().getLast().body()).asString(StandardCharsets.UTF_8)
+			.contains("dockermod.owner=@dev")
+			.doesNotContain(":rw");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "GET, containers/mine/logs, 200", "GET, containers/mine/json, 200", "GET, containers/bobs/logs, 404",
+			"GET, containers/trojan/logs, 404", "GET, containers/mine/archive, 403", "GET, containers/mine/top, 403",
+			"POST, containers/mine/stop, 403", "GET, volumes, 403", "GET, images/json, 403", "GET, system/df, 403" })
+	void readerGetsOnlyStatesAndLogsOfTheProject(String method, String path, int status) {
+		EngineResponse response = send(Caller.reader("alice", new Caller.Share("alice", "web")), method,
+				DockerPath.parse("/" + path), "");
+		assertThat(response.status()).isEqualTo(status);
+		assertThat(send(Caller.reader("alice", new Caller.Share("alice", "shop")), method, DockerPath.parse("/" + path),
+				"")
+			.status()).isIn(403, 404);
 	}
 
 	@ParameterizedTest

@@ -26,16 +26,16 @@ import com.deblox.dockermod.provisioning.ImageSupply;
 import com.deblox.dockermod.provisioning.NetworkSupply;
 import com.deblox.dockermod.provisioning.OverlayPlanners;
 import com.deblox.dockermod.provisioning.SingleCreate;
+import com.deblox.dockermod.provisioning.UserOrders;
 import com.deblox.dockermod.provisioning.VolumeSupply;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.security.RoleRights;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.map.IMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Three nodes that are members of one cluster, with fake daemons; and this package as the
@@ -141,7 +141,8 @@ public final class RoutingCluster {
 				new ImageSupply.Sources(images, this.nodeA.nodes, this.fanOut, this.deadlines, this.copies),
 				new NetworkSupply(this.fanOut::askNames, networkUse(), this.deadlines::quick, OverlayPlanners.idle()),
 				new SingleCreate(this.fanOut, this.names, this.index, this.deadlines,
-						new VolumeSupply(IndexFixtures.resourceIndex(this.resources), this.fanOut, this.deadlines)));
+						new VolumeSupply(IndexFixtures.resourceIndex(this.resources), this.fanOut, this.deadlines)),
+				(order) -> new UserOrders.Prepared(order, List.of()));
 	}
 
 	@SuppressWarnings("unchecked")

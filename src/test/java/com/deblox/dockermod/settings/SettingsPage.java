@@ -30,7 +30,7 @@ final class SettingsPage {
 				"dockermod.tracking-interval", "dockermod.lost-node-retention", "spring.hazelcast."));
 		GROUPS.put("Secret and tokens", List.of("dockermod.security."));
 		GROUPS.put("The web page", List.of("dockermod.page."));
-		GROUPS.put("Users", List.of("dockermod.users."));
+		GROUPS.put("Users", List.of("dockermod.users.", "dockermod.limits."));
 		GROUPS.put("Sign-in with a provider", List.of("dockermod.oidc."));
 		GROUPS.put("TLS for callers", List.of("server.ssl."));
 		GROUPS.put("Requests",
@@ -127,7 +127,7 @@ final class SettingsPage {
 			2. Java's system properties (`-D`), then environment variables. The table shows their names below the names of the settings
 			3. the original's `conf.json`, if `-conf` names it
 			4. `config/application.yaml`, then `application.yaml`, in the working directory of the node (with the package: `/etc/dockermod`)
-			5. `cluster.yaml` in that directory. `dockermod cluster create` and `join` write it
+			5. `limits.yaml` and `cluster.yaml` in that directory. The package writes the first, and `dockermod cluster create` and `join` the second
 			6. the defaults
 
 			`hazelcast.yaml`, Hazelcast's own configuration file, can also define how the nodes find each other.

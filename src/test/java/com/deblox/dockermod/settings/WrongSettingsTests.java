@@ -87,6 +87,18 @@ class WrongSettingsTests {
 			dockermod.placement.host-labels | =k3d | has '=k3d': use names of labels, or a name and a value, such as app=k3d
 			dockermod.placement.new-projects | anywhere | is anywhere: use asked-node or least-loaded or spread
 			dockermod.placement.shared-folders | data | has 'data': use absolute paths, such as /mnt/shared
+			dockermod.users.ports | 8080 | is 8080: use 1 to 1023
+			dockermod.limits.containers | many | is 'many': use a whole number, or unlimited
+			dockermod.limits.memory | 8 | is '8': use a size of 6m or more, as in 512m or 8g, or a part, as in 25%, or unlimited
+			dockermod.limits.processors | 0 | is '0': use a number of processors, as in 0.5 or 8, or unlimited
+			dockermod.limits.networks | -1 | is '-1': use a whole number, or unlimited
+			dockermod.limits.volumes | 1.5 | is '1.5': use a whole number, or unlimited
+			dockermod.limits.ports | 80-90 | is '80-90': use a whole number, or unlimited
+			dockermod.limits.container-memory | unlimited | is 'unlimited': use a size of 6m or more, as in 512m or 8g
+			dockermod.limits.container-processors | all | is 'all': use a number of processors, as in 0.5 or 8
+			dockermod.limits.log-size | 10% | is '10%': use a size of 6m or more, as in 512m or 8g, or unlimited
+			dockermod.limits.users | x | is set: use names, each with a value
+			dockermod.limits.groups | x | is set: use names, each with a value
 			dockermod.users.folders | /srv/../etc | has '/srv/../etc': use the absolute path of a folder, without a slash at its end
 			dockermod.users.registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
 			dockermod.lost-node-retention | 0s | is 0ms: use 1ms to 365d

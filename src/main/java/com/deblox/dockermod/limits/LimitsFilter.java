@@ -1,0 +1,157 @@
+package com.deblox.dockermod.limits;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineFilter;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.rights.ContainerOwners;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Holds users to the limits of the owner. It comes after the rights, so a spec has its
+ * owner, and a path has the full id. A create counts against the number of containers. A
+ * start counts against memory, processors and ports.
+ */
+public final class LimitsFilter implements EngineFilter {
+
+	private static final String CREATE = "POST /containers/create";
+
+	private static final String UPDATE = "POST /containers/{id}/update";
+
+	private static final Map<String, Limit> CREATES = Map.of(CREATE, Limit.CONTAINERS, "POST /networks/create",
+			Limit.NETWORKS, "POST /volumes/create", Limit.VOLUMES);
+
+	private static final Set<String> STARTS = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
+			UPDATE);
+
+	private final NodeName self;
+
+	private final Limits limits;
+
+	private final ClusterUsage usage;
+
+	private final Admission admission;
+
+	private final DaemonUses daemon;
+
+	private final ContainerOwners owners;
+
+	LimitsFilter(NodeName self, Limits limits, ClusterUsage usage, Admission admission, DaemonUses daemon,
+			ContainerOwners owners) {
+		this.self = self;
+		this.limits = limits;
+		this.usage = usage;
+		this.admission = admission;
+		this.daemon = daemon;
+		this.owners = owners;
+	}
+
+	@Override
+	public boolean concerns(Operation operation) {
+		return CREATES.containsKey(operation.name()) || STARTS.contains(operation.name());
+	}
+
+	@Override
+	public EngineResponse execute(EngineRequest request, Engine next) {
+		if (request.caller().isAdmin()) {
+			return next.execute(request);
+		}
+		Limit kind = CREATES.get(request.operation().name());
+		if (kind == null) {
+			return start(request, next);
+		}
+		ObjectNode spec = read(request);
+		String owner = DaemonUses.ownerIn(spec);
+		if (kind == Limit.CONTAINERS) {
+			return create(request, spec, next);
+		}
+		String name = spec.path("Name").asString("");
+		String known = name.isEmpty() ? unnamed() : name;
+		return admit(new Use(owner, kind, known, known, this.self, null), () -> next.execute(request));
+	}
+
+	private EngineResponse create(EngineRequest request, ObjectNode spec, Engine next) {
+		String owner = DaemonUses.ownerIn(spec);
+		List<String> warnings = new ContainerLimits(this.usage.limitsOf(owner))
+			.applyToNew(spec.withObjectProperty("HostConfig"), this.daemon::logDriver);
+		String id = unnamed();
+		EngineResponse response = admit(
+				new Use(owner, Limit.CONTAINERS, id, Objects.requireNonNullElse(request.path().parameter("name"), id),
+						this.self, null),
+				() -> next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
+		return (warnings.isEmpty() || response.isError()) ? response
+				: response.withBody(DockerFormat.withWarnings(response.readBody(), warnings));
+	}
+
+	/** An update counts like a start, since a start can follow at any moment. */
+	private EngineResponse start(EngineRequest request, Engine next) {
+		String id = request.path().containerReference();
+		String owner = this.owners.ownerOf(id);
+		if (owner == null || !this.limits.counts(owner) || !(this.daemon.inspect(id) instanceof ObjectNode container)) {
+			return next.execute(request);
+		}
+		if (request.operation().name().equals(UPDATE)) {
+			Use.Size before = Use.Size.of(container);
+			new ContainerLimits(this.usage.limitsOf(owner)).applyUpdate(read(request), container);
+			Use.Size after = Use.Size.of(container);
+			if (after.memory() <= before.memory() && after.processors() <= before.processors()) {
+				return next.execute(request);
+			}
+		}
+		try {
+			return admit(new Use(owner, Limit.CONTAINERS, id,
+					DockerFormat.withoutSlash(container.path("Name").asString("")), this.self, Use.Size.of(container)),
+					() -> next.execute(request));
+		}
+		catch (EngineException ex) {
+			if (!ex.errorCode().mayHaveHappened() && !request.operation().name().equals(UPDATE)) {
+				removeIfAutomatic(container, request, next);
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * A daemon removes the container of {@code docker run --rm} if it does not start, and
+	 * the docker command waits for that.
+	 */
+	private static void removeIfAutomatic(JsonNode container, EngineRequest request, Engine next) {
+		if (container.path("HostConfig").path("AutoRemove").asBoolean(false)
+				&& container.path("State").path("Status").asString("").equals("created")) {
+			next.execute(EngineRequest.of("DELETE",
+					DockerPath.of("containers", container.path("Id").asString("")).with("v", "1"), request.context(),
+					request.deadline()))
+				.close();
+		}
+	}
+
+	private EngineResponse admit(Use wanted, Supplier<EngineResponse> request) {
+		return this.limits.counts(wanted.owner()) ? this.admission.admit(wanted, request) : request.get();
+	}
+
+	/** The daemon will choose the name. */
+	private static String unnamed() {
+		return "new-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+	}
+
+	/** The rights have written the body, so it is an object. */
+	private static ObjectNode read(EngineRequest request) {
+		return (ObjectNode) JsonMapper.shared().readTree(Objects.requireNonNull(request.body()));
+	}
+
+}

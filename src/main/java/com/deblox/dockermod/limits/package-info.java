@@ -1,0 +1,11 @@
+/**
+ * The limits of users and groups: what each owner uses on all hosts, and the refusal of
+ * more.
+ */
+@ApplicationModule(
+		allowedDependencies = { "rights", "replication", "cluster", "discovery", "docker", "settings", "engine" })
+@NullMarked
+package com.deblox.dockermod.limits;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,67 @@
+package com.deblox.dockermod.rights;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+import com.deblox.dockermod.engine.DockerFilters;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.Labels;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * This host's engine as a reader sees it: only the containers of one compose project
+ * exist, with their logs. A reader sees no more of a container than a viewer.
+ *
+ * @param objects asks the daemon
+ * @param viewer this host's engine as a viewer sees it
+ */
+record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
+
+	@Override
+	public EngineResponse execute(EngineRequest sent) {
+		EngineRequest request = UserRequests.check(sent);
+		UnaryOperator<String> find = (reference) -> container(reference, request);
+		Engine daemon = this.objects.engine();
+		return switch (request.operation().name()) {
+			case "GET /_ping", "GET /version", "GET /events" -> this.viewer.execute(request);
+			case "GET /info" -> new UserLists(this.objects).info(request,
+					() -> this.objects.labelled(Labels.PROJECT, project(request), request)
+						.stream()
+						.filter((row) -> isShared(row, request))
+						.toList());
+			case "GET /containers/json" ->
+				new UserLists(this.objects).select(this.viewer.execute(DockerFilters.of(request)
+					.replace("since", (reference) -> List.of(find.apply(reference)))
+					.replace("before", (reference) -> List.of(find.apply(reference)))
+					.add("label", Labels.PROJECT + "=" + project(request))
+					.write()), (row) -> isShared(row, request));
+			case "GET /containers/{id}/json" -> this.viewer.execute(UserRequests.withIds(request, find));
+			default -> daemon.execute(UserRequests.withIds(request, find));
+		};
+	}
+
+	private static String project(EngineRequest request) {
+		return Objects.requireNonNull(request.caller().share()).project();
+	}
+
+	private boolean isShared(JsonNode row, EngineRequest request) {
+		return request.caller()
+			.sees(this.objects.owners().ownerOf(row.path("Id").asString("")),
+					row.path("Labels").path(Labels.PROJECT).asString(null));
+	}
+
+	private String container(String reference, EngineRequest request) {
+		JsonNode inspected = this.objects.get(DockerPath.of("containers", reference, "json"), request);
+		if (inspected == null || !request.caller()
+			.sees(this.objects.owners().remember(inspected),
+					inspected.path("Config").path("Labels").path(Labels.PROJECT).asString(null))) {
+			throw Refusal.noContainer(reference);
+		}
+		return inspected.path("Id").asString("");
+	}
+
+}
