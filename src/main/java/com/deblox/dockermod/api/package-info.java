@@ -4,8 +4,8 @@
  * placement.
  */
 @ApplicationModule(allowedDependencies = { "audit", "compose", "actions", "moves", "updates", "doctor", "events",
-		"streams", "routing", "templates", "tokens", "limits", "problems", "index", "cluster", "web", "observability", "security",
-		"engine" })
+		"streams", "routing", "templates", "tokens", "limits", "problems", "index", "cluster", "web", "observability",
+		"security", "engine" })
 @NullMarked
 package com.deblox.dockermod.api;
 
