@@ -27,6 +27,9 @@
 #    token-file: /etc/dockermod/token       # for callers: one or more, each on its own line
 #    client-ca: /etc/dockermod/tls/callers.pem          # callers with a certificate from this authority need no token
 #    metrics-token-file: /etc/dockermod/metrics-token   # gives access to the metrics only
+#  tls:                            # TLS from the cluster's own authority; see docs/security.md
+#    port: 2376                    # 0 switches it off
+#    names: [docker.example.com]   # further names of this node, for its certificate
 #  webhook:                        # see docs/problems.md
 #    url-file: /etc/dockermod/webhook       # has the address that gets a POST when a problem begins or ends
 #  page:                           # the web page at /ui/

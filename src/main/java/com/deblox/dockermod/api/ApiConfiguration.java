@@ -19,16 +19,20 @@ import com.deblox.dockermod.problems.Problems;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
+import com.deblox.dockermod.security.PersonalCertificates;
 import com.deblox.dockermod.security.RoleRights;
+import com.deblox.dockermod.security.TlsPort;
 import com.deblox.dockermod.streams.ClientStreams;
 import com.deblox.dockermod.streams.LiveLogs;
 import com.deblox.dockermod.streams.Stats;
 import com.deblox.dockermod.streams.Terminals;
 import com.deblox.dockermod.templates.Templates;
 import com.deblox.dockermod.tokens.IssuedTokens;
+import com.deblox.dockermod.tokens.SharedProjects;
 import com.deblox.dockermod.updates.ContainerUpdater;
 import com.deblox.dockermod.updates.Targets;
 import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -111,6 +115,18 @@ class ApiConfiguration {
 	@Bean
 	TokensController tokensController(IssuedTokens tokens, RoleRights rights, NodeName self) {
 		return new TokensController(tokens, rights, self);
+	}
+
+	@Bean
+	SharesController sharesController(IssuedTokens tokens, ContainerIndex index, PersonalCertificates certificates,
+			RoleRights rights) {
+		return new SharesController(new SharedProjects(tokens), index, certificates, rights);
+	}
+
+	@Bean
+	CertificatesController certificatesController(PersonalCertificates certificates, ObjectProvider<TlsPort> port) {
+		TlsPort tls = port.getIfAvailable();
+		return new CertificatesController(certificates, (request) -> (tls != null) ? tls.url(request) : null);
 	}
 
 	@Bean

@@ -46,7 +46,10 @@ final class ApiMvc implements WebMvcConfigurer {
 
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
-		registry.addInterceptor(new ObservedRequests(this.observations)).addPathPatterns(PATHS);
+		// the authority is open to all, so these requests may have no caller
+		registry.addInterceptor(new ObservedRequests(this.observations))
+			.addPathPatterns(PATHS)
+			.excludePathPatterns("/cluster/authority", "/cluster/authority.pem");
 		registry.addInterceptor(new BodyIsNoForm())
 			.addPathPatterns("/cluster/updates", "/cluster/projects/**", "/cluster/moves", "/cluster/backups/**");
 		registry.addInterceptor(new RequestCheck(this.identityCheck)).addPathPatterns(PATHS);

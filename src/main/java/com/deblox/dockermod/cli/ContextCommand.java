@@ -2,32 +2,27 @@ package com.deblox.dockermod.cli;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code dockermod context}.
  */
 @Command(name = "context",
-		description = "Creates a docker context for the node, so that 'docker --context NAME' works on the whole cluster. If "
-				+ "the node needs a token, the context gets its own folder, whose config.json contains the token.")
+		description = "Creates a docker context for the node, so that 'docker --context NAME' works on the whole cluster. "
+				+ "With a token, the context gets its own folder. With a personal token, it uses TLS and a client "
+				+ "certificate. Otherwise, the config.json there contains the token.")
 final class ContextCommand implements Callable<Integer> {
-
-	private static final String HEADERS = "HttpHeaders";
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -42,24 +37,59 @@ final class ContextCommand implements Callable<Integer> {
 					+ "own)")
 	private @Nullable Path folder;
 
-	@Option(names = "--print", description = "Only print the commands that create the context")
+	@Option(names = "--print", description = "Only print the commands that create a context without a certificate")
 	private boolean print;
+
+	ContextCommand() {
+	}
+
+	/** Creates the command for another one, which has a new token. */
+	ContextCommand(DockerModCommand parent, String name, @Nullable Path folder) {
+		this.parent = parent;
+		this.name = name;
+		this.folder = folder;
+	}
 
 	@Override
 	public Integer call() {
-		if (!this.name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
+		checkName(this.name);
+		NodeAddress address = this.parent.options.address(this.parent.environment());
+		return create(address.isUnix() ? null : this.parent.options.token(this.parent.environment()),
+				this.parent.out());
+	}
+
+	static void checkName(String name) {
+		if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
 			throw new CommandException(ExitStatus.USAGE,
-					"A context cannot be called '" + this.name + "': use two or more letters, digits and _.+-");
+					"A context cannot be called '" + name + "': use two or more letters, digits and _.+-");
 		}
-		NodeAddress address = this.parent.node().address();
-		String token = address.isUnix() ? null : this.parent.options.token(this.parent.environment());
-		requireUsable(address, token);
+		if (name.equals("default")) {
+			throw new CommandException(ExitStatus.USAGE, "The context 'default' is docker's own: use another name");
+		}
+	}
+
+	int create(@Nullable String token, Output out) {
+		NodeAddress address = this.parent.options.address(this.parent.environment());
 		Path folder = (this.folder != null || token == null) ? this.folder : home().resolve(".dockermod");
+		if (folder != null && token != null && !this.print && SignedTokens.idIn(token) != null) {
+			TlsEndpoint endpoint = TlsEndpoint.find(address, this.parent.options.cacert(this.parent.environment()),
+					token, this.parent.err()::printNow);
+			if (endpoint != null) {
+				createWithCertificate(new DockerFolder(folder), endpoint, token, out);
+				return ExitStatus.SUCCESS;
+			}
+		}
+		return createWithoutCertificate(folder, token, out);
+	}
+
+	private int createWithoutCertificate(@Nullable Path folder, @Nullable String token, Output out) {
+		NodeAddress address = this.parent.node().address();
+		requireUsable(address, token);
 		List<String> docker = new ArrayList<>(List.of("docker"));
 		if (folder != null) {
 			docker.addAll(List.of("--config", folder.toString()));
 		}
-		Output out = this.parent.out();
+
 		Path program = this.parent.environment().program("docker");
 		if (this.print || program == null) {
 			if (token != null && folder != null) {
@@ -71,7 +101,7 @@ final class ContextCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		if (token != null && folder != null) {
-			writeToken(folder, token);
+			new DockerFolder(folder).writeToken(token);
 		}
 		create(program, docker, address);
 		out.print("The context " + this.name + " is the cluster, through the node at " + address + ":");
@@ -79,9 +109,19 @@ final class ContextCommand implements Callable<Integer> {
 		return ExitStatus.SUCCESS;
 	}
 
+	private void createWithCertificate(DockerFolder folder, TlsEndpoint endpoint, String token, Output out) {
+		JsonNode certificate = folder.writeCertificate(this.name, endpoint, token);
+		out.print("The context " + this.name + " is the cluster, through the node at " + endpoint.address() + ":");
+		out.print("  docker --config " + folder.path() + " --context " + this.name + " ps");
+		out.print("Its certificate of " + Json.text(certificate, "name") + " is valid until "
+				+ Json.text(certificate, "expires") + ". Other clients need these variables:");
+		out.printNow("  DOCKER_HOST=tcp://" + endpoint.address().hostAndPort()
+				+ " DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=" + folder.certificates(this.name).toAbsolutePath());
+	}
+
 	/** Fails if docker could not reach the node through the context. */
 	private void requireUsable(NodeAddress address, @Nullable String token) {
-		if (address.isTls() && this.parent.options.cacert == null) {
+		if (address.isTls() && this.parent.options.cacert(this.parent.environment()) == null) {
 			throw new CommandException(ExitStatus.USAGE,
 					"With TLS, a docker context needs the certificates that it trusts: name them with --cacert (Debian "
 							+ "has those of public authorities in /etc/ssl/certs/ca-certificates.crt)");
@@ -98,7 +138,7 @@ final class ContextCommand implements Callable<Integer> {
 	}
 
 	private List<String> command(List<String> docker, String verb, NodeAddress address) {
-		Path cacert = this.parent.options.cacert;
+		Path cacert = this.parent.options.cacert(this.parent.environment());
 		String endpoint = address.isUnix() ? address.toString()
 				: "tcp://" + address.hostAndPort() + ((cacert != null) ? ",ca=" + cacert.toAbsolutePath() : "");
 		List<String> command = new ArrayList<>(docker);
@@ -131,42 +171,6 @@ final class ContextCommand implements Callable<Integer> {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			return "it was interrupted";
-		}
-	}
-
-	/**
-	 * The docker command sends the {@code HttpHeaders} of its {@code config.json} with
-	 * each request. There is no other way to give it a token.
-	 */
-	private static void writeToken(Path folder, String token) {
-		Path file = folder.resolve("config.json");
-		try {
-			Files.createDirectories(folder,
-					PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-			ObjectNode config = Files.exists(file) ? read(file) : JsonNodeFactory.instance.objectNode();
-			ObjectNode headers = (config.path(HEADERS) instanceof ObjectNode existing) ? existing
-					: config.putObject(HEADERS);
-			headers.put("Authorization", "Bearer " + token);
-			Path temporary = Files.createTempFile(folder, "config", ".json",
-					PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-			Files.writeString(temporary, Json.pretty(config));
-			Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED, "The token could not be written to " + file + " (" + ex
-					+ "): name another folder with --docker-config", ex);
-		}
-	}
-
-	private static ObjectNode read(Path file) throws IOException {
-		try {
-			if (Json.read(Files.readAllBytes(file)) instanceof ObjectNode config) {
-				return config;
-			}
-			throw new IOException("it is not a JSON object");
-		}
-		catch (JacksonException ex) {
-			throw new IOException("it is not JSON", ex);
 		}
 	}
 

@@ -92,6 +92,8 @@ public final class DockerModCommand implements Runnable {
 			.addSubcommand(new TokenCommand())
 			.addSubcommand(new LoginCommand())
 			.addSubcommand(new LogoutCommand())
+			.addSubcommand(new ShareCommand())
+			.addSubcommand(new AuthorityCommand())
 			.addSubcommand(new ContextCommand());
 		line.getCommandSpec().addMethodSubcommands();
 		line.setOut(new PrintWriter(this.environment.out(), true, StandardCharsets.UTF_8));
@@ -211,8 +213,9 @@ public final class DockerModCommand implements Runnable {
 		NodeClient client = this.client;
 		if (client == null) {
 			NodeAddress address = this.options.address(this.environment);
-			client = new NodeClient(address, address.dialer(this.options.cacert(this.environment)),
-					this.options.token(this.environment), this.options.closedSocket(this.environment));
+			String token = this.options.token(this.environment);
+			client = new NodeClient(address, address.dialer(this.options.cacert(this.environment), token), token,
+					this.options.closedSocket(this.environment));
 			this.client = client;
 		}
 		return client;

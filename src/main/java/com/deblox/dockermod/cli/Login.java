@@ -62,7 +62,7 @@ record Login(NodeAddress node, @Nullable Path cacert, String token, String renew
 
 	/** Returns a client without a token: the steps of a sign-in need none. */
 	NodeClient client() {
-		return new NodeClient(this.node, this.node.dialer(this.cacert), null);
+		return new NodeClient(this.node, this.node.dialer(this.cacert, this.token), null);
 	}
 
 	/** Sends the renewal to a step of the node. */

@@ -57,7 +57,7 @@ final class LoginFile {
 
 	void write(Login login) {
 		try {
-			PrivateFiles.writeOwn(path(), Json.pretty(login.json()) + "\n");
+			PrivateFiles.replace(path(), Json.pretty(login.json()) + "\n");
 		}
 		catch (IOException ex) {
 			throw unwritable(ex);

@@ -7,14 +7,13 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 import com.deblox.dockermod.docker.Dialer;
+import com.deblox.dockermod.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 record NodeAddress(URI uri) {
 
 	private static final int DEFAULT_PORT = 8080;
+
+	/** A node makes its certificate at the first handshake. */
+	private static final Duration TLS_TIMEOUT = Duration.ofSeconds(10);
 
 	/** Parses an address. The option or variable that has it is for the error message. */
 	static NodeAddress parse(String text, String option) {
@@ -41,7 +43,7 @@ record NodeAddress(URI uri) {
 			// reported below
 		}
 		throw new CommandException(ExitStatus.USAGE,
-				option + " is '" + text + "': use http://host:8080, https://host:8080 or unix:///path");
+				option + " is '" + text + "': use http://host:8080, https://host:2376 or unix:///path");
 	}
 
 	static NodeAddress unix(Path socket) {
@@ -71,32 +73,37 @@ record NodeAddress(URI uri) {
 		return (this.uri.getPort() > 0) ? this.uri.getPort() : DEFAULT_PORT;
 	}
 
+	/** Returns this address with the host of another one. */
+	NodeAddress at(NodeAddress other) {
+		return new NodeAddress(URI.create(this.uri.getScheme() + "://" + other.uri.getHost() + ":" + port()));
+	}
+
 	/** With {@code null}, TLS trusts the same authorities as Java. */
 	Dialer dialer(@Nullable Path cacert) {
+		return dialer(cacert, null);
+	}
+
+	/** Without certificates, TLS trusts Java's authorities, and that of the token. */
+	Dialer dialer(@Nullable Path cacert, @Nullable String token) {
 		if (isUnix()) {
 			return Dialer.unix(this.uri.getPath());
 		}
-		return Dialer.tcp(this.uri.getHost(), port(), isTls() ? sslContext(cacert) : null);
+		return isTls() ? tlsDialer(sslContext(cacert, token)) : Dialer.tcp(this.uri.getHost(), port(), null);
 	}
 
-	private static SSLContext sslContext(@Nullable Path cacert) {
+	Dialer tlsDialer(SSLContext trust) {
+		return Dialer.tls(this.uri.getHost(), port(), trust, TLS_TIMEOUT);
+	}
+
+	private static SSLContext sslContext(@Nullable Path cacert, @Nullable String token) {
 		try {
 			if (cacert == null) {
-				return SSLContext.getDefault();
+				String authority = (token != null) ? SignedTokens.authorityIn(token) : null;
+				return (authority != null) ? ClusterTrust.orPublic(authority) : SSLContext.getDefault();
 			}
-			KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-			trusted.load(null, null);
 			try (InputStream in = Files.newInputStream(cacert)) {
-				int number = 0;
-				for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-					trusted.setCertificateEntry("authority-" + number++, certificate);
-				}
+				return ClusterTrust.of(CertificateFactory.getInstance("X.509").generateCertificates(in));
 			}
-			TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-			factory.init(trusted);
-			SSLContext context = SSLContext.getInstance("TLS");
-			context.init(null, factory.getTrustManagers(), null);
-			return context;
 		}
 		catch (IOException | GeneralSecurityException ex) {
 			throw new CommandException(ExitStatus.USAGE,

@@ -199,9 +199,11 @@ final class NodeClient implements AutoCloseable {
 		if (closed != null) {
 			return closed(closed, ex);
 		}
-		String fix = (ex.getCause() instanceof SSLException)
-				? "if its certificate comes from your own authority, name that with --cacert"
-				: "start it, or name another with --node or " + NodeOptions.NODE;
+		String fix = reason.contains(ClusterTrust.FOREIGN)
+				? "name another node, or ask an administrator for a new token"
+				: (ex.getCause() instanceof SSLException)
+						? "if its certificate comes from your own authority, name that with --cacert ('dockermod authority' prints that of the cluster)"
+						: "start it, or name another with --node or " + NodeOptions.NODE;
 		return new CommandException(ExitStatus.NO_NODE,
 				"No node answers at " + this.address + " (" + reason + "): " + fix, ex);
 	}
@@ -245,6 +247,10 @@ final class NodeClient implements AutoCloseable {
 							+ ((this.token != null) ? " does not know this token: put the right one"
 									: " requires a token: put it")
 							+ " into " + NodeOptions.TOKEN + ", or name a file that contains it with --token-file");
+		}
+		if (message.isEmpty() && response.status() == 400 && this.address.toString().matches("http:.*:2376/?")) {
+			return new CommandException(ExitStatus.USAGE,
+					"The node at " + this.address + " expects TLS: use https://" + this.address.hostAndPort());
 		}
 		if (message.isEmpty() && this.closedSocket != null) {
 			return closed(this.closedSocket, null);

@@ -33,7 +33,7 @@ final class NodeOptions {
 	private static final String LOOPBACK = "http://127.0.0.1:8080";
 
 	@Option(names = "--node", paramLabel = "URL", scope = ScopeType.INHERIT,
-			description = "The node to ask: http://host:8080, https://host:8080 or unix:///path. Default: " + NODE
+			description = "The node to ask: http://host:8080, https://host:2376 or unix:///path. Default: " + NODE
 					+ ", else that of 'dockermod login', else /run/dockermod/docker.sock if this user can open it, else "
 					+ LOOPBACK)
 	private @Nullable String node;
@@ -44,7 +44,7 @@ final class NodeOptions {
 	private @Nullable Path tokenFile;
 
 	@Option(names = "--cacert", paramLabel = "FILE", scope = ScopeType.INHERIT,
-			description = "The certificates (PEM) to trust with https, in place of Java's own")
+			description = "The certificates (PEM) to trust with https, in place of Java's own and of the authority that a personal token names")
 	@Nullable Path cacert;
 
 	NodeAddress address(CliEnvironment environment) {

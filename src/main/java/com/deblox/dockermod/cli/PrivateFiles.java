@@ -1,8 +1,6 @@
 package com.deblox.dockermod.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +27,6 @@ final class PrivateFiles {
 		this.group = find(group);
 	}
 
-	private PrivateFiles() {
-		this.group = null;
-	}
-
 	private static @Nullable GroupPrincipal find(String group) {
 		try {
 			return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByGroupName(group);
@@ -42,9 +36,36 @@ final class PrivateFiles {
 		}
 	}
 
-	/** Writes a file that only this user can read. */
-	static void writeOwn(Path file, String text) throws IOException {
-		new PrivateFiles().write(file, text, OWNER_ONLY);
+	/**
+	 * Writes a file that only its owner can read. It keeps its owner, also if root writes
+	 * it, and a link to it stays a link.
+	 */
+	static void replace(Path file, String text) throws IOException {
+		Path real = Files.exists(file) ? file.toRealPath() : file;
+		Path temporary = temporary(real, text);
+		try {
+			if (Files.exists(real) && !Files.getOwner(real).equals(Files.getOwner(temporary))) {
+				Files.setOwner(temporary, Files.getOwner(real));
+			}
+			Files.move(temporary, real, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+		}
+		finally {
+			Files.deleteIfExists(temporary);
+		}
+	}
+
+	/** Writes a private file beside another one. Its content is on the disk. */
+	private static Path temporary(Path file, String text) throws IOException {
+		Path temporary = Files.createTempFile(file.toAbsolutePath().getParent(), "." + file.getFileName(), "",
+				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+		try {
+			Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+			return temporary;
+		}
+		catch (IOException ex) {
+			Files.deleteIfExists(temporary);
+			throw ex;
+		}
 	}
 
 	void writeSecret(Path file, String text) throws IOException {
@@ -56,14 +77,8 @@ final class PrivateFiles {
 	}
 
 	private void write(Path file, String text, String permissions) throws IOException {
-		Path folder = file.toAbsolutePath().getParent();
-		Path temporary = Files.createTempFile(folder, "." + file.getFileName(), "",
-				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+		Path temporary = temporary(file, text);
 		try {
-			try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-				channel.write(StandardCharsets.UTF_8.encode(text));
-				channel.force(true);
-			}
 			boolean grouped = changeGroup(temporary);
 			boolean forAll = permissions.charAt(6) == 'r';
 			Files.setPosixFilePermissions(temporary,

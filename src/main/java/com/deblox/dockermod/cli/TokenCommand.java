@@ -1,9 +1,14 @@
 package com.deblox.dockermod.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.security.SignedTokens;
+import com.deblox.dockermod.security.TokenText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code dockermod token}, with its subcommands.
  */
 @Command(name = "token", synopsisSubcommandLabel = "COMMAND",
-		description = "Issues, lists and revokes the tokens of people. Only administrators may do that.")
+		description = "Issues, lists and revokes the tokens of people, which only administrators may do. A program renews its own token.")
 final class TokenCommand implements Runnable {
 
 	@ParentCommand
@@ -32,19 +37,29 @@ final class TokenCommand implements Runnable {
 
 	@Command(description = "Issues a token to a person or a program, and prints it. Every node accepts it at once. The "
 			+ "cluster does not store it, so it cannot be shown again.")
-	int create(
-			@Parameters(paramLabel = "NAME",
-					description = "The name of the person or program: letters, digits, '.', '_' and '-'") String name,
+	int create(@Parameters(paramLabel = "NAME",
+			description = "The name of the person or program: letters, digits, '.', '_', '-', '+' and '@'") String name,
 			@Option(names = "--role", paramLabel = "ROLE", defaultValue = "user", completionCandidates = Roles.class,
 					description = "admin, user or viewer (default: user)") String role,
 			@Option(names = "--group", paramLabel = "GROUP",
 					description = "A group of the person; can be repeated") @Nullable List<String> groups,
+			@Option(names = "--default-group", paramLabel = "GROUP",
+					description = "A group of the user that owns what the user creates") @Nullable String defaultGroup,
+			@Option(names = "--renewable",
+					description = "Let the holder renew the token with 'dockermod token renew', until you revoke it") boolean renewable,
 			@Option(names = "--days", paramLabel = "DAYS", defaultValue = "30",
 					description = "The time for which the token is valid, at most 90 (default: 30)") int days) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", name).put("role", role).put("days", days);
 		ArrayNode list = body.putArray("groups");
 		if (groups != null) {
 			groups.forEach(list::add);
+		}
+		// an older node refuses fields that it does not know
+		if (defaultGroup != null) {
+			body.put("defaultGroup", defaultGroup);
+		}
+		if (renewable) {
+			body.put("renewable", true);
 		}
 		JsonNode token = this.parent.node().exchange("POST", DockerPath.of("cluster", "tokens"), body);
 		this.parent.out().printNow(token.path("token").asString(""));
@@ -67,8 +82,12 @@ final class TokenCommand implements Runnable {
 		Table table = new Table("ID", "NAME", "ROLE", "GROUPS", "ISSUED", "EXPIRES", "STATE");
 		for (JsonNode token : response.path("tokens")) {
 			List<String> groups = new ArrayList<>();
-			token.path("groups").forEach((group) -> groups.add(group.asString("")));
-			table.row(token.path("id").asString(""), token.path("name").asString(""), token.path("role").asString(""),
+			token.path("groups")
+				.forEach((group) -> groups
+					.add(group.asString("") + (group.equals(token.path("defaultGroup")) ? " (default)" : "")));
+			String role = token.path("role").asString("")
+					+ (token.has("project") ? " of " + Json.text(token, "project") : "");
+			table.row(token.path("id").asString(""), token.path("name").asString(""), role,
 					groups.isEmpty() ? "-" : String.join(",", groups), token.path("issued").asString(""),
 					token.path("expires").asString(""), token.path("revoked").asBoolean() ? "revoked" : "valid");
 		}
@@ -87,6 +106,56 @@ final class TokenCommand implements Runnable {
 			.printNow(token.contains(":") ? token + " is revoked."
 					: "All tokens that " + token + " got so far are revoked, of which " + revoked + " were known.");
 		return ExitStatus.SUCCESS;
+	}
+
+	@Command(description = "Gets a new token for your renewable one, and writes it into the token's file. If the token "
+			+ "comes from " + NodeOptions.TOKEN + ", this command prints the new one.")
+	int renew(@Option(names = "--context", paramLabel = "NAME",
+			description = "Also renew this docker context, as 'dockermod context' does") @Nullable String context,
+			@Option(names = "--docker-config", paramLabel = "FOLDER",
+					description = "The folder of that context (default: ~/.dockermod)") @Nullable Path folder) {
+		if (context != null) {
+			ContextCommand.checkName(context);
+		}
+		else if (folder != null) {
+			throw new CommandException(ExitStatus.USAGE, "--docker-config needs a context: name it with --context");
+		}
+		String old = this.parent.options.token(this.parent.environment());
+		if (old == null || this.parent.node().address().isUnix()) {
+			throw new CommandException(ExitStatus.USAGE, "A renewal needs the token, and a node's port: use "
+					+ "--token-file FILE and --node https://host:2376");
+		}
+		JsonNode renewed = this.parent.node().post(DockerPath.of("cluster", "me", "renew"));
+		String token = renewed.path("token").asString("");
+		if (SignedTokens.idIn(token) == null) {
+			throw this.parent.node().notDockerMod(null);
+		}
+		keep(old, token);
+		this.parent.err()
+			.printNow("This token of " + Json.text(renewed, "name") + " is now valid until "
+					+ Json.text(renewed, "expires") + ".");
+		return (context != null) ? new ContextCommand(this.parent, context, folder).create(token, this.parent.err())
+				: ExitStatus.SUCCESS;
+	}
+
+	/** Comments stay in the file, and so does the beginning of a header. */
+	private void keep(String old, String token) {
+		Path file = this.parent.options.tokenFile(this.parent.environment());
+		if (file == null) {
+			this.parent.out().printNow(token);
+			return;
+		}
+		try {
+			String text = Files.isRegularFile(file) ? TokenText.read(file) : "";
+			if (!text.contains(old)) {
+				throw new IOException("it is no regular file, or has changed meanwhile");
+			}
+			PrivateFiles.replace(file, text.replace(old, token));
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The new token could not be written to " + file + " (" + ex
+					+ "). The old one is still valid: name a file in a folder that this user can write to", ex);
+		}
 	}
 
 	/**

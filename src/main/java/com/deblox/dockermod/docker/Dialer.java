@@ -38,6 +38,18 @@ public interface Dialer {
 	}
 
 	/**
+	 * Creates a dialer for a TCP port with TLS.
+	 * @param host the host
+	 * @param port the port
+	 * @param tls the certificates
+	 * @param timeout the longest time to connect, and again for the handshake
+	 * @return the dialer
+	 */
+	static Dialer tls(String host, int port, SSLContext tls, Duration timeout) {
+		return () -> SocketConnection.tls(new InetSocketAddress(host, port), tls, timeout);
+	}
+
+	/**
 	 * Creates a dialer for a unix socket.
 	 * @param path the path of the socket
 	 * @return the dialer

@@ -41,6 +41,7 @@ final class Diagnosis {
 			diagnosis.clock(answer);
 			diagnosis.users(answer.report());
 			diagnosis.access(answer.report());
+			diagnosis.tls(answer.report());
 			diagnosis.overlays(answer.report());
 			diagnosis.provider(answer.report());
 		});
@@ -113,6 +114,13 @@ final class Diagnosis {
 			.forEach((program, fix) -> warning("access", node.node(),
 					"On " + node.node() + ", " + program + " can use the node without a token",
 					"That gives root access to every host of the cluster.", "on " + node.node() + ": " + fix));
+	}
+
+	private void tls(NodeReport node) {
+		if (!node.tls().isEmpty()) {
+			warning("tls", node.node(), node.node() + " " + node.tls(), PortCheck.WITHOUT_TLS,
+					"on " + node.node() + ": " + PortCheck.OTHER_TLS_PORT + ", and restart the node");
+		}
 	}
 
 	private void overlays(NodeReport node) {

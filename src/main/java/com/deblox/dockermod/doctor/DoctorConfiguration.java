@@ -15,6 +15,7 @@ import com.deblox.dockermod.linux.ControlGroups;
 import com.deblox.dockermod.oidc.ProviderCheck;
 import com.deblox.dockermod.overlay.OverlayCheck;
 import com.deblox.dockermod.security.LocalCallers;
+import com.deblox.dockermod.security.TlsPort;
 import com.deblox.dockermod.templates.Templates;
 import com.deblox.dockermod.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
@@ -42,10 +43,10 @@ class DoctorConfiguration {
 
 	@Bean
 	SelfCheck.Rights hostRights(IssuedTokens tokens, DockerEngine daemon, LocalCallers callers, DockerUsers users,
-			ControlGroups groups, ObjectProvider<ProviderCheck> provider) {
+			ControlGroups groups, ObjectProvider<ProviderCheck> provider, TlsPort tls) {
 		ProviderCheck check = provider.getIfAvailable();
 		return new SelfCheck.Rights(new SharedRoot(tokens, daemon), new OpenAccess(callers, users, groups, daemon),
-				(check != null) ? check::examine : Map::of);
+				(check != null) ? check::examine : Map::of, tls::problem);
 	}
 
 	@Bean(initMethod = "open")

@@ -36,10 +36,11 @@ import org.jspecify.annotations.Nullable;
  * @param overlays the problems of networks that span hosts, each with its remedy after
  * the last colon
  * @param signIn the result of its {@link ProviderCheck}; empty without a provider
+ * @param tls why its port with TLS is closed against its settings
  */
 record NodeReport(String node, String member, String version, String engineId, String conflict, Instant clock,
 		Duration busy, Map<String, String> templates, List<String> unreadable, Map<String, String> unreachable,
-		boolean sharesRoot, Map<String, String> openTo, List<String> overlays, Map<String, String> signIn) {
+		boolean sharesRoot, Map<String, String> openTo, List<String> overlays, Map<String, String> signIn, String tls) {
 
 	/**
 	 * Serializes a report.
@@ -55,7 +56,7 @@ record NodeReport(String node, String member, String version, String engineId, S
 					CompactFields.list(reader, "unreadable"), CompactFields.map(reader, "unreachable"),
 					reader.readBoolean("sharesRoot"), CompactFields.mapIfThere(reader, "openTo"),
 					CompactFields.isThere(reader, "overlays") ? CompactFields.list(reader, "overlays") : List.of(),
-					CompactFields.mapIfThere(reader, "signIn"));
+					CompactFields.mapIfThere(reader, "signIn"), CompactFields.textIfThere(reader, "tls"));
 		}
 
 		@Override
@@ -74,6 +75,7 @@ record NodeReport(String node, String member, String version, String engineId, S
 			CompactFields.map(writer, "openTo", nodeReport.openTo());
 			CompactFields.list(writer, "overlays", nodeReport.overlays());
 			CompactFields.map(writer, "signIn", nodeReport.signIn());
+			writer.writeString("tls", nodeReport.tls());
 		}
 
 		@Override

@@ -18,6 +18,10 @@ import com.deblox.dockermod.engine.PortProbe;
  */
 final class PortCheck {
 
+	static final String WITHOUT_TLS = "Callers get no TLS and no client certificates from this node.";
+
+	static final String OTHER_TLS_PORT = "set dockermod.tls.port to a free port, or to 0 for none";
+
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
 	private static final String LOOPBACK = "127.0.0.1";
@@ -51,7 +55,20 @@ final class PortCheck {
 		if (!ours && PortProbe.failure(address + ":" + memberPort).isEmpty()) {
 			findings.add(taken("the port for other nodes", address, memberPort));
 		}
+		// a node that runs reports this itself
+		if (!ours) {
+			findings.addAll(tls(settings));
+		}
 		return findings;
+	}
+
+	private static List<Finding> tls(LocalSettings settings) {
+		String port = settings.get("dockermod.tls.port", settings.isLoopback() ? "0" : "2376");
+		String address = settings.served() + ":" + port;
+		return (port.equals("0") || !PortProbe.failure(address).isEmpty()) ? List.of()
+				: List.of(Finding.warning("tls", "",
+						"Another program listens at " + address + ", which is the port for TLS", WITHOUT_TLS,
+						"ss -ltnp 'sport = :" + port + "' tells what it is; " + OTHER_TLS_PORT));
 	}
 
 	private static Finding taken(String setting, String address, String port) {

@@ -77,7 +77,8 @@ final class SelfCheck {
 		return new NodeReport(this.nodes.self().value(), member.getHost() + ":" + member.getPort(), this.version,
 				(engine != null) ? engine.id() : "", conflict(), this.clock.instant(),
 				Duration.ofNanos(System.nanoTime() - start), digests.byName(), digests.unreadable(), unreachable,
-				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlays.join(), provider);
+				this.rights.sharesRoot().getAsBoolean(), this.rights.openTo().get(), overlays.join(), provider,
+				this.rights.tls().get());
 	}
 
 	private Map<String, String> others() {
@@ -106,9 +107,10 @@ final class SelfCheck {
 	 * @param sharesRoot whether root in the containers of users is root on this host
 	 * @param openTo the programs that can use this node without Docker's rights
 	 * @param signIn examines the company's provider
+	 * @param tls why callers cannot use TLS, or an empty text
 	 */
 	record Rights(BooleanSupplier sharesRoot, Supplier<Map<String, String>> openTo,
-			Supplier<Map<String, String>> signIn) {
+			Supplier<Map<String, String>> signIn, Supplier<String> tls) {
 	}
 
 }

@@ -49,7 +49,7 @@ public record TakenPorts(Set<Integer> ofNode) implements EngineFilter {
 	public static TakenPorts of(Environment environment) {
 		Set<Integer> ports = Stream
 			.concat(ALWAYS.stream(),
-					Stream.of("server.port", "management.server.port", MEMBERS)
+					Stream.of("server.port", "management.server.port", "dockermod.tls.port", MEMBERS)
 						.map((name) -> environment.getProperty(name, Integer.class, 0)))
 			.collect(Collectors.toCollection(HashSet::new));
 		// the streams between nodes use the port below that of the members

@@ -58,7 +58,9 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 	@Override
 	public Authentication authenticate(Authentication presented) {
 		if (presented.getCredentials() instanceof X509Certificate[] chain) {
-			return CurrentCaller.authentication(this.certificates.authenticate(chain));
+			SignedToken person = this.certificates.personOf(chain[0]);
+			return (person != null) ? authenticate(person)
+					: CurrentCaller.authentication(this.certificates.authenticate(chain));
 		}
 		if (presented.getCredentials() instanceof PageCredentials halves) {
 			return authenticate(halves);

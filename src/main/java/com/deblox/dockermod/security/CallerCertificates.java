@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -29,10 +30,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.BadCredentialsException;
 
 /**
- * The certificates that replace a token. A certificate counts if an authority in the
- * configured file has signed it, and if it is for clients and not for servers. So the
- * certificate of a node never counts, even from the same authority. The file is read
- * again when it changes. Thread-safe.
+ * The certificates that replace a token. One from the cluster's own authority means a
+ * person. Another one means an administrator, if an authority in the configured file has
+ * signed it, and if it is for clients and not for servers. So the certificate of a node
+ * never counts, even from the same authority. The file is read again when it changes.
+ * Thread-safe.
  */
 final class CallerCertificates {
 
@@ -40,17 +42,14 @@ final class CallerCertificates {
 
 	private static final String ALLOWED = "PEM certificates of authorities that sign for callers only";
 
-	/** The extended key usage {@code clientAuth}. */
-	private static final String FOR_CLIENTS = "1.3.6.1.5.5.7.3.2";
-
-	/** The extended key usage {@code serverAuth}. */
-	private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
-
 	private static final int MAX_NAME = 256;
 
 	private final @Nullable Supplier<X509TrustManager> authorities;
 
-	CallerCertificates(@Nullable Path file, Clock clock) {
+	private final ClusterSecret secret;
+
+	CallerCertificates(@Nullable Path file, ClusterSecret secret, Clock clock) {
+		this.secret = secret;
 		this.authorities = (file != null)
 				? new WatchedFile<>(SecurityProperties.CLIENT_CA, file, ALLOWED, CallerCertificates::read, clock)::get
 				: null;
@@ -89,23 +88,51 @@ final class CallerCertificates {
 	}
 
 	/**
-	 * Returns the authorities whose certificates count, or {@code null} if only tokens
-	 * count.
+	 * Returns the authorities of administrators, or {@code null} if there are none.
 	 */
 	@Nullable Supplier<X509TrustManager> authorities() {
 		return this.authorities;
+	}
+
+	/** Returns the certificates of all authorities that count, also of the own ones. */
+	X509Certificate[] allAuthorities() {
+		return Stream
+			.concat(this.secret.authorities().stream().map(ClusterAuthority::certificate),
+					Stream.ofNullable(this.authorities).flatMap((file) -> Stream.of(file.get().getAcceptedIssuers())))
+			.toArray(X509Certificate[]::new);
 	}
 
 	/**
 	 * Returns the certificate that the caller sent, and those between it and an
 	 * authority. TLS has proved that the caller has the key.
 	 * @param request the request
-	 * @return the certificates, or {@code null} if there are none, or if only tokens
-	 * count
+	 * @return the certificates, or {@code null} if there are none that can count
 	 */
 	X509Certificate @Nullable [] of(HttpServletRequest request) {
-		return (this.authorities != null && request.getAttribute(ATTRIBUTE) instanceof X509Certificate[] chain
-				&& chain.length > 0) ? chain : null;
+		X509Certificate[] chain = sentWith(request);
+		return (chain != null && (this.authorities != null || ClusterAuthority.isNamedIn(chain[0]))) ? chain : null;
+	}
+
+	static X509Certificate @Nullable [] sentWith(HttpServletRequest request) {
+		return (request.getAttribute(ATTRIBUTE) instanceof X509Certificate[] chain && chain.length > 0) ? chain : null;
+	}
+
+	/**
+	 * Returns what the certificate of a person says. It may have expired, or be revoked.
+	 * @param certificate a certificate
+	 * @return the contents, or {@code null} if it comes from no cluster's authority
+	 * @throws BadCredentialsException if it does not count in this cluster
+	 */
+	@Nullable SignedToken personOf(X509Certificate certificate) {
+		if (!ClusterAuthority.isNamedIn(certificate)) {
+			return null;
+		}
+		SignedToken person = (this.secret.authorityOf(certificate) != null) ? PersonalCertificates.read(certificate)
+				: null;
+		if (person == null) {
+			throw wrong(certificate, "is not that of a person in this cluster, or the cluster has a new secret");
+		}
+		return person;
 	}
 
 	/**
@@ -115,6 +142,10 @@ final class CallerCertificates {
 	 * expired
 	 */
 	BooleanSupplier unchanged(X509Certificate certificate) {
+		if (ClusterAuthority.isNamedIn(certificate)) {
+			// its token can be revoked at any time
+			return () -> false;
+		}
 		Supplier<X509TrustManager> authorities = Objects.requireNonNull(this.authorities);
 		X509TrustManager now = authorities.get();
 		return () -> authorities.get().equals(now) && certificate.getNotAfter().toInstant().isAfter(Instant.now());
@@ -131,7 +162,8 @@ final class CallerCertificates {
 		try {
 			certificate.checkValidity();
 			List<String> uses = certificate.getExtendedKeyUsage();
-			if (uses == null || !uses.contains(FOR_CLIENTS) || uses.contains(FOR_SERVERS)) {
+			if (uses == null || !uses.contains(ClusterAuthority.FOR_CLIENTS)
+					|| uses.contains(ClusterAuthority.FOR_SERVERS)) {
 				throw wrong(certificate, "is not for clients only (extended key usage clientAuth, without serverAuth)");
 			}
 			Objects.requireNonNull(this.authorities).get().checkClientTrusted(chain, "UNKNOWN");

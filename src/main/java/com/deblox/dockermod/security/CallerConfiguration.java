@@ -1,8 +1,12 @@
 package com.deblox.dockermod.security;
 
 import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.docker.DockerUsers;
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.linux.ControlGroups;
 import com.deblox.dockermod.web.UnixSocket;
 import jakarta.servlet.DispatcherType;
@@ -12,6 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -41,8 +46,21 @@ import org.springframework.util.function.SingletonSupplier;
 class CallerConfiguration {
 
 	@Bean
-	CallerCertificates callerCertificates(SecurityProperties properties, Clock clock) {
-		return new CallerCertificates(properties.clientCa(), clock);
+	CallerCertificates callerCertificates(SecurityProperties properties, ClusterSecret secret, Clock clock) {
+		return new CallerCertificates(properties.clientCa(), secret, clock);
+	}
+
+	@Bean
+	TlsPort tlsPort(TlsProperties properties, ServerProperties server, ClusterSecret secret,
+			CallerCertificates certificates, UnauthenticatedConnections connections, ObjectProvider<NodeName> self,
+			ObjectProvider<DaemonMonitor> daemon, Clock clock) {
+		List<String> names = Stream.concat(properties.names().stream(), self.stream().map(NodeName::value)).toList();
+		NodeCertificate certificate = new NodeCertificate(secret, new NodeNames(server.getAddress(), names),
+				new CallerTls.AnyCertificate(certificates::allAuthorities), clock);
+		TlsPort port = new TlsPort(server.getAddress(), TlsPort.wanted(properties, server, secret.isSet()), certificate,
+				connections);
+		daemon.ifAvailable((monitor) -> monitor.addListener(port));
+		return port;
 	}
 
 	@Bean
@@ -129,14 +147,16 @@ class CallerConfiguration {
 	}
 
 	/**
-	 * Everybody may read the answer at {@code /}, the health of the node, and the web
-	 * page, which holds no data.
+	 * Everybody may read the answer at {@code /}, the health of the node, the certificate
+	 * of the authority, and the web page, which holds no data.
 	 */
 	private static RequestMatcher openPaths() {
 		RequestMatcher page = PathPatternRequestMatcher.pathPattern("/");
+		RequestMatcher authority = PathPatternRequestMatcher.pathPattern("/cluster/{file:authority|authority\\.pem}");
 		RequestMatcher health = PathPatternRequestMatcher.pathPattern("/actuator/health/**");
 		return (request) -> (request.getMethod().equals("GET") || request.getMethod().equals("HEAD"))
-				&& (page.matches(request) || health.matches(request) || PageCredentials.areNotNeeded(request));
+				&& (page.matches(request) || health.matches(request) || authority.matches(request)
+						|| PageCredentials.areNotNeeded(request));
 	}
 
 	private static AuthorizationManager<HttpServletRequest> authorization(RequestMatcher openPaths) {

@@ -43,14 +43,17 @@ public final class CallerConnector extends ConnectorProtocol {
 
 	/** Reports each accepted connection before anything is read from it. */
 	void report(UnauthenticatedConnections connections) {
-		((Endpoint) getEndpoint()).unauthenticated = connections;
+		((Endpoint) getEndpoint()).report(connections);
 	}
 
-	private static final class Endpoint extends NioEndpoint {
+	/** Reports each accepted connection before anything is read from it. */
+	static class ReportingEndpoint extends NioEndpoint {
 
 		private volatile @Nullable UnauthenticatedConnections unauthenticated;
 
-		private volatile @Nullable Supplier<X509TrustManager> authorities;
+		void report(UnauthenticatedConnections connections) {
+			this.unauthenticated = connections;
+		}
 
 		@Override
 		protected boolean setSocketOptions(SocketChannel socket) {
@@ -67,6 +70,12 @@ public final class CallerConnector extends ConnectorProtocol {
 			}
 			return super.setSocketOptions(socket);
 		}
+
+	}
+
+	private static final class Endpoint extends ReportingEndpoint {
+
+		private volatile @Nullable Supplier<X509TrustManager> authorities;
 
 		/** Runs at the start, and when Spring has read a changed key. */
 		@Override

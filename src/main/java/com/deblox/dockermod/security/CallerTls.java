@@ -23,7 +23,7 @@ final class CallerTls extends JSSEUtil {
 
 	private CallerTls(SSLHostConfigCertificate certificate, Supplier<X509TrustManager> authorities) {
 		super(certificate, false);
-		this.managers = new TrustManager[] { new AnyCertificate(authorities) };
+		this.managers = new TrustManager[] { new AnyCertificate(() -> authorities.get().getAcceptedIssuers()) };
 	}
 
 	/** Creates the context with which Tomcat serves the node's certificate. */
@@ -47,7 +47,7 @@ final class CallerTls extends JSSEUtil {
 	 *
 	 * @param authorities those that count
 	 */
-	private record AnyCertificate(Supplier<X509TrustManager> authorities) implements X509TrustManager {
+	record AnyCertificate(Supplier<X509Certificate[]> authorities) implements X509TrustManager {
 
 		@Override
 		public void checkClientTrusted(X509Certificate[] chain, String type) {
@@ -60,7 +60,7 @@ final class CallerTls extends JSSEUtil {
 
 		@Override
 		public X509Certificate[] getAcceptedIssuers() {
-			return this.authorities.get().getAcceptedIssuers();
+			return this.authorities.get();
 		}
 
 	}

@@ -12,6 +12,7 @@ import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,11 @@ public final class ClusterAuthority {
 	static final int URI_NAME = 6;
 
 	static final int IP_ADDRESS = 7;
+
+	/** A certificate begins this much earlier, since clocks differ. */
+	static final Duration CLOCKS = Duration.ofDays(1);
+
+	private static final String NAME = "DockerMod cluster ";
 
 	private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.id("1.2.840.10045.4.3.2"));
 
@@ -72,7 +78,7 @@ public final class ClusterAuthority {
 	ClusterAuthority(byte[] seed) {
 		this.keys = DerivedKey.of(seed);
 		this.fingerprint = fingerprint(this.keys.getPublic());
-		this.name = name("DockerMod cluster " + HexFormat.of().formatHex(keyId(this.keys.getPublic()), 0, 6));
+		this.name = name(NAME + HexFormat.of().formatHex(keyId(this.keys.getPublic()), 0, 6));
 		this.certificate = vouchFor(this);
 	}
 
@@ -106,6 +112,15 @@ public final class ClusterAuthority {
 
 	public X509Certificate certificate() {
 		return this.certificate;
+	}
+
+	/**
+	 * Whether a certificate claims to come from the authority of a cluster.
+	 * @param certificate the certificate
+	 * @return whether its issuer has the name of one
+	 */
+	public static boolean isNamedIn(X509Certificate certificate) {
+		return certificate.getIssuerX500Principal().getName().startsWith("CN=" + NAME);
 	}
 
 	/** Whether this authority has signed a certificate. Java remembers the answer. */

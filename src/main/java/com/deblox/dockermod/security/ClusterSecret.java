@@ -3,6 +3,7 @@ package com.deblox.dockermod.security;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -136,6 +137,11 @@ public final class ClusterSecret {
 	 */
 	public List<ClusterAuthority> authorities() {
 		return this.set ? this.keys.get().stream().map((each) -> each.authority().get()).toList() : List.of();
+	}
+
+	/** Returns the authority that has signed a certificate, or {@code null}. */
+	@Nullable ClusterAuthority authorityOf(X509Certificate certificate) {
+		return authorities().stream().filter((each) -> each.hasSigned(certificate)).findFirst().orElse(null);
 	}
 
 	/** The keys of each secret, first those that this node signs with. */

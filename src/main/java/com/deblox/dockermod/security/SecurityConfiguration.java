@@ -13,7 +13,8 @@ import org.springframework.core.env.Environment;
  * The beans for the secret of the cluster, and the check of the settings.
  */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({ SecurityProperties.class, MetricsProperties.class, PageProperties.class })
+@EnableConfigurationProperties({ SecurityProperties.class, MetricsProperties.class, PageProperties.class,
+		TlsProperties.class })
 class SecurityConfiguration {
 
 	@Bean
@@ -31,6 +32,11 @@ class SecurityConfiguration {
 	@Bean
 	SignedTokens signedTokens(ClusterSecret secret) {
 		return new SignedTokens(secret, Clock.systemUTC());
+	}
+
+	@Bean
+	PersonalCertificates personalCertificates(ClusterSecret secret, SignedTokens tokens) {
+		return new PersonalCertificates(secret, tokens);
 	}
 
 	@Bean

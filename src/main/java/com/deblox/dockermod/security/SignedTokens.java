@@ -143,11 +143,24 @@ public final class SignedTokens {
 	 * @return the authority's fingerprint, or {@code null} if the token names none
 	 */
 	public static @Nullable String authorityIn(String token) {
+		return claimIn(token, AUTHORITY);
+	}
+
+	/**
+	 * Reads the id of a token, without a check.
+	 * @param token the caller's own token
+	 * @return the id, or {@code null} if it is no personal token of a cluster
+	 */
+	public static @Nullable String idIn(String token) {
+		return ISSUER.equals(claimIn(token, "iss")) ? claimIn(token, "jti") : null;
+	}
+
+	private static @Nullable String claimIn(String token, String claim) {
 		if (!isJwt(token.getBytes(StandardCharsets.UTF_8))) {
 			return null;
 		}
 		try {
-			return SignedJWT.parse(token).getJWTClaimsSet().getStringClaim(AUTHORITY);
+			return SignedJWT.parse(token).getJWTClaimsSet().getStringClaim(claim);
 		}
 		catch (ParseException ex) {
 			return null;

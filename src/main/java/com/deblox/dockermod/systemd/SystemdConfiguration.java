@@ -68,7 +68,11 @@ class SystemdConfiguration {
 		if (context instanceof WebServerApplicationContext web
 				&& web.getWebServer() instanceof TomcatWebServer server) {
 			Connector[] connectors = server.getTomcat().getService().findConnectors();
-			Arrays.stream(connectors).map(HttpProbe::of).forEach(probes::add);
+			// a probe of port 2376 would make a certificate that nobody may need
+			Arrays.stream(connectors)
+				.filter((connector) -> !connector.getSecure() || connector.getLocalPort() == server.getPort())
+				.map(HttpProbe::of)
+				.forEach(probes::add);
 		}
 		probes.add(() -> probeMember(hazelcast));
 		return probes;

@@ -177,6 +177,15 @@ public final class IssuedTokens implements TokenRegister {
 		return this.records.all().size();
 	}
 
+	/** Counts the records, also those that stay for a while after their token. */
+	long sharesOf(String name) {
+		return this.records.values()
+			.stream()
+			.filter((record) -> record.token().caller().share() != null && record.token().caller().name().equals(name)
+					&& !isOver(record))
+			.count();
+	}
+
 	/** A revocation of a name also covers the tokens of its own second. */
 	Instant nextIssue(String name) {
 		TokenRecord all = this.revoked.get(name);

@@ -32,7 +32,6 @@ import org.springframework.web.bind.annotation.ValueConstants;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
-
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -140,7 +139,7 @@ class OpenApiTests extends ServedApi {
 
 	@Test
 	void descriptionHasTheValuesOfEnums() {
-		assertThat(words("Role")).containsExactly("admin", "user", "viewer");
+		assertThat(words("Role")).containsExactly("admin", "user", "viewer", "reader");
 		assertThat(words("EventKind")).isEqualTo(Stream.of(EventKind.values()).map(EventKind::label).toList());
 		for (String state : words("ContainerState")) {
 			assertThat(get("/cluster/containers?state=" + state).statusCode()).as(state).isEqualTo(200);
@@ -165,7 +164,8 @@ class OpenApiTests extends ServedApi {
 			"/cluster/templates, Templates", "/cluster/templates/test, Template", "/cluster/templates/none, Error",
 			"/cluster/problems, Problems", "/cluster/problems?id=web, Error", "/cluster/problems?limit=-1, Error",
 			"/cluster/containers, ContainerPage", "/cluster/containers?limit=-1, Error",
-			"/cluster/doctor, ClusterCheckup", "/cluster/me, Caller", "/cluster/tokens, Tokens", "/nowhere, Error" })
+			"/cluster/doctor, ClusterCheckup", "/cluster/me, Caller", "/cluster/tokens, Tokens",
+			"/cluster/shares, Tokens", "/cluster/authority, Authority", "/nowhere, Error" })
 	void responsesMatchTheirSchemas(String path, String schema) {
 		this.containers.put("c1", new ContainerEntry("c1", new NodeName("node1"), List.of("web"), "nginx", "running",
 				"healthy", 0, 1, Map.of("dockermod.owner", "me"), 10, List.of(), List.of()));

@@ -42,6 +42,7 @@ import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.routing.RoutingFixtures;
 import com.deblox.dockermod.security.CurrentCaller;
+import com.deblox.dockermod.security.PersonalCertificates;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.security.SecurityFixtures;
 import com.deblox.dockermod.streams.StreamBeans;
@@ -229,6 +230,11 @@ abstract class ServedApi {
 		@Bean
 		IssuedTokens tokens(TestNode node) {
 			return TokenFixtures.on(node.hazelcast, SecurityFixtures.signedTokens());
+		}
+
+		@Bean
+		PersonalCertificates certificates() {
+			return SecurityFixtures.personalCertificates();
 		}
 
 		@Bean

@@ -40,6 +40,9 @@ class TokensApiTests extends ServedApi {
 			{}                                  | The name is "": use letters
 			{"name": "a", "admin": true}        | The field "admin" is unknown: use name, role, groups, days
 			{"name": "a", "role": "root"}       | The field "role" is "root": use admin, user, viewer
+			{"name": "a", "role": "reader"}     | makes a reader
+			{"name": "a", "renewable": "yes"}   | The field "renewable" is "yes": use true or false
+			{"name": "a", "role": "admin", "defaultGroup": "dev"} | only a user has a default group
 			{"name": 1}                         | The field "name" is 1: use a string
 			{"name": "a", "days": "9"}          | The field "days" is "9": use a whole number
 			{"name": "a", "days": 99999999999}  | use 1 to 90

@@ -47,8 +47,8 @@ class DockerModCommandTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backup", "restore", "drain", "undrain",
-			"register", "unregister", "context", "completion", "help", "manual", "version", "cluster create",
-			"cluster invite", "cluster join", "cluster leave" })
+			"register", "unregister", "context", "share", "authority", "token renew", "completion", "help", "manual",
+			"version", "cluster create", "cluster invite", "cluster join", "cluster leave" })
 	void helpDescribesOptionsAndExitStatus(String command) {
 		CommandResult result = CommandResult.at(this.node, (command + " --help").split(" ", -1));
 		assertThat(result.status()).isZero();
@@ -172,7 +172,7 @@ class DockerModCommandTests {
 	void runWhenNodeAddressIsInvalidFails(String address) {
 		CommandResult result = CommandResult.at(this.node, "nodes", "--node", address);
 		assertThat(result.status()).isEqualTo(2);
-		assertThat(result.err()).contains("'" + address + "'", "http://host:8080, https://host:8080 or unix:///path");
+		assertThat(result.err()).contains("'" + address + "'", "http://host:8080, https://host:2376 or unix:///path");
 	}
 
 	@Test

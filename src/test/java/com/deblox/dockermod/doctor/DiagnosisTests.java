@@ -28,7 +28,7 @@ class DiagnosisTests {
 
 	private static NodeReport well(String node) {
 		return new NodeReport(node, "10.0.0.1:5701", "2.0.0", "engine-of-" + node, "", NOW, Duration.ZERO,
-				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of());
+				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "");
 	}
 
 	private static Answer answer(NodeReport nodeReport) {
@@ -54,7 +54,8 @@ class DiagnosisTests {
 	void ofWhenANodeCannotUseItsProviderSaysWhy() {
 		NodeReport cut = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of("issuer",
-						"https://login.invalid", "problem", "the provider cannot be reached", "remedy", "check it"));
+						"https://login.invalid", "problem", "the provider cannot be reached", "remedy", "check it"),
+				"");
 		assertThat(of(answer(well("node1")), answer(cut))).extracting(Finding::what)
 			.containsExactly("On node2, the provider cannot be reached",
 					"The nodes have different providers for the sign-in: https://login.invalid on node2; none on node1");
@@ -97,31 +98,42 @@ class DiagnosisTests {
 	void diagnoseWhenNameOrEngineIsSharedFindsErrorWithFix() {
 		NodeReport name = new NodeReport("node1", "10.0.0.2:5701", "2.0.0", "e",
 				"This node does not serve: its name, node1, is …", NOW, Duration.ZERO, Map.of("test", "abc"), List.of(),
-				Map.of(), false, Map.of(), List.of(), Map.of());
+				Map.of(), false, Map.of(), List.of(), Map.of(), "");
 		Finding twice = only(of(answer(well("node1")), answer(name)));
 		assertThat(twice.check()).isEqualTo("identity");
 		assertThat(twice.what()).startsWith("At 10.0.0.2:5701: This node does not serve: its name");
 		assertThat(twice.fix()).contains("dockermod.node.name");
 		NodeReport engine = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e",
 				"This node does not serve: its Docker engine (id e) is that of node1", NOW, Duration.ZERO,
-				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of());
+				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "");
 		assertThat(only(of(answer(well("node1")), answer(engine))).fix()).contains("rm /var/lib/docker/engine-id");
 	}
 
 	@Test
 	void diagnoseWhenUsersShareRootFindsWarning() {
 		NodeReport shared = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
-				Map.of("test", "abc"), List.of(), Map.of(), true, Map.of(), List.of(), Map.of());
+				Map.of("test", "abc"), List.of(), Map.of(), true, Map.of(), List.of(), Map.of(), "");
 		Finding finding = only(of(answer(well("node1")), answer(shared)));
 		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
 		assertThat(finding.fix()).contains("node2", "userns-remap");
 	}
 
 	@Test
+	void diagnoseWhenPortForTlsIsTakenFindsWarning() {
+		NodeReport closed = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
+				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
+				"cannot open port 2376");
+		Finding finding = only(of(answer(well("node1")), answer(closed)));
+		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+		assertThat(finding.what()).isEqualTo("node2 cannot open port 2376");
+		assertThat(finding.fix()).startsWith("on node2: set dockermod.tls.port");
+	}
+
+	@Test
 	void diagnoseWhenNodeIsOpenToAProgramFindsWarning() {
 		NodeReport open = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of("every user", "chmod o-rw docker.sock"),
-				List.of(), Map.of());
+				List.of(), Map.of(), "");
 		Finding finding = only(of(answer(well("node1")), answer(open)));
 		assertThat(finding.severity()).isEqualTo(Severity.WARNING);
 		assertThat(finding.what()).isEqualTo("On node2, every user can use the node without a token");
@@ -132,7 +144,7 @@ class DiagnosisTests {
 	void diagnoseWhenPeerIsUnreachableFindsErrorOfOtherNode() {
 		NodeReport cut = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of(), Map.of("node1", "10.0.0.1:5700 (Connect timed out)"), false, Map.of(),
-				List.of(), Map.of());
+				List.of(), Map.of(), "");
 		Finding finding = only(of(answer(well("node1")), answer(cut)));
 		assertThat(finding.what()).isEqualTo("node2 cannot connect to node1 at 10.0.0.1:5700 (Connect timed out)");
 		assertThat(finding.fix()).contains("dockermod.members.interface", "firewall");
@@ -141,7 +153,7 @@ class DiagnosisTests {
 	@Test
 	void templatesThatDifferOrAreMissingAreNamedWithWhoHasWhich() {
 		NodeReport other = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
-				Map.of("test", "def", "web", "123"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of());
+				Map.of("test", "def", "web", "123"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "");
 		List<Finding> findings = of(answer(well("node1")), answer(other));
 		assertThat(findings).extracting(Finding::what)
 			.containsExactly("The template test is not the same everywhere: abc on node1; def on node2",
@@ -152,7 +164,7 @@ class DiagnosisTests {
 	void diagnoseWhenTemplateIsUnreadableFindsErrorOfItsNode() {
 		NodeReport broken = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e", "", NOW, Duration.ZERO,
 				Map.of("test", "abc"), List.of("The template file web.json is not JSON: see it at line 3"), Map.of(),
-				false, Map.of(), List.of(), Map.of());
+				false, Map.of(), List.of(), Map.of(), "");
 		Finding finding = only(of(answer(well("node1")), answer(broken)));
 		assertThat(finding.severity()).isEqualTo(Severity.ERROR);
 		assertThat(finding.what()).contains("On node2", "web.json", "line 3");
@@ -161,7 +173,7 @@ class DiagnosisTests {
 	@Test
 	void versionsThatDifferAreAWarning() {
 		NodeReport old = new NodeReport("node2", "10.0.0.2:5701", "1.9.0", "e", "", NOW, Duration.ZERO,
-				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of());
+				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "");
 		assertThat(only(of(answer(well("node1")), answer(old))).what()).contains("1.9.0 on node2; 2.0.0 on node1");
 	}
 

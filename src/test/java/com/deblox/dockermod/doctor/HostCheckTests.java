@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
@@ -93,6 +94,7 @@ class HostCheckTests {
 				  address: %s
 				  port: %d
 				dockermod:
+				  tls.port: ${tls-port:0}
 				  docker:
 				    host: %s
 				%s""".formatted(address, port, docker, more));
@@ -197,6 +199,16 @@ class HostCheckTests {
 				    token_file: token
 				""");
 		assertThat(HostCheck.of(this.folder)).isEmpty();
+	}
+
+	@Test
+	void checkWhenPortForTlsIsInUseFindsWarning() throws IOException {
+		int port = listening("");
+		settings("tcp://127.0.0.1:" + this.docker.getAddress().getPort(), TestSocketUtils.findAvailableTcpPort(),
+				"127.0.0.1", "tls-port: " + port + "\n");
+		Finding finding = only();
+		assertThat(finding.check()).isEqualTo("tls");
+		assertThat(finding.what()).contains(":" + port);
 	}
 
 	@Test

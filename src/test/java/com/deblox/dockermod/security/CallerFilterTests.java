@@ -55,7 +55,8 @@ class CallerFilterTests {
 		LocalCallers localCallers = new LocalCallers(false, new LoopbackPort(false, connections),
 				DockerUsers.of(new MockEnvironment(), Clock.systemUTC()), new ControlGroups());
 		return new CallerFilter(false, localCallers, (presented) -> presented,
-				new CallerCertificates(null, Clock.systemUTC()), new RefusedCallers(), connections);
+				new CallerCertificates(null, new ClusterSecret(null), Clock.systemUTC()), new RefusedCallers(),
+				connections);
 	}
 
 	private static MockHttpServletRequest request(String remote, String local) {

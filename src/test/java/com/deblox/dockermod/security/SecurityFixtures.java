@@ -16,4 +16,8 @@ public final class SecurityFixtures {
 		return new SignedTokens(SECRET, Clock.systemUTC());
 	}
 
+	public static PersonalCertificates personalCertificates() {
+		return new PersonalCertificates(SECRET, signedTokens());
+	}
+
 }

@@ -1,5 +1,8 @@
 package com.deblox.dockermod.security;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -70,6 +73,18 @@ class StartTests {
 			.first(InstanceOfAssertFactories.STRING)
 			.contains(
 					"No dockermod.security.token: the node serves only this host, and there only the users who may use Docker");
+	}
+
+	@Test
+	void startWhenPortForTlsIsTakenWarnsOnce(CapturedOutput output) throws IOException {
+		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+				ConfigurableApplicationContext node = SpringApplication.run(ServedApplication.class, "--server.port=0",
+						"--dockermod.socket=", "--" + TOKEN, "--dockermod.security.secret=long-enough-secret",
+						"--dockermod.tls.port=" + taken.getLocalPort())) {
+			assertThat(node.getBean(TlsPort.class).problem()).startsWith("cannot open port " + taken.getLocalPort());
+			assertThat(output.getAll()).containsOnlyOnce("set dockermod.tls.port to a free port");
+			assertThat(output.getAll()).doesNotContain("BindException");
+		}
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -55,6 +56,14 @@ class TokensTests {
 				"# who has which", "first-token\nsecond-token", "FIRST-TOKEN" }) {
 			assertThat(accepts(tokens, wrong)).as(wrong).isFalse();
 		}
+	}
+
+	@Test
+	void acceptWhenFileIsFromWindowsIsTrue() throws IOException {
+		Files.writeString(this.file, "\ufefffirst-token\r\n\"second-token\"\r\n", StandardCharsets.UTF_16LE);
+		Tokens tokens = tokens();
+		assertThat(List.of("first-token", "second-token", "\"second-token\""))
+			.allMatch((token) -> accepts(tokens, token));
 	}
 
 	@Test

@@ -32,7 +32,7 @@ final class SettingsPage {
 		GROUPS.put("The web page", List.of("dockermod.page."));
 		GROUPS.put("Users", List.of("dockermod.users.", "dockermod.limits."));
 		GROUPS.put("Sign-in with a provider", List.of("dockermod.oidc."));
-		GROUPS.put("TLS for callers", List.of("server.ssl."));
+		GROUPS.put("TLS for callers", List.of("dockermod.tls.", "server.ssl."));
 		GROUPS.put("Requests",
 				List.of("dockermod.task-timeout", "dockermod.new-container-timeout", "dockermod.max-instances"));
 		GROUPS.put("Compose in the browser", List.of("dockermod.compose."));

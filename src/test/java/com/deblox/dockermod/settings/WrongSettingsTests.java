@@ -110,6 +110,8 @@ class WrongSettingsTests {
 			dockermod.new-container-timeout | 25h | is 25h: use 1ms to 1d
 			dockermod.node.labels | zone | is zone: use names, each with a value
 			dockermod.node.name | a/b | is 'a/b': use letters, digits, '_', '.' and '-', beginning with a letter or digit, at most 128
+			dockermod.tls.port | 65536 | is 65536: use 0 to 65535
+			dockermod.tls.names | host:2376 | has 'host:2376': use host names or addresses without a port, as docker.example.com or 192.168.1.10
 			dockermod.security.client-ca | WHERE/none | is WHERE/none, which does not exist: use a file that holds PEM certificates of authorities that sign for callers only
 			dockermod.security.metrics-token | | is empty: set a value, leave it out, or use dockermod.security.metrics-token-file in its place
 			dockermod.security.metrics-token-file | WHERE/none | is WHERE/none, which does not exist: use a file that holds tokens, one a line

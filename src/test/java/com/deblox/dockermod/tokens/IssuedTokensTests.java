@@ -2,8 +2,10 @@ package com.deblox.dockermod.tokens;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestNode;
@@ -66,9 +68,13 @@ class IssuedTokensTests {
 	}
 
 	private IssuedTokens tokens(@Nullable Path file) {
+		return tokens(file, Clock.systemUTC());
+	}
+
+	private IssuedTokens tokens(@Nullable Path file, Clock clock) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(node.hazelcast, this.map);
 		return new IssuedTokens(SecurityFixtures.signedTokens(), records, new WriteBarrier(node.hazelcast, records),
-				new RevocationFile(new CacheFile(file)), () -> this.older, Clock.systemUTC());
+				new RevocationFile(new CacheFile(file)), () -> this.older, clock);
 	}
 
 	private static List<String> ids(List<TokenRecord> records) {
@@ -172,6 +178,84 @@ class IssuedTokensTests {
 	void issueWhenTimeIsWrongIsRefused(int days) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.one.issue(ALICE, days))
 			.withMessageContaining("use 1 to 90");
+	}
+
+	@Test
+	void issueWhenNodeIsOlderRefusesWhatItWouldMisread() {
+		SignedToken own = this.one.issue(ALICE, 1).token();
+		this.older = List.of(new NodeName("old-host"));
+		Caller withDefault = new Caller("bob", Caller.Role.USER, Set.of("dev"), "dev", null);
+		List<Runnable> refused = List.of(() -> this.one.issue(withDefault, 1),
+				() -> this.one.issue(ALICE, Duration.ofDays(1), true), () -> share(own, 1));
+		assertThat(refused)
+			.allSatisfy((issue) -> assertThatExceptionOfType(EngineException.class).isThrownBy(issue::run)
+				.withMessageEndingWith("upgrade old-host first"));
+		assertThat(this.one.admits(this.one.issue(ALICE, 1).token())).isTrue();
+	}
+
+	private IssuedTokens after(Duration time) {
+		return tokens(this.folder.resolve("revoked"), Clock.offset(Clock.systemUTC(), time));
+	}
+
+	@Test
+	void renewKeepsOneRecordAndTheLengthOfLife() {
+		SignedToken first = this.one.issue(ALICE, Duration.ofDays(10), true).token();
+		SignedToken second = after(Duration.ofDays(8)).renew(first).token();
+		assertThat(Duration.between(first.expires(), second.expires()).toDays()).isEqualTo(8);
+		assertThat(second.renewal()).isEqualTo(Duration.ofDays(10));
+		await().untilAsserted(() -> assertThat(this.other.all()).containsExactly(new TokenRecord(second, false)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void revokeEndsRenewalsOfNodeThatWasCutOffAlsoAfterRestart(boolean byName) {
+		SignedToken first = this.one.issue(ALICE, Duration.ofDays(90), true).token();
+		this.one.revoke(byName ? "alice" : first.id());
+		this.map += "-cut-off";
+		SignedToken renewed = tokens(null, Clock.offset(Clock.systemUTC(), Duration.ofDays(30))).renew(first).token();
+		this.map += "-after-restart";
+		IssuedTokens later = after(Duration.ofDays(119));
+		later.restore();
+		assertThat(later.admits(renewed)).isFalse();
+	}
+
+	@Test
+	void renewNeverUndoesRevocation() {
+		SignedToken first = this.one.issue(ALICE, Duration.ofDays(1), true).token();
+		this.one.revoke(first.id());
+		after(Duration.ofHours(1)).renew(first);
+		assertThat(tokens(null).admits(first)).isFalse();
+	}
+
+	private SignedToken share(SignedToken own, int days) {
+		return new SharedProjects(this.one)
+			.issue(own.caller(), own, null, new Caller.Share("@dev", "web"), Duration.ofDays(days))
+			.token();
+	}
+
+	@Test
+	void shareEndsWithTheTokenOfItsPerson() {
+		SignedToken own = this.one.issue(new Caller("a.b", Caller.Role.USER, Set.of("dev")), 2).token();
+		SignedToken first = share(own, 30);
+		SignedToken second = share(own, 1);
+		assertThat(first.expires()).isEqualTo(own.expires());
+		this.one.revoke(first.id());
+		assertThat(List.of(own, first, second)).map(this.one::admits).containsExactly(true, false, true);
+		this.map += "-after-restart";
+		IssuedTokens again = tokens(this.folder.resolve("revoked"));
+		assertThat(List.of(own, first)).map(again::admits).containsExactly(true, false);
+		await().until(() -> ids(again.all()).contains(own.id()));
+		again.revoke(own.id());
+		assertThat(again.admits(second)).isFalse();
+	}
+
+	@Test
+	void sharesOfOnePersonAreLimitedAlsoIfRevoked() {
+		SignedToken own = this.one.issue(ALICE, 2).token();
+		this.one.revoke(share(own, 1).id());
+		IntStream.range(1, SharedProjects.MOST_OF_PERSON).forEach((i) -> share(own, 1));
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> share(own, 1))
+			.withMessageStartingWith("alice has 50 shares");
 	}
 
 }

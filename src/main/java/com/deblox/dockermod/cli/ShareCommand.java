@@ -1,0 +1,93 @@
+package com.deblox.dockermod.cli;
+
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.engine.DockerPath;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code dockermod share}.
+ */
+@Command(name = "share",
+		description = "Prints a token with which others can read the states and logs of one of your compose projects, "
+				+ "and change nothing. It ends with your own token at the latest.")
+final class ShareCommand implements Callable<Integer> {
+
+	private static final DockerPath SHARES = DockerPath.of("cluster", "shares");
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(arity = "0..1", paramLabel = "PROJECT", description = "The compose project")
+	private @Nullable String project;
+
+	@Option(names = "--days", paramLabel = "DAYS",
+			description = "The time for which the share is valid, at most 90 (default: 7)")
+	private @Nullable Integer days;
+
+	@Option(names = "--owner", paramLabel = "OWNER",
+			description = "The user or @group whose project it is, if several have one of this name")
+	private @Nullable String owner;
+
+	@Option(names = "--list", description = "List your shares; an administrator sees all")
+	private boolean list;
+
+	@Option(names = "--revoke", paramLabel = "ID", description = "End a share")
+	private @Nullable String revoke;
+
+	@Override
+	public Integer call() {
+		int tasks = ((this.project != null) ? 1 : 0) + (this.list ? 1 : 0) + ((this.revoke != null) ? 1 : 0);
+		if (tasks != 1 || (this.project == null && (this.days != null || this.owner != null))) {
+			throw new CommandException(ExitStatus.USAGE,
+					"Use one of 'dockermod share PROJECT', 'dockermod share --list' and 'dockermod share --revoke ID'");
+		}
+		if (this.project != null) {
+			share(this.project);
+		}
+		else if (this.revoke != null) {
+			this.parent.node().exchange("DELETE", DockerPath.of("cluster", "shares", this.revoke), null);
+			this.parent.out().printNow(this.revoke + " is revoked.");
+		}
+		else {
+			list();
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	private void share(String project) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode().put("project", project);
+		if (this.days != null) {
+			body.put("days", this.days);
+		}
+		if (this.owner != null) {
+			body.put("owner", this.owner);
+		}
+		JsonNode share = this.parent.node().exchange("POST", SHARES, body);
+		this.parent.out().printNow(Json.text(share, "token"));
+		this.parent.err()
+			.printNow("This token of the project " + Json.text(share, "project") + " is valid until "
+					+ Json.text(share, "expires") + ". Everybody who has it can read the project's logs. To revoke it: "
+					+ "dockermod share --revoke " + Json.text(share, "id"));
+	}
+
+	private void list() {
+		Table table = new Table("ID", "PROJECT", "OWNER", "ISSUED", "EXPIRES", "STATE");
+		for (JsonNode share : this.parent.node().get(SHARES).path("tokens")) {
+			String owner = Json.text(share, "owner");
+			table.row(Json.text(share, "id"), Json.text(share, "project"), owner.isEmpty() ? "-" : owner,
+					Json.text(share, "issued"), Json.text(share, "expires"),
+					share.path("revoked").asBoolean() ? "revoked" : "valid");
+		}
+		table.print(this.parent.out());
+	}
+
+}
