@@ -122,12 +122,15 @@ public final class ClusterAudit {
 	/** A node that knows the operation reports each failure as an exception. */
 	private static String reason(NodeResponse response) {
 		NodeName node = response.node();
-		if (!(response instanceof NodeResponse.Failed)) {
+		if (!(response instanceof NodeResponse.Failed failed)) {
 			return node + " has an older version of DockerMod, which stores no audit records: "
 					+ "look into its log, and upgrade it";
 		}
-		return response.isSlow() ? node + " has not answered within " + TIME.toSeconds() + " s: search again later"
-				: response.errorMessage();
+		return switch (failed.failure().errorCode()) {
+			case TIMEOUT -> node + " has not answered within " + TIME.toSeconds() + " s: search again later";
+			case NODE_LEFT -> node + " was lost during the search: search again when it is back";
+			default -> response.errorMessage();
+		};
 	}
 
 }

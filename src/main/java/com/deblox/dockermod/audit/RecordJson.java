@@ -51,6 +51,9 @@ final class RecordJson {
 			.put("surface", record.surface())
 			.put("action", record.action())
 			.put("what", record.what());
+		if (record.isShare()) {
+			json.put("share", true);
+		}
 		putIfThere(json, "runs", String.join(" ", record.command()));
 		if (record.privileged()) {
 			json.put("privileged", true);

@@ -87,13 +87,7 @@ final class AuditCommand implements Callable<Integer> {
 		String next = until;
 		JsonNode page;
 		do {
-			page = this.parent.node()
-				.exchange("GET",
-						path.with("until", next).with("limit", Math.min(PAGE_SIZE, this.limit - records.size())), null,
-						TIMEOUT);
-			if (!page.path("records").isArray()) {
-				throw this.parent.node().notDockerMod(null);
-			}
+			page = readPage(path.with("until", next).with("limit", Math.min(PAGE_SIZE, this.limit - records.size())));
 			page.path("records").valueStream().toList().reversed().forEach(records::addFirst);
 			page.path("nodes")
 				.forEach((node) -> nodes.merge(node.path("name").asString(""), node,
@@ -109,6 +103,24 @@ final class AuditCommand implements Callable<Integer> {
 		answer.put("complete", nodes.values().stream().noneMatch((node) -> node.has("error")));
 		answer.putArray("nodes").addAll(nodes.values());
 		return answer;
+	}
+
+	private JsonNode readPage(DockerPath path) {
+		try {
+			JsonNode page = this.parent.node().exchange("GET", path, null, TIMEOUT);
+			if (!page.path("records").isArray()) {
+				throw this.parent.node().notDockerMod(null);
+			}
+			return page;
+		}
+		catch (CommandException ex) {
+			if (!String.valueOf(ex.getMessage()).startsWith("There is nothing at this path")) {
+				throw ex;
+			}
+			throw new CommandException(ExitStatus.FAILED, "The node at " + this.parent.node().address()
+					+ " has an older version of DockerMod, which cannot search the audit: ask another node, or upgrade this one",
+					ex);
+		}
 	}
 
 	private int report(JsonNode answer) {

@@ -50,7 +50,8 @@ final class AuditTable {
 				String name = subjects.isEmpty() ? text(record, "what")
 						: subject.path("name").asString(text(subject, "image"));
 				table.row(Stream
-					.of((time != null) ? TIME.format(time.atZone(zone)) : "", text(record, "who"), action(record),
+					.of((time != null) ? TIME.format(time.atZone(zone)) : "",
+							text(record, "who") + (record.has("share") ? " (share)" : ""), action(record),
 							result(record), name, TextFormat.shortId(text(subject, "id")), project(subject),
 							text(subject, "owner"), subject.path("node").asString(text(record, "node")))
 					.map(AuditTable::cell)
@@ -65,7 +66,7 @@ final class AuditTable {
 		String action = text(record, "action");
 		Matcher route = ROUTE.matcher(action);
 		if (text(record, "surface").equals("http")) {
-			return "sign in";
+			return "request";
 		}
 		if (SPECIAL.containsKey(action)) {
 			action = SPECIAL.get(action);

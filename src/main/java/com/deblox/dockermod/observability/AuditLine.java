@@ -52,6 +52,9 @@ final class AuditLine {
 		}
 		line.addResult(record.status(), record.outcome().label());
 		line.addSubjects(record.subjects());
+		if (record.isShare()) {
+			line.add("share", "dockermod.share", "true");
+		}
 		line.write(record.id());
 	}
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the time at which the node knew the result
  * @param id the id of the request
  * @param who the name of the caller
+ * @param isShare whether the caller has only a share that this person has made
  * @param from the client's address, or {@code unix socket}
  * @param surface the front end, or {@code http} if the node refused the caller
  * @param action the kind of the request
@@ -26,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param readsLogs whether the request only reads logs
  * @param subjects the objects that the request is about
  */
-public record AuditRecord(Instant time, RequestId id, String who, String from, String surface, String action,
-		String what, @Nullable String container, List<String> command, boolean privileged, List<String> made,
-		@Nullable NodeName node, int status, boolean readsLogs, List<Subject> subjects) {
+public record AuditRecord(Instant time, RequestId id, String who, boolean isShare, String from, String surface,
+		String action, String what, @Nullable String container, List<String> command, boolean privileged,
+		List<String> made, @Nullable NodeName node, int status, boolean readsLogs, List<Subject> subjects) {
 
 	/** The surface of a request that no front end saw. */
 	public static final String NO_SURFACE = "http";

@@ -54,8 +54,8 @@ final class RefusedRequestAudit extends ValveBase {
 			String name = CurrentCaller.refusedName(request);
 			String what = request.getMethod() + " " + request.getRequestURI();
 			this.sink.add(new AuditRecord(Instant.now(), RequestIds.of(request), (name != null) ? name : "nobody",
-					CurrentCaller.from(request), AuditRecord.NO_SURFACE, what, what, null, List.of(), false, List.of(),
-					null, status, false, List.of()));
+					false, CurrentCaller.from(request), AuditRecord.NO_SURFACE, what, what, null, List.of(), false,
+					List.of(), null, status, false, List.of()));
 		}
 	}
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.observability;
 import java.time.Instant;
 import java.util.List;
 
+import com.deblox.dockermod.engine.Caller;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 
@@ -29,7 +30,8 @@ final class RequestAudit implements ObservationHandler<RequestObservation> {
 			return;
 		}
 		List<String> command = request.command();
-		this.sink.add(new AuditRecord(Instant.now(), request.context().id(), request.context().caller().name(),
+		Caller caller = request.context().caller();
+		this.sink.add(new AuditRecord(Instant.now(), request.context().id(), caller.name(), caller.share() != null,
 				request.clientAddress(), request.entryPoint().label(), request.operation(), request.request(),
 				request.container(), this.settings.execArguments() ? command : command.stream().limit(1).toList(),
 				request.isPrivileged(), request.created(), request.node(), request.status(), request.readsLogs(),

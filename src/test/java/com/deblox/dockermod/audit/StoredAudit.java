@@ -55,7 +55,7 @@ final class StoredAudit implements AutoCloseable {
 	}
 
 	static AuditRecord record(long second, String who, int status, Subject... subjects) {
-		return new AuditRecord(BEGIN.plusSeconds(second), RequestId.random(), who, "10.0.0.7",
+		return new AuditRecord(BEGIN.plusSeconds(second), RequestId.random(), who, false, "10.0.0.7",
 				who.equals("nobody") ? AuditRecord.NO_SURFACE : "docker", "DELETE /containers/{id}",
 				"DELETE /containers/" + second, null, List.of(), false, List.of(), null, status, false,
 				List.of(subjects));

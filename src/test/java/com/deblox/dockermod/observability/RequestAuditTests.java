@@ -168,6 +168,16 @@ class RequestAuditTests {
 		assertThat(records.all()).hasSize(logReads ? 1 : 0);
 	}
 
+	@Test
+	void closeWhenCallerHasAShareDoesNotBlameItsMaker() {
+		Caller reader = Caller.reader("alice", new Caller.Share("alice", "shop"));
+		try (RequestObservation requestObservation = new Observations(this.registry).begin(EntryPoint.DOCKER,
+				new RequestContext(reader, RequestId.random()), "10.0.0.7")) {
+			requestObservation.setOperation("stop-container", true);
+		}
+		assertThat(this.log.lines()).singleElement().asString().startsWith("who=alice ").endsWith(" share=true");
+	}
+
 	private RequestObservation begin(String from) {
 		return new Observations(this.registry).begin(EntryPoint.DOCKER, this.requestContext, from);
 	}
