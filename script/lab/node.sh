@@ -38,6 +38,8 @@ launch_node() {
       local -x "DOCKERMOD_LIMITS_USERS_${user}_$limit"
     done
   done
+  local names=(host-{a..t})
+  local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}
   DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
     DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "$java" "@$application/jvm.options" "$faster" -jar "$application/dockermod.jar" "$@"

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.security.SecretFile;
+import com.deblox.dockermod.security.TokenText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,17 +125,16 @@ final class ClusterFolder {
 	}
 
 	String secret() {
-		return read(this.secret);
+		return read(this.secret, false);
 	}
 
 	String token() {
-		return read(this.token);
+		return read(this.token, true);
 	}
 
-	private static String read(Path file) {
+	private static String read(Path file, boolean isToken) {
 		try {
-			return SecretFile.lines(file)
-				.stream()
+			return (isToken ? TokenText.lines(TokenText.read(file)) : SecretFile.lines(file)).stream()
 				.findFirst()
 				.orElseThrow(() -> new IOException("which contains only comments"));
 		}

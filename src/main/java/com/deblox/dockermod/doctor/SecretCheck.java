@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.security.SecretFile;
+import com.deblox.dockermod.security.TokenText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,8 @@ final class SecretCheck {
 
 	private void checkFile(String check, String setting, Path file) {
 		try {
-			SecretFile.lines(file).forEach((line) -> checkLength(check, setting + "-file " + file, line));
+			(setting.equals(TOKEN) ? TokenText.lines(TokenText.read(file)) : SecretFile.lines(file))
+				.forEach((line) -> checkLength(check, setting + "-file " + file, line));
 		}
 		catch (IOException ex) {
 			this.findings.add(Finding.error(check, "", setting + "-file is " + file + ", " + ex.getMessage(),

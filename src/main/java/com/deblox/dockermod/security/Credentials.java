@@ -21,6 +21,8 @@ final class Credentials {
 	/** Credentials without a token. They match no token, so the caller gets 401. */
 	private static final byte[] NO_TOKEN = {};
 
+	private static final byte[] BYTE_ORDER_MARK = "\ufeff".getBytes(StandardCharsets.UTF_8);
+
 	private static final String BEARER = "Bearer ";
 
 	private static final String BASIC = "Basic ";
@@ -32,11 +34,18 @@ final class Credentials {
 	static byte @Nullable [] of(HttpServletRequest request) {
 		String header = request.getHeader("Authorization");
 		if (header != null) {
-			return token(header);
+			return withoutMark(token(header));
 		}
 		// other paths forward this header to a daemon, which must not get the token
 		String encoded = request.getRequestURI().equals("/bus") ? protocol(request, PROTOCOL) : null;
 		return (encoded != null) ? decode(Base64.getUrlDecoder(), encoded) : null;
+	}
+
+	/** With {@code $(cat token)}, a caller also sends the beginning of the file. */
+	private static byte[] withoutMark(byte[] token) {
+		int length = BYTE_ORDER_MARK.length;
+		return (token.length > length && Arrays.equals(token, 0, length, BYTE_ORDER_MARK, 0, length))
+				? Arrays.copyOfRange(token, length, token.length) : token;
 	}
 
 	/** Tomcat reads each byte of a header as one character. */

@@ -27,7 +27,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -74,6 +73,11 @@ class CallersWithSignedTokenTests {
 		String credentials = scheme.equals("Bearer ") ? token
 				: Base64.getEncoder().encodeToString(("x:" + token).getBytes(StandardCharsets.UTF_8));
 		assertThat(ask(scheme + credentials).body()).isEqualTo("caller alice");
+	}
+
+	@Test
+	void tokenWhenItFollowsByteOrderMarkServesItsPerson() {
+		assertThat(ask("Bearer \u00ef\u00bb\u00bf" + token("alice")).body()).isEqualTo("caller alice");
 	}
 
 	@Test

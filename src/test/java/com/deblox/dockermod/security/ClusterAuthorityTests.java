@@ -113,8 +113,9 @@ class ClusterAuthorityTests {
 			Ssl.@Nullable ClientAuth clientAuth, int expected) {
 		ServerProperties server = new ServerProperties();
 		server.setAddress((address != null) ? InetAddress.ofLiteral(address) : null);
-		server.setSsl(new Ssl());
-		server.getSsl().setClientAuth(clientAuth);
+		Ssl own = new Ssl();
+		own.setClientAuth(clientAuth);
+		server.setSsl(own);
 		assertThat(TlsPort.wanted(new TlsProperties(port, List.of()), server, hasSecret)).isEqualTo(expected);
 	}
 
