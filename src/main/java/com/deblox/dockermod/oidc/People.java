@@ -46,7 +46,7 @@ final class People {
 		}
 		throw refusal(name,
 				name + " is in no group that may use this cluster" + ((claim != null) ? ""
-						: ", because the provider's token has no claim \"" + this.settings.groupsClaim() + "\""),
+						: ", and the provider's token has no claim \"" + this.settings.groupsClaim() + "\""),
 				"for access");
 	}
 
