@@ -25,7 +25,7 @@
     { id: 'stats', title: 'Stats', right: 'logs' },
     { id: 'inspect', title: 'Inspect', right: 'view' },
     { id: 'files', title: 'Files', right: 'change' },
-    { id: 'changes', title: 'Changes', right: 'logs' },
+    { id: 'changes', title: 'Changes', right: 'change' },
     { id: 'events', title: 'Events', right: 'view' },
   ];
 

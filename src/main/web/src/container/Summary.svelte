@@ -28,7 +28,7 @@
       {#if value}<dt>{title}</dt><dd class="mono">{value}</dd>{/if}
     {/each}
   </dl>
-  {#if node.me?.role === 'viewer'}<p class="soft">Viewers do not see the command, the mounts and the environment, because these can hold secrets.</p>{/if}
+  {#if !node.may('change')}<p class="soft">Viewers and readers do not see the command, the mounts and the environment, because these can hold secrets.</p>{/if}
   <details>
     <summary>Everything the daemon says, as JSON</summary>
     <p><button onclick={() => copy(json)}>Copy</button></p>

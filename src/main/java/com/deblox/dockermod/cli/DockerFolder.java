@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.function.Function;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Sha256;
@@ -17,6 +18,7 @@ import com.deblox.dockermod.security.PersonalCertificates;
 import com.deblox.dockermod.security.SignedToken;
 import com.deblox.dockermod.security.SignedTokens;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -31,6 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
 record DockerFolder(Path path) {
 
 	private static final String HEADERS = "HttpHeaders";
+
+	private static final String CURRENT = "currentContext";
 
 	private static final String AUTHORIZATION = "Authorization";
 
@@ -79,14 +83,62 @@ record DockerFolder(Path path) {
 			write(files.resolve("cert.pem"), answer.path("certificate").asString(""));
 			write(store("meta", context).resolve("meta.json"), description(context, endpoint.address()));
 			// a token would decide in place of the certificate
+			ObjectNode before = config.deepCopy();
 			if (config.path(HEADERS) instanceof ObjectNode headers) {
 				headers.remove(headers.propertyNames().stream().filter(AUTHORIZATION::equalsIgnoreCase).toList());
 			}
-			write(file, Json.pretty(config));
+			if (!config.equals(before) || Files.notExists(file)) {
+				write(file, Json.pretty(config));
+			}
 			return answer;
 		}
 		catch (IOException ex) {
 			throw failure("The context could not be written to " + this.path, ex);
+		}
+	}
+
+	/** The context that the docker command uses, or an empty text for its default. */
+	String currentContext() {
+		return change((config) -> config.path(CURRENT).asString(""));
+	}
+
+	void use(String context) {
+		change((config) -> context.isEmpty() ? config.without(CURRENT) : config.put(CURRENT, context));
+	}
+
+	/** Returns whether the folder had this token. */
+	boolean removeToken(String token) {
+		return change((config) -> config.path(HEADERS) instanceof ObjectNode headers
+				&& headers.path(AUTHORIZATION).asString("").equals("Bearer " + token)
+				&& headers.remove(AUTHORIZATION) != null);
+	}
+
+	void delete(String context) {
+		try {
+			FileSystemUtils.deleteRecursively(store("tls", context));
+			FileSystemUtils.deleteRecursively(store("meta", context));
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, "The context " + context + " could not be deleted from "
+					+ this.path + " (" + ex + "): let this user write there", ex);
+		}
+	}
+
+	/** Writes {@code config.json} only if the function has changed it. */
+	private <T> T change(Function<ObjectNode, T> function) {
+		Path file = this.path.resolve("config.json");
+		try {
+			ObjectNode config = read(file);
+			ObjectNode before = config.deepCopy();
+			T result = function.apply(config);
+			if (!config.equals(before)) {
+				write(file, Json.pretty(config));
+			}
+			return result;
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, file + " cannot be used (" + ex.getMessage()
+					+ "): mend it, or name another folder in DOCKER_CONFIG", ex);
 		}
 	}
 

@@ -2,12 +2,10 @@ package com.deblox.dockermod.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -44,53 +42,80 @@ final class LoginCommand implements Callable<Integer> {
 			description = "The port of 127.0.0.1 to which the provider sends the browser back (default: a free one)")
 	private int port;
 
+	@Option(names = "--keep-context",
+			description = "Create the docker context, but let the docker command go on using its present one")
+	private boolean keepContext;
+
 	@Override
 	public Integer call() {
 		CliEnvironment environment = this.parent.environment();
 		LoginFile file = new LoginFile(environment);
-		LoginKeeper keeper = new LoginKeeper(environment);
-		NodeAddress node = this.parent.options.address(environment);
-		Path cacert = this.parent.options.cacert(environment);
+		NodeAddress node = this.parent.options.namedAddress(environment);
 		if (node.isUnix()) {
 			throw new CommandException(ExitStatus.USAGE, "You are an administrator at " + node
 					+ " without a sign-in: name a node with --node, as in http://host-a:8080");
 		}
-		try (NodeClient client = new NodeClient(node, node.dialer(cacert), null)) {
-			Consumer<JsonNode> keep = (answer) -> report(answer,
-					keeper.keep(Login.of(node, cacert, answer, environment.clock().instant())));
-			if (!file.locked(() -> renew(file.read(), client, keep))) {
+		if (!file.locked(() -> renew(file, node))) {
+			Path cacert = node.isTls() ? this.parent.options.cacert(environment) : null;
+			// a person without a token knows no authority yet, so this only stops
+			// eavesdroppers
+			TlsEndpoint tls = node.isTls() ? null : TlsEndpoint.find(node, null, "", (reason) -> {
+			});
+			try (NodeClient client = (tls != null) ? tls.client(null)
+					: new NodeClient(node, node.dialer(cacert), null)) {
 				JsonNode answer = signIn(client);
-				file.locked(() -> {
-					keep.accept(answer);
-					return true;
-				});
+				file.locked(() -> keep(file, target(node, client.address(), cacert, file.read()), answer,
+						!this.keepContext));
 			}
-		}
-		catch (DateTimeException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The server at " + node + " is not DockerMod: name a node with --node", ex);
 		}
 		return ExitStatus.SUCCESS;
 	}
 
 	/** Returns whether the provider has renewed the sign-in without the person. */
-	private static boolean renew(@Nullable Login former, NodeClient client, Consumer<JsonNode> keep) {
-		if (former == null || former.renewal().isEmpty() || !former.isAt(client.address())) {
+	private boolean renew(LoginFile file, NodeAddress node) {
+		Login former = file.read();
+		if (former == null || former.renewal().isEmpty() || !former.isAt(node)) {
 			return false;
 		}
 		JsonNode answer;
 		try {
-			answer = step(client, "renew", Map.of("renewal", former.renewal()));
+			answer = former.send("renew");
 		}
 		catch (CommandException ex) {
 			// a new sign-in meets the same problem, or mends it
 			return false;
 		}
-		keep.accept(answer);
+		// the person may have chosen another context since
+		return keep(file, former.target(), answer, false);
+	}
+
+	private Login.Target target(NodeAddress node, NodeAddress address, @Nullable Path cacert, @Nullable Login former) {
+		Path folder = new LoginContext(this.parent.environment()).dockerConfig();
+		String context = new DockerFolder(folder).currentContext();
+		return new Login.Target(node, address, (cacert != null) ? cacert.toAbsolutePath() : null, folder,
+				!context.equals(LoginContext.NAME) ? context : (former != null) ? former.target().formerContext() : "");
+	}
+
+	private boolean keep(LoginFile file, Login.Target target, JsonNode answer, boolean use) {
+		Login login = Login.of(target, answer, this.parent.environment().clock().instant());
+		file.write(login);
+		List<String> groups = Json.texts(answer, "groups");
+		Output out = this.parent.out();
+		out.print("You are signed in as " + Json.text(answer, "name") + ", with the role " + Json.text(answer, "role")
+				+ (groups.isEmpty() ? "" : " and the groups " + String.join(", ", groups)) + ", until "
+				+ Json.text(answer, "expires") + ".");
+		out.print(login.renewal().isEmpty() ? "The provider sent no refresh token, so you must sign in again then."
+				: "Each dockermod command renews the sign-in when it is time.");
+		out.printNow(new LoginContext(this.parent.environment()).begin(login, use));
 		return true;
 	}
 
 	private JsonNode signIn(NodeClient client) {
+		if (!client.address().isTls() && !client.address().isLocal()) {
+			this.parent.err()
+				.printNow("This command reaches no port with TLS at " + client.address()
+						+ ", so your token will travel in plain text.");
+		}
 		JsonNode device = (this.browser || this.port != 0) ? Json.read("{}") : begin(client, "device", Map.of());
 		return device.has("flow") ? onDevice(client, device) : inBrowser(client);
 	}
@@ -165,18 +190,6 @@ final class LoginCommand implements Callable<Integer> {
 				// the person opens the printed address
 			}
 		}
-	}
-
-	private void report(JsonNode answer, String docker) {
-		List<String> groups = Json.texts(answer, "groups");
-		Output out = this.parent.out();
-		out.print("You are signed in as " + Json.text(answer, "name") + ", with the role " + Json.text(answer, "role")
-				+ (groups.isEmpty() ? "" : " and the groups " + String.join(", ", groups)) + ", until "
-				+ Json.text(answer, "expires") + ".");
-		out.print(answer.path("renewal").asString("").isEmpty()
-				? "The provider sent no refresh token, so you must sign in again then."
-				: "Each dockermod command renews the sign-in when it is time.");
-		out.printNow(docker.strip());
 	}
 
 }

@@ -21,6 +21,9 @@ final class LogoutCommand implements Callable<Integer> {
 		LoginFile file = new LoginFile(this.parent.environment());
 		Login login = (file.read() == null) ? null : file.locked(() -> {
 			Login last = file.read();
+			if (last != null) {
+				new LoginContext(this.parent.environment()).end(last);
+			}
 			file.delete();
 			return last;
 		});

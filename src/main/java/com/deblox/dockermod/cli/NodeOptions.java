@@ -47,7 +47,14 @@ final class NodeOptions {
 			description = "The certificates (PEM) to trust with https, in place of Java's own and of the authority that a personal token names")
 	@Nullable Path cacert;
 
+	/** With the token of a sign-in, this is the address that the sign-in has found. */
 	NodeAddress address(CliEnvironment environment) {
+		boolean hasToken = tokenFile(environment) != null || environment.variable(TOKEN) != null;
+		Login login = hasToken ? null : login(environment);
+		return (login != null) ? login.target().address() : namedAddress(environment);
+	}
+
+	NodeAddress namedAddress(CliEnvironment environment) {
 		if (this.node != null) {
 			return NodeAddress.parse(this.node, "--node");
 		}
@@ -57,7 +64,7 @@ final class NodeOptions {
 		}
 		Login login = new LoginFile(environment).read();
 		if (login != null) {
-			return login.node();
+			return login.target().node();
 		}
 		return Files.isWritable(environment.socket()) ? NodeAddress.unix(environment.socket())
 				: NodeAddress.parse(LOOPBACK, "--node");
@@ -82,7 +89,7 @@ final class NodeOptions {
 		String token = environment.variable(TOKEN);
 		if (token == null) {
 			Login login = login(environment);
-			return (login != null) ? new LoginKeeper(environment).current(login).token() : null;
+			return (login != null) ? new LoginRenewal(environment).current(login).token() : null;
 		}
 		try {
 			return whole(TokenText.bare(token));
@@ -96,13 +103,13 @@ final class NodeOptions {
 	/** The certificates to trust, or {@code null} for Java's own. */
 	@Nullable Path cacert(CliEnvironment environment) {
 		Login login = (this.cacert == null && address(environment).isTls()) ? login(environment) : null;
-		return (login != null) ? login.cacert() : this.cacert;
+		return (login != null) ? login.target().cacert() : this.cacert;
 	}
 
 	/** The sign-in, if it belongs to the chosen node. */
 	private @Nullable Login login(CliEnvironment environment) {
 		Login login = new LoginFile(environment).read();
-		return (login != null && login.isAt(address(environment))) ? login : null;
+		return (login != null && login.isAt(namedAddress(environment))) ? login : null;
 	}
 
 	/** The file that the token comes from, or {@code null} if it comes from no file. */

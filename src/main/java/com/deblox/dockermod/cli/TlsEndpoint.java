@@ -99,7 +99,7 @@ record TlsEndpoint(NodeAddress address, SSLContext trust) {
 	}
 
 	/** Returns a client that sends the token only to a node of the cluster. */
-	NodeClient client(String token) {
+	NodeClient client(@Nullable String token) {
 		return new NodeClient(this.address, this.address.tlsDialer(this.trust), token);
 	}
 

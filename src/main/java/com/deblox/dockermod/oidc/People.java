@@ -45,8 +45,9 @@ final class People {
 			return new Caller(name, Caller.Role.VIEWER, Set.of());
 		}
 		throw refusal(name,
-				name + " is in no group that may use this cluster" + ((claim != null) ? ""
-						: ", and the provider's token has no claim \"" + this.settings.groupsClaim() + "\""),
+				name + " is in no group that may use this cluster"
+						+ ((claim != null) ? ""
+								: ", and the provider's token has no claim \"" + this.settings.groupsClaim() + "\""),
 				"for access");
 	}
 

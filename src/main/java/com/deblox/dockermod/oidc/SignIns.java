@@ -155,7 +155,7 @@ public final class SignIns {
 		ProviderHttp.Answer answer = askForTokens(Map.of(GRANT, "authorization_code", "code", code, REDIRECT,
 				text(flow, REDIRECT), VERIFIER, text(flow, VERIFIER)));
 		return admit(request, this.jwts.person(this.provider.require(answer), text(flow, NONCE)),
-				answer.text(REFRESH_TOKEN));
+				answer.text(REFRESH_TOKEN), null);
 	}
 
 	/** Returns {@code null} if the provider offers this client no device flow. */
@@ -192,9 +192,8 @@ public final class SignIns {
 		return switch (answer.error()) {
 			case "authorization_pending" -> new Poll(null, false);
 			case "slow_down" -> new Poll(null, true);
-			default -> new Poll(
-					admit(request, this.jwts.person(this.provider.require(answer), null), answer.text(REFRESH_TOKEN)),
-					false);
+			default -> new Poll(admit(request, this.jwts.person(this.provider.require(answer), null),
+					answer.text(REFRESH_TOKEN), null), false);
 		};
 	}
 
@@ -211,7 +210,8 @@ public final class SignIns {
 		Caller person = this.jwts.person(answer, null);
 		// the provider has taken its time
 		requireUnrevoked(renewal);
-		return admit(request, person, answer.text(REFRESH_TOKEN).isEmpty() ? refreshToken : answer.text(REFRESH_TOKEN));
+		return admit(request, person, answer.text(REFRESH_TOKEN).isEmpty() ? refreshToken : answer.text(REFRESH_TOKEN),
+				text(renewal, "id"));
 	}
 
 	private void requireUnrevoked(JWTClaimsSet renewal) {
@@ -236,8 +236,8 @@ public final class SignIns {
 		return this.provider.post(this.provider.metadata().token(), form);
 	}
 
-	private SignedIn admit(HttpServletRequest request, Caller person, String refreshToken) {
-		IssuedTokens.Issued issued = this.tokens.issue(person, this.settings.tokenLife());
+	private SignedIn admit(HttpServletRequest request, Caller person, String refreshToken, @Nullable String formerId) {
+		IssuedTokens.Issued issued = this.tokens.issue(person, this.settings.tokenLife(), formerId);
 		try (RequestObservation observation = this.observations.begin(EntryPoint.API,
 				new RequestContext(person, RequestIds.of(request)), CurrentCaller.from(request))) {
 			String operation = request.getMethod() + " " + request.getRequestURI();
@@ -246,8 +246,13 @@ public final class SignIns {
 			observation.setResponse(null, HttpServletResponse.SC_OK, null);
 		}
 		return new SignedIn(issued.text(), issued.token(),
-				refreshToken.isEmpty() ? "" : seal(RENEWAL, Map.of(REFRESH_TOKEN, refreshToken, "name", person.name(),
-						"issued", issued.token().issued().toString()), UNUSED_RENEWAL));
+				refreshToken
+					.isEmpty()
+							? ""
+							: seal(RENEWAL,
+									Map.of(REFRESH_TOKEN, refreshToken, "id", issued.token().id(), "name",
+											person.name(), "issued", issued.token().issued().toString()),
+									UNUSED_RENEWAL));
 	}
 
 	private String scopesWithout(String scope) {

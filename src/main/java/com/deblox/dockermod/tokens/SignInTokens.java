@@ -6,6 +6,7 @@ import java.time.Instant;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.security.SignedToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tokens of people who sign in with the company's provider. They are many and short,
@@ -29,13 +30,16 @@ public final class SignInTokens {
 	 * Issues a token. All nodes accept it at once.
 	 * @param person the person
 	 * @param life the time for which it is valid
+	 * @param formerId the id of the token that it renews, or {@code null}. With the same
+	 * id, a docker context keeps its key
 	 * @return the token
 	 * @throws EngineException if an older node would misread the token
 	 */
-	public IssuedTokens.Issued issue(Caller person, Duration life) {
+	public IssuedTokens.Issued issue(Caller person, Duration life, @Nullable String formerId) {
+		String digits = (formerId != null) ? formerId.substring(formerId.indexOf(MARK) + MARK.length())
+				: IssuedTokens.randomId();
 		Instant issued = this.tokens.nextIssue(person.name());
-		return this.tokens
-			.sign(describe(person, IssuedTokens.randomId(), issued, issued.plusSeconds(life.toSeconds())));
+		return this.tokens.sign(describe(person, digits, issued, issued.plusSeconds(life.toSeconds())));
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,9 +22,12 @@ import com.deblox.dockermod.cluster.TestClock;
 import com.deblox.dockermod.oidc.Http;
 import com.deblox.dockermod.oidc.SignInNode;
 import com.deblox.dockermod.oidc.TestProvider;
+import com.deblox.dockermod.security.Pem;
+import com.deblox.dockermod.security.PersonalCertificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +40,7 @@ class LoginCommandTests {
 
 	private final TestProvider provider = TestProvider.get();
 
-	private final SignInNode node = SignInNode.first();
+	private SignInNode node = SignInNode.first();
 
 	private final TestClock clock = new TestClock();
 
@@ -52,7 +56,6 @@ class LoginCommandTests {
 	@Test
 	void loginOnAnyDeviceRenewsAndKeepsItsFilesPrivate() throws IOException {
 		this.provider.knows("ann", "/dev/team");
-		this.provider.requests.clear();
 		CommandResult result = login("ann");
 		assertThat(result.err()).contains("on any device, and confirm the code ");
 		assertThat(result.out())
@@ -62,11 +65,53 @@ class LoginCommandTests {
 				.allSatisfy((file) -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
 					.endsWith("------"));
 		}
-		String first = token();
-		assertThat(result.out() + result.err()).doesNotContain(first);
+		this.provider.requests.clear();
+		assertThat(result.out() + result.err()).doesNotContain(token());
 		this.clock.goOn(Duration.ofDays(2));
 		assertThat(run("nodes").status()).isZero();
-		assertThat(token()).isNotEqualTo(first);
+		assertThat(this.provider.requests).contains("/oauth2/token");
+	}
+
+	@Test
+	void loginGivesTheDockerCommandACertificateUntilLogout() throws IOException {
+		int port = TestSocketUtils.findAvailableTcpPort();
+		DockerFolder docker = new DockerFolder(Files.createDirectory(this.home.resolve(".docker")));
+		Path config = Files.writeString(docker.path().resolve("config.json"),
+				"{\"currentContext\": \"desktop\", \"auths\": {}}");
+		Path files = docker.certificates("dockermod");
+		this.node = SignInNode.whole(port);
+		try {
+			this.provider.knows("dan", "/dev/team");
+			assertThat(login("dan", "--browser").out())
+				.endsWith("works on the cluster. To go back: docker context use desktop\n");
+			assertThat(docker.currentContext()).isEqualTo("dockermod");
+			assertThat(file()).content().contains("https://127.0.0.1:" + port);
+			assertThat(person(files)).isEqualTo("user/dan@oidc/dev/dev");
+			String key = Files.readString(files.resolve("key.pem"));
+			this.provider.knows("dan", "support");
+			this.clock.goOn(Duration.ofDays(1));
+			assertThat(run("nodes", "--node", this.node.origin).err()).isEmpty();
+			assertThat(person(files)).isEqualTo("viewer/dan@oidc/");
+			assertThat(files.resolve("key.pem")).hasContent(key);
+			assertThat(this.node.tokens().all()).isEmpty();
+			assertThat(run("logout").status()).isZero();
+			assertThat(files).doesNotExist();
+			assertThat(Json.read(Files.readString(config)))
+				.isEqualTo(Json.read("{\"currentContext\": \"desktop\", \"auths\": {}}"));
+			assertThat(login("dan", "--browser", "--keep-context").out()).endsWith("docker --context dockermod ps\n");
+			assertThat(docker.currentContext()).isEqualTo("desktop");
+		}
+		finally {
+			this.node.stop();
+		}
+	}
+
+	private static String person(Path files) throws IOException {
+		return Objects
+			.requireNonNull(
+					PersonalCertificates.read(Pem.certificates(Files.readString(files.resolve("cert.pem"))).getFirst()))
+			.caller()
+			.toText();
 	}
 
 	@Test
@@ -161,7 +206,8 @@ class LoginCommandTests {
 			other.error("/sign-in/device", 401, "{\"error\": \"Credentials are missing\"}");
 			assertThat(run("nodes", "--node", other.url()).status()).isZero();
 			assertThat(run("login", "--node", other.url()).err()).contains("offers no sign-in");
-			assertThat(other.requests).containsExactly("GET /cluster/nodes", "POST /sign-in/device");
+			assertThat(other.requests).containsExactly("GET /cluster/nodes", "GET /cluster/authority",
+					"POST /sign-in/device");
 			assertThat(other.headers).noneMatch((headers) -> headers.containsKey("Authorization"));
 		}
 	}

@@ -11,7 +11,9 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.DockerModApplication;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TestNode;
@@ -23,8 +25,8 @@ import com.deblox.dockermod.tokens.IssuedTokens;
 import com.deblox.dockermod.tokens.TokenFixtures;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.observation.ObservationRegistry;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -53,10 +55,10 @@ public final class SignInNode {
 
 	private final ConfigurableApplicationContext context;
 
-	private SignInNode() {
+	private SignInNode(Class<?> application, String... more) {
 		TestProvider provider = TestProvider.get();
 		provider.requests.clear();
-		this.context = new SpringApplicationBuilder(Application.class).run("--server.port=0", "--dockermod.socket=",
+		Stream<String> settings = Stream.of("--server.port=0", "--dockermod.socket=",
 				"--dockermod.security.token=a-token-of-the-sign-in-tests",
 				"--dockermod.security.secret=a-secret-of-the-tests", "--dockermod.oidc.issuer=" + provider.issuer(),
 				"--dockermod.oidc.client-id=" + TestProvider.CLIENT,
@@ -64,17 +66,31 @@ public final class SignInNode {
 				"--dockermod.oidc.users=/dev/team,qa", "--dockermod.oidc.viewers=support",
 				"--dockermod.oidc.groups.dev=/dev/team", "--dockermod.oidc.groups.qa=qa",
 				"--dockermod.oidc.default-groups=dev", "--dockermod.oidc.contact=ops@example.com");
+		this.context = SpringApplication.run(application,
+				Stream.concat(settings, Stream.of(more)).toArray(String[]::new));
 		this.askedAtStart = List.copyOf(provider.requests);
 		this.origin = "http://127.0.0.1:" + this.context.getEnvironment().getProperty("local.server.port");
 		provider.allowRedirect(this.origin + "/ui/signed-in");
 	}
 
+	/** Starts a whole node without a daemon. The caller stops it. */
+	public static SignInNode whole(int tlsPort) {
+		return new SignInNode(DockerModApplication.class, "--dockermod.node.name=node1", "--dockermod.join=false",
+				"--dockermod.tls.port=" + tlsPort,
+				"--dockermod.cluster-address=sign-in" + ProcessHandle.current().pid(),
+				"--dockermod.docker.host=unix:///nonexistent/docker.sock");
+	}
+
+	public void stop() {
+		this.context.close();
+	}
+
 	public static SignInNode first() {
-		return NODES.computeIfAbsent("first", (name) -> new SignInNode());
+		return NODES.computeIfAbsent("first", (name) -> new SignInNode(Application.class));
 	}
 
 	static SignInNode second() {
-		return NODES.computeIfAbsent("second", (name) -> new SignInNode());
+		return NODES.computeIfAbsent("second", (name) -> new SignInNode(Application.class));
 	}
 
 	/** As an editor of Windows saves it. */
