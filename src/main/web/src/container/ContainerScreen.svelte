@@ -97,7 +97,7 @@
       </span>
     </div>
     <p class="facts">
-      <span>on <a href="/ui/nodes/{container.dockerInstance}">{container.dockerInstance}</a></span>
+      <span>on {#if node.me?.role === 'reader'}{container.dockerInstance}{:else}<a href="/ui/nodes/{container.dockerInstance}">{container.dockerInstance}</a>{/if}</span>
       <span class="cut">{container.image}</span>
       {#if projectOf(container)}<span>project <a href="/ui/?q=project:{projectOf(container)}">{projectOf(container)}</a></span>{/if}
       {#if inspected}<PortLinks {inspected} node={container.dockerInstance} />{/if}

@@ -44,6 +44,28 @@ test('a page on another port of the host gets nothing', async () => {
   assert.deepEqual(results, ['refused', 'refused']);
 });
 
+test('a reader sees one project with its logs, and is offered nothing that the node would refuse', async () => {
+  const run = ['run', '-d', '--stop-signal', 'KILL', '--name', 'shown', '--label', 'com.docker.compose.project=shop'];
+  await docker('node1', ...run, 'busybox', 'sh', '-c', 'echo first words; sleep 100000');
+  await sleeper('node2', 'secret');
+  const { token, id } = await (await ask('/cluster/shares', { method: 'POST', body: '{"project": "shop"}' })).json();
+  const page = await open('/ui/', { token });
+  const refused = [];
+  page.on('response', (response) => response.status() >= 400 && refused.push(response.url()));
+  await row(page, 'shown').waitFor();
+  assert.doesNotMatch(await page.content(), /secret/);
+  assert.equal(await row(page, 'shown').getByRole('button').count(), 0);
+  assert.deepEqual(await page.getByRole('navigation', { name: 'Screens' }).getByRole('link').allTextContents(), ['Containers', 'Logs', 'Events']);
+  await page.getByRole('link', { name: 'shown', exact: true }).click();
+  await page.getByText('first words', { exact: true }).waitFor();
+  const tabs = page.getByRole('navigation', { name: 'Parts' }).getByRole('link');
+  assert.deepEqual(await tabs.allTextContents(), ['Logs', 'Stats', 'Inspect', 'Events']);
+  await tabs.getByText('Stats').click();
+  await page.getByText('Memory').first().waitFor();
+  assert.deepEqual(refused, []);
+  await ask(`/cluster/shares/${id}`, { method: 'DELETE' });
+});
+
 test('a viewer gets no button that changes anything, and a user only their own containers', async () => {
   const issue = async (name, role) =>
     (await (await ask('/cluster/tokens', { method: 'POST', body: JSON.stringify({ name, role }) })).json()).token;
