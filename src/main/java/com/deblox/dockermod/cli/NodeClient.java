@@ -238,8 +238,7 @@ final class NodeClient implements AutoCloseable {
 		if (message.startsWith("This token of ")) {
 			// the message goes on with what other clients can do
 			return new CommandException(ExitStatus.FAILED,
-					message.substring(0, message.indexOf(": ")) + (message.matches("This token of \\S+@.*")
-							? ": run 'dockermod login'" : ": ask an administrator for a new one"));
+					message.substring(0, message.indexOf(": ")) + ": ask an administrator for a new one");
 		}
 		if (response.status() == 401) {
 			return new CommandException(ExitStatus.FAILED,

@@ -11,6 +11,7 @@ import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.AuthenticationException;
 
 /**
  * Authenticates callers by their token, as {@link Caller#TOKEN} or, with a token for the
@@ -103,8 +104,11 @@ final class CallerAuthenticationManager implements AuthenticationManager {
 		boolean expired = this.signedTokens.isExpired(token);
 		if (expired || register == null || !register.admits(token)) {
 			String name = token.caller().name();
-			BadCredentialsException refusal = new BadCredentialsException(
-					"This token of " + name + (expired ? " expired at " + token.expires() : " was revoked") + ": ");
+			String reason = "This token of " + name + (expired ? " expired at " + token.expires() : " was revoked")
+					+ ": ";
+			AuthenticationException refusal = token.isOfSignIn()
+					? SignInException.unproven(reason + "sign in again, as with 'dockermod login'")
+					: new BadCredentialsException(reason);
 			refusal.setAuthenticationRequest(UsernamePasswordAuthenticationToken.unauthenticated(name, null));
 			throw refusal;
 		}

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SignedToken(String id, Caller caller, Instant issued, Instant expires, @Nullable Duration renewal) {
 
+	/** Follows the name in the id of a token from a sign-in. */
+	public static final String SIGN_IN = ":oidc-";
+
 	/**
 	 * Creates a token that its holder cannot renew.
 	 * @param id the id
@@ -28,6 +31,14 @@ public record SignedToken(String id, Caller caller, Instant issued, Instant expi
 	 */
 	public SignedToken(String id, Caller caller, Instant issued, Instant expires) {
 		this(id, caller, issued, expires, null);
+	}
+
+	/**
+	 * Whether the token comes from a sign-in with the company's provider.
+	 * @return {@code false} also for a share that such a token has made
+	 */
+	public boolean isOfSignIn() {
+		return this.id.contains(SIGN_IN) && this.caller.share() == null;
 	}
 
 	/**

@@ -275,8 +275,7 @@ public final class IssuedTokens implements TokenRegister {
 			return false;
 		}
 		TokenRecord known = this.records.get(token.id());
-		if ((known == null || isRenewed(known, token)) && !SignInTokens.include(token)
-				&& this.underRecord.add(token.id())) {
+		if ((known == null || isRenewed(known, token)) && !token.isOfSignIn() && this.underRecord.add(token.id())) {
 			Thread.ofVirtual().name("record-token").start(() -> record(token));
 		}
 		return true;

@@ -14,16 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignInTokens {
 
-	private static final String MARK = TokenRecord.SEPARATOR + "oidc-";
+	private static final String MARK = SignedToken.SIGN_IN;
 
 	private final IssuedTokens tokens;
 
 	public SignInTokens(IssuedTokens tokens) {
 		this.tokens = tokens;
-	}
-
-	static boolean include(SignedToken token) {
-		return token.id().contains(MARK) && token.caller().share() == null;
 	}
 
 	/**

@@ -177,7 +177,8 @@ class LoginCommandTests {
 	void revocationEndsTheTokenAndItsRenewal() {
 		signIn("cleo");
 		this.node.tokens().revoke("cleo@oidc");
-		assertThat(run("nodes").err()).isEqualTo("This token of cleo@oidc was revoked: run 'dockermod login'\n");
+		assertThat(run("nodes").err())
+			.isEqualTo("This token of cleo@oidc was revoked: sign in again, as with 'dockermod login'\n");
 		this.clock.goOn(Duration.ofDays(1));
 		assertThat(run("nodes").err())
 			.endsWith("An administrator has revoked the sign-in of cleo@oidc: run 'dockermod login'\n");

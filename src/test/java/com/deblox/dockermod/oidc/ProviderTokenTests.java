@@ -1,6 +1,7 @@
 package com.deblox.dockermod.oidc;
 
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
@@ -8,6 +9,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.tokens.IssuedTokens;
+import com.deblox.dockermod.tokens.SignInTokens;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -120,6 +124,14 @@ class ProviderTokenTests {
 		JWTClaimsSet.Builder later = this.provider.claims("leaver@example.com", "qa")
 			.issueTime(Date.from(Instant.now().plusSeconds(2)));
 		assertThat(me(later).statusCode()).isEqualTo(200);
+	}
+
+	@Test
+	void tokenOfASignInWhenExpiredSaysHowToGetANewOne() {
+		IssuedTokens.Issued old = new SignInTokens(this.node.tokens()).issue(new Caller("ann@oidc"),
+				Duration.ofMinutes(-2), null);
+		assertRefused(this.node.me(old.text()), 401, "This token of ann@oidc expired at " + old.token().expires()
+				+ ": sign in again, as with 'dockermod login'");
 	}
 
 	@Test

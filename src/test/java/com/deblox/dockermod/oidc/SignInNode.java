@@ -32,6 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.http.MediaType;
+import org.springframework.test.util.TestSocketUtils;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -76,7 +77,7 @@ public final class SignInNode {
 	/** Starts a whole node without a daemon. The caller stops it. */
 	public static SignInNode whole(int tlsPort) {
 		return new SignInNode(DockerModApplication.class, "--dockermod.node.name=node1", "--dockermod.join=false",
-				"--dockermod.tls.port=" + tlsPort,
+				"--dockermod.tls.port=" + tlsPort, "--dockermod.members.port=" + TestSocketUtils.findAvailableTcpPort(),
 				"--dockermod.cluster-address=sign-in" + ProcessHandle.current().pid(),
 				"--dockermod.docker.host=unix:///nonexistent/docker.sock");
 	}

@@ -186,7 +186,8 @@ class IssuedTokensTests {
 		this.older = List.of(new NodeName("old-host"));
 		Caller withDefault = new Caller("bob", Caller.Role.USER, Set.of("dev"), "dev", null);
 		List<Runnable> refused = List.of(() -> this.one.issue(withDefault, 1),
-				() -> this.one.issue(ALICE, Duration.ofDays(1), true), () -> share(own, 1));
+				() -> this.one.issue(ALICE, Duration.ofDays(1), true), () -> share(own, 1),
+				() -> new SignInTokens(this.one).issue(withDefault, Duration.ofHours(1), null));
 		assertThat(refused)
 			.allSatisfy((issue) -> assertThatExceptionOfType(EngineException.class).isThrownBy(issue::run)
 				.withMessageEndingWith("upgrade old-host first"));
