@@ -20,15 +20,18 @@ node_is_ready() {
 # Starts the process with the given arguments. DOCKERMOD_LAB_BUILD is the directory of another build than this clone's, which
 # starts without Java's cache, and with the fast compiler: to make a cache takes longer than a few starts without it.
 launch_node() {
-  local host=$1 folder application java faster user limit
+  local host=$1 folder application java faster=() user limit
   shift
   folder=$(folder_of "$host")
   if [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
     application=$DOCKERMOD_LAB_BUILD
-    faster=-XX:TieredStopAtLevel=1
+    faster=(-XX:TieredStopAtLevel=1)
   else
     application=$(application_folder) || exit 1
-    faster=-XX:AOTCache=$application/$AOT_CACHE
+    faster=("-XX:AOTCache=$application/$AOT_CACHE")
+    # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it.
+    [[ -z ${DOCKERMOD_LAB_SHORT_LIVED-} ]] ||
+      faster+=(-XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
   fi
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
@@ -42,7 +45,7 @@ launch_node() {
   local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}
   DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
     DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
-    spawn "$host" "$folder" node "$java" "@$application/jvm.options" "$faster" -jar "$application/dockermod.jar" "$@"
+    spawn "$host" "$folder" node "$java" "@$application/jvm.options" "${faster[@]}" -jar "$application/dockermod.jar" "$@"
 }
 
 # Without it, the networks that span the hosts of the lab have no encryption.
@@ -52,7 +55,8 @@ has_wireguard() {
 
 await_node() {
   local host=$1
-  await 240 node_is_ready_or_ended "$host" || true
+  # each look starts processes, which take time from the nodes
+  PAUSE=0.2 await 240 node_is_ready_or_ended "$host" || true
   # one late answer is no failure
   node_is_ready "$host" >/dev/null 2>&1 || { node_pid "$host" >/dev/null && await 30 node_is_ready "$host"; } ||
     die_with_log "$(folder_of "$host")/node.log" "$host does not get ready."
