@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Nodes in containers of the Dockerfile's image, one on each host with its daemon's
@@ -58,6 +59,7 @@ class ImageLabTests extends LabTests {
 				.isEqualTo(200);
 		}
 		assertThat(this.image.exec("node1", "dockermod nodes")).contains(Lab.NODES);
+		assertThat(this.image.exec("node1", "dockermod audit --json")).containsPattern("\"complete\" ?: true");
 		if (Lab.hasLandlock()) {
 			assertThat(nodes.getFirst().send("POST", "/cluster/projects/shop/up?node=node2", """
 					{"files": {"compose.yaml": "services: {web: {image: busybox, network_mode: none}}"}}""").text())

@@ -85,6 +85,7 @@ class ServiceLabTests {
 		Files.copy(Path.of(Docker.CONFIG, "cli-plugins", "docker-compose"), plugins.resolve("docker-compose"));
 		assertThat(host.shell("chmod -R a+rX /usr/local/lib/docker && " + up)).contains("{\"done\":true}");
 		assertThat(host.shell("systemctl restart dockermod && " + project + "files")).contains("image: busybox");
+		assertThat(host.shell("dockermod audit --what shop")).as("from before the restart").contains("project up");
 	}
 
 	@Test
