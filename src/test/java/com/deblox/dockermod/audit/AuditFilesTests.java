@@ -157,7 +157,7 @@ class AuditFilesTests {
 	}
 
 	@Test
-	void recordsAreFoundAfterTheClockWasSetBack() throws InterruptedException {
+	void recordsAreFoundAfterTheClockWasSetBack() {
 		try (StoredAudit node = new StoredAudit(folder())) {
 			for (int second : List.of(100, 9000, 200, 50)) {
 				node.add(second, "alice", "at" + second);

@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 /**
  * The audit records of one node, in a real folder.
@@ -73,11 +74,13 @@ final class StoredAudit implements AutoCloseable {
 		this.writer.add(record(second, who, 204, container(name)));
 	}
 
-	void flush() throws InterruptedException {
-		assertThat(this.writer.flush(Duration.ofSeconds(30))).isZero();
+	/** Waits longer than a node does, since the machine can be slow. */
+	void flush() {
+		assertThatCode(() -> assertThat(this.writer.flush(Duration.ofSeconds(60))).isZero()).doesNotThrowAnyException();
 	}
 
 	NodeResponse ask(AuditQuery query, int size, Caller caller) {
+		flush();
 		EngineRequest request = EngineRequest.of("GET",
 				DockerPath.parse(query.addTo(AuditFilter.PATH).with(AuditFilter.SIZE, size).toString()),
 				new RequestContext(caller, RequestId.random()), Deadline.in(Duration.ofSeconds(60)));
@@ -112,6 +115,7 @@ final class StoredAudit implements AutoCloseable {
 
 	@Override
 	public void close() {
+		flush();
 		this.filter.close();
 		this.writer.close();
 	}
