@@ -48,10 +48,11 @@ record LimitsProperties(@Nullable String containers, @Nullable String memory, @N
 	/** Takes a value for each {@link Limit}, in their order. */
 	private static Map<String, String> byKey(@Nullable String... values) {
 		Map<String, String> general = new LinkedHashMap<>();
-		for (Limit limit : Limit.values()) {
-			String value = values[limit.ordinal()];
+		Limit[] limits = Limit.values();
+		for (int i = 0; i < limits.length; i++) {
+			String value = values[i];
 			if (value != null) {
-				general.put(limit.key(), value);
+				general.put(limits[i].key(), value);
 			}
 		}
 		return general;

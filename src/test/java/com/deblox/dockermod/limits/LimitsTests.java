@@ -1,6 +1,7 @@
 package com.deblox.dockermod.limits;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class LimitsTests {
 		PropertySource<?> file = new YamlPropertySourceLoader()
 			.load("limits", new FileSystemResource("config/limits.yaml"))
 			.getFirst();
-		Limits limits = new Binder(ConfigurationPropertySources.from(file))
+		Limits limits = new Binder(ConfigurationPropertySources.from(List.<PropertySource<?>>of(file)))
 			.bindOrCreate("dockermod.limits", LimitsProperties.class)
 			.toLimits();
 		assertThat(limits.countsEverybody()).isTrue();

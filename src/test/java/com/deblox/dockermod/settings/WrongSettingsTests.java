@@ -97,8 +97,8 @@ class WrongSettingsTests {
 			dockermod.limits.container-memory | unlimited | is 'unlimited': use a size of 6m or more, as in 512m or 8g
 			dockermod.limits.container-processors | all | is 'all': use a number of processors, as in 0.5 or 8
 			dockermod.limits.log-size | 10% | is '10%': use a size of 6m or more, as in 512m or 8g, or unlimited
-			dockermod.limits.users | x | is set: use names, each with a value
-			dockermod.limits.groups | x | is set: use names, each with a value
+			dockermod.limits.users | x | is x: use names, each with a value
+			dockermod.limits.groups | x | is x: use names, each with a value
 			dockermod.users.folders | /srv/../etc | has '/srv/../etc': use the absolute path of a folder, without a slash at its end
 			dockermod.users.registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
 			dockermod.lost-node-retention | 0s | is 0ms: use 1ms to 365d
