@@ -83,12 +83,13 @@ class ProjectsController {
 				false);
 	}
 
-	private static Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
+	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
+		Projects.Target target = this.projects.target(name, node, ObservedRequests.context(request));
 		// compose sends requests of its own, which name the containers
-		String owner = Objects.requireNonNullElse(ObservedRequests.context(request).caller().ownerOfNew(null), "");
+		String owner = Objects.requireNonNullElse(target.context().caller().ownerOfNew(null), "");
 		ObservedRequests.about(request,
 				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));
-		return new Projects.Target(name, node, ObservedRequests.context(request));
+		return target;
 	}
 
 	private static void write(EngineResponse answer, HttpServletResponse response) throws IOException {

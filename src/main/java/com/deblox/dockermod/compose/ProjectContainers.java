@@ -56,6 +56,13 @@ final class ProjectContainers {
 			.filter((entry) -> name.equals(entry.labels().get(Labels.PROJECT)) && caller.owns(entry.owner()));
 	}
 
+	/** Whether an owner has containers, volumes or networks of a project. */
+	boolean exists(String name, String owner) {
+		String project = ContainerEntry.project(name, owner);
+		return !this.index.homes(project).isEmpty() || !this.resources.nodesOfVolumes(project).isEmpty()
+				|| !this.resources.nodesOfNetworks(project).isEmpty();
+	}
+
 	/** Returns the homes of the projects with a name, sorted. */
 	List<String> homes(String name, Caller caller) {
 		String project = ContainerEntry.project(name, caller.ownerOfNew(null));

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
@@ -52,14 +54,45 @@ public final class Projects {
 	}
 
 	/**
-	 * Lists the projects whose files the cluster keeps for a caller.
+	 * Finds the owner of a project that a caller names. All members of a group mean the
+	 * same project, whatever their default groups are.
+	 * @param name the name of the project
+	 * @param node its home, or {@code null}
+	 * @param context the caller
+	 * @return the project, with a caller whose new objects belong to its owner
+	 */
+	public Target target(String name, @Nullable String node, RequestContext context) {
+		Caller caller = context.caller();
+		if (caller.role() != Caller.Role.USER) {
+			return new Target(name, node, context);
+		}
+		Predicate<String> hasFiles = (
+				owner) -> this.store.of(owner).stream().anyMatch((stored) -> stored.project().name().equals(name));
+		Predicate<String> hasObjects = (owner) -> this.containers.exists(name, owner);
+		// files come first: a label in the files of a user can give the objects to a
+		// group
+		String owner = Stream.of(hasFiles.and(hasObjects), hasFiles, hasObjects)
+			.flatMap((has) -> ownersOf(caller).filter(has))
+			.findFirst()
+			.orElse(caller.defaultOwner());
+		return new Target(name, node, new RequestContext(caller.creatingFor(owner), context.id()));
+	}
+
+	private static Stream<String> ownersOf(Caller caller) {
+		return caller.isAdmin() ? Stream.of("")
+				: Stream.concat(Stream.of(caller.defaultOwner()), caller.owners().stream()).distinct();
+	}
+
+	/**
+	 * Lists the projects whose files the cluster keeps for a caller, or for the caller's
+	 * groups.
 	 * @param context the caller
 	 * @return the projects, the newest first
 	 */
 	public List<Listed> list(RequestContext context) {
 		this.rights.checkUse(context, USE);
-		return this.store.of(Project.ownerOf(context.caller()))
-			.stream()
+		return ownersOf(context.caller()).flatMap((owner) -> this.store.of(owner).stream())
+			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
 			.map((stored) -> new Listed(stored.project().name(), stored.project().node(),
 					Instant.ofEpochMilli(stored.changed()).toString(), stored.by()))
 			.toList();
@@ -150,9 +183,11 @@ public final class Projects {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + target.name()
 					+ " exists separately on " + String.join(", ", homes) + ": choose one of these hosts");
 		}
-		Stream<String> stored = list(target.context()).stream()
+		Stream<String> stored = this.store.of(Project.ownerOf(caller))
+			.stream()
+			.map(StoredProject::project)
 			.filter((each) -> each.name().equals(target.name()))
-			.map(Listed::dockerInstance);
+			.map(Project::node);
 		return Project.of(target.name(), caller, Stream.concat(homes.stream(), stored).findFirst().orElse(self));
 	}
 

@@ -213,6 +213,16 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	}
 
 	/**
+	 * Returns this user with another owner for new objects. The rights stay the same.
+	 * @param owner one of {@link #owners()}
+	 * @return the user
+	 */
+	public Caller creatingFor(String owner) {
+		return new Caller(this.name, this.role, this.groups,
+				owner.startsWith(GROUP) ? owner.substring(GROUP.length()) : null, null);
+	}
+
+	/**
 	 * A compose project that somebody has shared for reading.
 	 *
 	 * @param owner the owner of the project, as in the label {@value Caller#OWNER}; empty

@@ -19,6 +19,8 @@ class PackageLifeLabTests {
 
 	private static final String SETTINGS = "etc/dockermod/application.yaml";
 
+	private static final String LIMITS = "/etc/dockermod/limits.yaml";
+
 	private static final String OURS = "# as this host wants it";
 
 	private static PackageHost host;
@@ -88,10 +90,12 @@ class PackageLifeLabTests {
 	@Test
 	void upgradeWhenNodeIsDisabledReplacesUnchangedSettingsAndDoesNotStartIt() throws IOException {
 		host.install("dockermod.deb");
-		host.run("systemctl disable --now dockermod");
+		assertThat(host.run("cat " + LIMITS)).as("a new installation").contains("containers: 50");
+		host.run("systemctl disable --now dockermod; rm " + LIMITS);
 		host.offerNewer("# as the new one wants it");
 		host.run("dpkg -i newer.deb </dev/null");
 		assertThat(host.content(SETTINGS)).endsWith("# as the new one wants it\n");
+		assertThat(host.tried("ls " + LIMITS)).as("an upgrade limits nobody").contains("status 2");
 		assertThat(host.run("stat -c '%U:%G %a' /etc/dockermod")).isEqualTo("root:dockermod 750");
 		assertThat(host.tried("systemctl is-enabled dockermod")).startsWith("disabled");
 		assertThat(host.state()).isEqualTo("inactive");

@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -132,7 +133,7 @@ class PageComposeLabTests extends LabTests {
 		String draft = draft("compose.yaml",
 				"services: {a: {%1$s}, b: {%1$s, privileged: true, depends_on: [a]}}".formatted(SLEEPER))
 			.toString();
-		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", draft).text()).contains("\"error\"", "Privileged");
+		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", draft).text()).contains("\"error\"", "--privileged");
 		assertThat(lab.engine("node2")
 			.get("/containers/paged-a-1/json")
 			.json()

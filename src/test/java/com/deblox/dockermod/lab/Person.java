@@ -32,14 +32,30 @@ record Person(String token, Path config) {
 	static Person of(Node node, Path folder, String name, String role, String... groups) {
 		ObjectNode body = Http.JSON.createObjectNode().put("name", name).put("role", role).put("days", 1);
 		body.set("groups", Http.JSON.valueToTree(groups));
-		Answer answer = Http.send("POST", node.uri() + "/cluster/tokens", body.toString(), "Authorization",
-				"Bearer " + node.token(), "Content-Type", "application/json");
+		return issue(node, folder.resolve(name), "/cluster/tokens", node.token(), body);
+	}
+
+	/** Issues the token of a user whose group owns what the user creates. */
+	static Person withDefaultGroup(Node node, Path folder, String name, String group) {
+		return issue(node, folder.resolve(name), "/cluster/tokens", node.token(),
+				Http.JSON.createObjectNode().put("name", name).put("defaultGroup", group).put("days", 1));
+	}
+
+	/** Shares a project of this person, and returns the reader. */
+	Person share(Node node, String project) {
+		return issue(node, this.config.resolve("reader"), "/cluster/shares", this.token,
+				Http.JSON.createObjectNode().put("project", project));
+	}
+
+	private static Person issue(Node node, Path config, String path, String issuer, ObjectNode body) {
+		Answer answer = Http.send("POST", node.uri() + path, body.toString(), "Authorization", "Bearer " + issuer,
+				"Content-Type", "application/json");
 		if (answer.status() != 200) {
 			throw new AssertionError("no token: " + answer);
 		}
 		String token = answer.json().path("token").asString();
 		try {
-			Path config = Files.createDirectory(folder.resolve(name));
+			Files.createDirectory(config);
 			ObjectNode headers = Http.JSON.createObjectNode();
 			headers.putObject("HttpHeaders").put("Authorization", "Bearer " + token);
 			Files.writeString(config.resolve("config.json"), headers.toString());
