@@ -43,7 +43,7 @@ launch_node() {
   done
   local names=(host-{a..t})
   local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}
-  DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
+  DOCKERMOD_USERS_BUILDS=true DOCKERMOD_USERS_PUSHREGISTRIES=$REGISTRY DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \
     DOCKERMOD_OVERLAY_ENCRYPTED=$(has_wireguard && echo true || echo false) DOCKERMOD_COMPOSE_FOLDER=$folder/compose DOCKERMOD_COMPOSE_PROGRAM=$DOCKER_FOLDER/cli-plugins/docker-compose \
     spawn "$host" "$folder" node "$java" "@$application/jvm.options" "${faster[@]}" -jar "$application/dockermod.jar" "$@"
 }

@@ -21,6 +21,11 @@ class RightsConfiguration {
 	}
 
 	@Bean
+	ImageNames imageNames(UsersProperties settings) {
+		return new ImageNames(settings);
+	}
+
+	@Bean
 	HostPorts hostPorts(TakenPorts ports, UsersProperties settings) {
 		return new HostPorts(ports.ofNode(), settings.ports());
 	}

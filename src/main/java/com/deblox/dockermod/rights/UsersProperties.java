@@ -17,10 +17,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param registries the registries from which users may pull images, as in
  * docker.io,registry.example.com:5000
  * @param ports ports of the host below 1024 that users may publish, as in 80,443
+ * @param builds whether users may build images, each in a builder of their own
+ * @param pushRegistries the registries to which users may push, below their own name or
+ * that of one of their groups, as in registry.example.com
  */
 @ConfigurationProperties("dockermod.users")
 record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker.io") List<String> registries,
-		@DefaultValue List<Integer> ports) {
+		@DefaultValue List<Integer> ports, @DefaultValue("false") boolean builds, @DefaultValue List<String> pushRegistries) {
 
 	UsersProperties {
 		ports.forEach((port) -> Ranges.number("dockermod.users.ports", port, 1, 1023));
@@ -30,9 +33,14 @@ record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker
 						+ "': use the absolute path of a folder, without a slash at its end");
 			}
 		}
+		checkRegistries("registries", registries);
+		checkRegistries("push-registries", pushRegistries);
+	}
+
+	private static void checkRegistries(String setting, List<String> registries) {
 		for (String registry : registries) {
 			if (!registry.matches("[A-Za-z0-9.-]+(:\\d{1,5})?|\\[[0-9A-Fa-f:]+](:\\d{1,5})?")) {
-				throw new WrongSettingException("dockermod.users.registries has '" + registry
+				throw new WrongSettingException("dockermod.users." + setting + " has '" + registry
 						+ "': use the name of a host, with its port if it has one, as in registry.example.com:5000");
 			}
 		}

@@ -54,7 +54,7 @@ class UserEngineTests {
 		this.daemon.answers(this::answer);
 		this.engine = new RightsFilter(new NodeName("node1"), new VerifiedOwners(this.daemon),
 				(image, tag) -> image.equals("built"), new HostPorts(Set.of(5701, 8080), List.of(443)),
-				new UsersProperties(List.of("/srv/shared"), List.of("docker.io"), List.of(443)))
+				new UsersProperties(List.of("/srv/shared"), List.of("docker.io"), List.of(443), false, List.of()))
 			.before(this.daemon);
 	}
 
