@@ -75,6 +75,14 @@
 #      ci: {containers: 200}
 #    groups:
 #      dev: {memory: 64g}
+#  builders:                       # for the builds of users; see docs/builds.md
+#    image: moby/buildkit:rootless
+#    memory: 2GB
+#    processors: 2
+#    cache: 10GB
+#    build-time: 1h
+#    idle-time: 10m
+#    per-host: 4
 #  members:                        # how this node finds the others, in addition to hazelcast.yaml
 #    interface: eth0               # an interface, an address or a network of this host, but no Docker bridge
 #    port: 5701

@@ -30,7 +30,7 @@ final class Bench {
 			FailureMeasurements.hungNode(), FailureMeasurements.cutNode(), FailureMeasurements.deadHost(),
 			FailureMeasurements.engine(), NetworkMeasurements.speed(), NetworkMeasurements.names(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			PageMeasurements.create(), MoveMeasurement.create());
+			PageMeasurements.create(), MoveMeasurement.create(), BuildMeasurement.create());
 
 	private Bench() {
 	}

@@ -48,6 +48,9 @@ public record TarEntry(String name, char type, long size, long mode, long user, 
 
 	private static final int BLOCK = 512;
 
+	/** From this size on, the number does not fit into a header. */
+	private static final long LARGE = 8L << 30;
+
 	/** Go's own limit for the extended headers of one file. */
 	private static final int MAX_EXTENSION = 1024 * 1024;
 
@@ -147,20 +150,30 @@ public record TarEntry(String name, char type, long size, long mode, long user, 
 	}
 
 	/**
-	 * Writes an archive with only this file, which must be smaller than 8 GiB.
+	 * Writes an archive with only this file.
 	 * @param content exactly {@link #size()} bytes
 	 * @return the archive
 	 */
 	public InputStream archive(InputStream content) {
-		byte[] records = (record("path", this.name) + record("uid", this.user) + record("gid", this.group))
+		byte[] end = new byte[(int) (paddedSize() - this.size) + 2 * BLOCK];
+		return new SequenceInputStream(Collections.enumeration(
+				List.of(new ByteArrayInputStream(headers()), content, new ByteArrayInputStream(end))));
+	}
+
+	/**
+	 * Writes the blocks before the content.
+	 * @return the blocks
+	 */
+	public byte[] headers() {
+		boolean isLarge = this.size >= LARGE;
+		byte[] records = (record("path", this.name) + record("uid", this.user) + record("gid", this.group)
+				+ (isLarge ? record("size", this.size) : ""))
 			.getBytes(StandardCharsets.UTF_8);
 		ByteArrayOutputStream head = new ByteArrayOutputStream();
 		head.writeBytes(header(EXTENSION, records.length));
 		head.writeBytes(Arrays.copyOf(records, (int) padded(records.length)));
-		head.writeBytes(header(this.type, this.size));
-		byte[] end = new byte[(int) (paddedSize() - this.size) + 2 * BLOCK];
-		return new SequenceInputStream(Collections.enumeration(
-				List.of(new ByteArrayInputStream(head.toByteArray()), content, new ByteArrayInputStream(end))));
+		head.writeBytes(header(this.type, isLarge ? 0 : this.size));
+		return head.toByteArray();
 	}
 
 	/** The length of a record counts its own digits. */

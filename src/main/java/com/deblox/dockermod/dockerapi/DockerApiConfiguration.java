@@ -2,6 +2,7 @@ package com.deblox.dockermod.dockerapi;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
+import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.images.ImageIndex;
@@ -15,7 +16,6 @@ import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.OpenStreams;
 import com.deblox.dockermod.web.ShutdownFilter;
-
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -38,11 +38,11 @@ class DockerApiConfiguration {
 
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, Placement placement,
-			Locations locations, NetworkSupply networks, ImageIndex images, SupportedVersions versions) {
+			Locations locations, NetworkSupply networks, ImageIndex images, SupportedVersions versions, UserBuilds builds) {
 		ClusterRequests requests = new ClusterRequests(cluster, deadlines::quick);
 		return RouteTable.of(requests, creator::create, new ImageRoutes(requests,
 				new NetworkNames(requests, networks.use()), placement::choose, images::isOutdated, images::onlyHolders),
-				locations, networks, versions);
+				locations, networks, versions).withBuildsOfUsers(builds::execute);
 	}
 
 	@Bean

@@ -68,6 +68,18 @@ final class RouteTable {
 				new SystemRoutes(requests.cluster(), locations, versions).handlers()), requests.cluster());
 	}
 
+	/**
+	 * Sends the builds of users to their builders.
+	 * @param builders takes the requests
+	 * @return this table
+	 */
+	RouteTable withBuildsOfUsers(Engine builders) {
+		for (String operation : List.of("POST /build", "POST /session", "POST /grpc")) {
+			this.handlers.computeIfPresent(operation, (name, daemon) -> (request) -> (request.caller().isAdmin() ? daemon : builders).execute(request));
+		}
+		return this;
+	}
+
 	Engine handler(Operation operation) {
 		return this.handlers.getOrDefault(operation.name(), HIDDEN);
 	}

@@ -48,7 +48,7 @@ final class SystemRoutes {
 	}
 
 	Map<String, Engine> handlers() {
-		return Map.of("GET /_ping", (request) -> ping(), "GET /version", this::version, "GET /info",
+		return Map.of("GET /_ping", this::ping, "GET /version", this::version, "GET /info",
 				(request) -> new ResponseMerger(this.cluster).merge(request, this::mergeInfo), "GET /events",
 				new MergedEvents(this.cluster, this.locations), "GET /system/df", SumHandler.diskUsage(this.cluster),
 				"POST /swarm/leave", (request) -> leaveSwarm());
@@ -71,10 +71,11 @@ final class SystemRoutes {
 		return EngineResponse.error(this.cluster.self(), 503, "This node is not part of a swarm");
 	}
 
-	private EngineResponse ping() {
+	private EngineResponse ping(EngineRequest request) {
 		Map<String, List<String>> headers = new LinkedHashMap<>();
 		headers.put("Api-Version", List.of(this.versions.newest().toString()));
-		headers.put("Builder-Version", List.of(hasBuildKit() ? "2" : "1"));
+		// the builders of users lack the BuildKit of docker 20.10, and buildx ignores this
+		headers.put("Builder-Version", List.of((hasBuildKit() && request.caller().isAdmin()) ? "2" : "1"));
 		headers.put("Cache-Control", List.of("no-cache, no-store, must-revalidate"));
 		headers.put("Content-Type", List.of("text/plain; charset=utf-8"));
 		headers.put("Docker-Experimental", List.of("false"));

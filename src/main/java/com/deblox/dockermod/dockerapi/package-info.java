@@ -1,7 +1,7 @@
 /**
  * The Docker Engine API for the whole cluster: routes, merged answers, streams.
  */
-@ApplicationModule(allowedDependencies = { "provisioning", "placement", "routing", "index", "images", "networks",
+@ApplicationModule(allowedDependencies = { "builds", "provisioning", "placement", "routing", "index", "images", "networks",
 		"cluster", "web", "observability", "security", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.dockerapi;

@@ -62,8 +62,8 @@ public final class ClusterCheck {
 
 	private final Supplier<Map<String, List<NodeName>>> outdated;
 
-	/** The findings that this node knows without asking another one. */
-	private final Supplier<List<Finding>> ofSettings;
+	/** The findings that need no report of a node. */
+	private final Supplier<List<Finding>> otherFindings;
 
 	private final HazelcastInstance hazelcast;
 
@@ -76,17 +76,17 @@ public final class ClusterCheck {
 	 * @param hazelcast the Hazelcast member of this node
 	 * @param clock the clock of this node
 	 */
-	public ClusterCheck(Nodes nodes, ImageIndex images, Supplier<List<Finding>> ofSettings, HazelcastInstance hazelcast,
+	public ClusterCheck(Nodes nodes, ImageIndex images, Supplier<List<Finding>> otherFindings, HazelcastInstance hazelcast,
 			Clock clock) {
-		this(nodes.self(), nodes::all, images::outdated, ofSettings, hazelcast, clock);
+		this(nodes.self(), nodes::all, images::outdated, otherFindings, hazelcast, clock);
 	}
 
 	ClusterCheck(NodeName self, Supplier<List<Node>> nodes, Supplier<Map<String, List<NodeName>>> outdated,
-			Supplier<List<Finding>> ofSettings, HazelcastInstance hazelcast, Clock clock) {
+			Supplier<List<Finding>> otherFindings, HazelcastInstance hazelcast, Clock clock) {
 		this.self = self;
 		this.nodes = nodes;
 		this.outdated = outdated;
-		this.ofSettings = ofSettings;
+		this.otherFindings = otherFindings;
 		this.hazelcast = hazelcast;
 		this.clock = clock;
 	}
@@ -112,7 +112,7 @@ public final class ClusterCheck {
 				.put("clockAheadMillis", answer.ahead().toMillis());
 		}
 		ArrayNode findings = result.putArray("findings");
-		Stream.concat(Diagnosis.of(report).stream(), this.ofSettings.get().stream())
+		Stream.concat(Diagnosis.of(report).stream(), this.otherFindings.get().stream())
 			.forEach((finding) -> findings.add(finding.json()));
 		return result;
 	}

@@ -1,8 +1,11 @@
 package com.deblox.dockermod.doctor;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
+import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonMonitor;
@@ -57,9 +60,9 @@ class DoctorConfiguration {
 	}
 
 	@Bean
-	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, IssuedTokens tokens, ClusterUsage usage,
-			HazelcastInstance hazelcast, Clock clock) {
-		return new ClusterCheck(nodes, images, new LimitsCheck(tokens, usage, hazelcast), hazelcast, clock);
+	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, IssuedTokens tokens, ClusterUsage usage, UserBuilds builds, HazelcastInstance hazelcast, Clock clock) {
+		List<Supplier<List<Finding>>> ofUsers = List.of(new LimitsCheck(tokens, usage, hazelcast), new BuildersCheck(tokens, builds));
+		return new ClusterCheck(nodes, images, () -> ofUsers.stream().flatMap((check) -> check.get().stream()).toList(), hazelcast, clock);
 	}
 
 }

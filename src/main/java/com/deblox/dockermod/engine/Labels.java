@@ -54,6 +54,9 @@ public final class Labels {
 	/** The name of the project, container or volume whose move has left this volume. */
 	public static final String MOVED = "dockermod.moved";
 
+	/** The user of a builder and of its cache. Empty for the network of all builders. */
+	public static final String BUILDER = "dockermod.builder";
+
 	private Labels() {
 	}
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.host;
 import java.util.List;
 
 import com.deblox.dockermod.audit.AuditFilter;
+import com.deblox.dockermod.builds.BuildsFilter;
 import com.deblox.dockermod.compose.ComposeFilter;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineFilter;
@@ -40,6 +41,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param compose runs compose, whose requests come back with the rights of its caller
  * @param recreation replaces a container. The requests that it sends pass the others
  * @param files lists, reads and writes files. Its requests pass the others, too
+ * @param builds runs the builds of users in builders of their own
  * @param index brings a new volume, network or connection into the index before the
  * client has the response
  * @param rights lets each caller see and change only what the caller's role and ownership
@@ -58,12 +60,12 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code subnets} or the daemon chose it
  */
 record HostFilters(AuditFilter audit, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation,
-		FilesFilter files, IndexFilter index, RightsFilter rights, LimitsFilter limits, MeasuresFilter measures,
+		FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights, LimitsFilter limits, MeasuresFilter measures,
 		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
 		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.index, this.rights,
+		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.builds, this.index, this.rights,
 				this.limits, this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
 				this.networkIds, this.subnets, this.networkGuard);
 	}

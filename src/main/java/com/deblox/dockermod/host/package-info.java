@@ -1,7 +1,7 @@
 /**
  * The filters of a host, which each request passes before it reaches the daemon.
  */
-@ApplicationModule(allowedDependencies = { "audit", "moves", "compose", "recreation", "files", "problems", "index",
+@ApplicationModule(allowedDependencies = { "audit", "moves", "compose", "recreation", "files", "builds", "problems", "index",
 		"rights", "limits", "measures", "overlay", "images", "networks", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.host;

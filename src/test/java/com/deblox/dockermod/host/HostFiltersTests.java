@@ -34,7 +34,7 @@ class HostFiltersTests {
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
-			"GET, host/stats, RightsFilter MeasuresFilter", "GET, invented, RightsFilter",
+			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter MeasuresFilter", "GET, invented, RightsFilter",
 			"GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })

@@ -30,7 +30,7 @@ final class SettingsPage {
 				"dockermod.tracking-interval", "dockermod.lost-node-retention", "spring.hazelcast."));
 		GROUPS.put("Secret and tokens", List.of("dockermod.security."));
 		GROUPS.put("The web page", List.of("dockermod.page."));
-		GROUPS.put("Users", List.of("dockermod.users.", "dockermod.limits."));
+		GROUPS.put("Users", List.of("dockermod.users.", "dockermod.limits.", "dockermod.builders."));
 		GROUPS.put("Sign-in with a provider", List.of("dockermod.oidc."));
 		GROUPS.put("TLS for callers", List.of("dockermod.tls.", "server.ssl."));
 		GROUPS.put("Requests",

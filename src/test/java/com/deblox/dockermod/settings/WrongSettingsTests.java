@@ -99,6 +99,13 @@ class WrongSettingsTests {
 			dockermod.limits.log-size | 10% | is '10%': use a size of 6m or more, as in 512m or 8g, or unlimited
 			dockermod.limits.users | x | is x: use names, each with a value
 			dockermod.limits.groups | x | is x: use names, each with a value
+			dockermod.builders.image | a b | is 'a b': use the name of an image, as in moby/buildkit:rootless
+			dockermod.builders.memory | 2 | is 2B: use 64MB to 1TB
+			dockermod.builders.processors | 0 | is 0: use 1 to 1024
+			dockermod.builders.cache | 10 | is 10B: use 100MB to 100TB
+			dockermod.builders.build-time | 8d | is 8d: use 1s to 7d
+			dockermod.builders.idle-time | 0 | is 0ms: use 1s to 7d
+			dockermod.builders.per-host | -1 | is -1: use 0 to 100
 			dockermod.users.folders | /srv/../etc | has '/srv/../etc': use the absolute path of a folder, without a slash at its end
 			dockermod.users.registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
 			dockermod.lost-node-retention | 0s | is 0ms: use 1ms to 365d

@@ -1,0 +1,76 @@
+package com.deblox.dockermod.builds;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ImageReference;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.Streaming;
+import com.deblox.dockermod.images.ImageIndex;
+import com.deblox.dockermod.rights.ImageNames;
+import com.deblox.dockermod.routing.Cluster;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the images that a {@code FROM} of a user can mean, and that no registry has: the
+ * user's own, and those that were built or loaded in the cluster.
+ *
+ * @param names knows the names of users
+ * @param index knows the images of all nodes
+ * @param cluster returns the cluster
+ */
+record BaseImages(ImageNames names, ImageIndex index, Supplier<Cluster> cluster) {
+
+	private static final Duration TIME = Duration.ofSeconds(30);
+
+	/** A daemon can be silent while it writes a large image to its disk. */
+	private static final Duration SILENCE = Duration.ofMinutes(10);
+
+	/** Returns the image, or {@code null} if the builder must ask the registry. */
+	@Nullable Found find(String name, Caller caller) {
+		for (String candidate : this.names.candidates(name, caller)) {
+			String tag = ImageReference.toTag(candidate);
+			List<NodeName> holders = (tag != null) ? this.index.holders(tag) : List.of();
+			if (tag != null && !holders.isEmpty() && (ImageNames.isPrivate(tag) || this.index.isLocal(tag))) {
+				Cluster cluster = this.cluster.get();
+				NodeName node = holders.contains(cluster.self()) ? cluster.self() : holders.getFirst();
+				JsonNode image = cluster.executeOn(List.of(node), request(tag, "json", Deadline.in(TIME)))
+					.getFirst()
+					.json();
+				if (image != null) {
+					return new Found(image.path("Id").asString(""), node);
+				}
+			}
+		}
+		return null;
+	}
+
+	/** Returns the archive of an image. By its id, since its tag can move meanwhile. */
+	EngineResponse save(Found image) {
+		return this.cluster.get()
+			.execute(request(image.id(), "get", Deadline.whileActive(SILENCE)).withNode(image.node())
+				.withStreaming(Streaming.ANSWER));
+	}
+
+	private static EngineRequest request(String image, String what, Deadline deadline) {
+		return EngineRequest.of("GET", DockerPath.of("images", image, what), RequestContext.ofNode(), deadline);
+	}
+
+	/**
+	 * An image of the cluster.
+	 *
+	 * @param id its id
+	 * @param node a node that has it
+	 */
+	record Found(String id, NodeName node) {
+	}
+
+}

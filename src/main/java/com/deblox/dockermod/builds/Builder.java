@@ -1,0 +1,156 @@
+package com.deblox.dockermod.builds;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.Once;
+import com.deblox.dockermod.grpc.Http2Connection;
+
+/**
+ * The running BuildKit of one user on this host. All clients of the user share one
+ * connection to it. Thread-safe.
+ */
+final class Builder implements AutoCloseable {
+
+	private static final Duration START = Duration.ofSeconds(60);
+
+	private static final int LONGEST_ERROR = 600;
+
+	/** Each build of buildx needs three to five. */
+	private static final int MOST_CLIENTS = 64;
+
+	private static final String HINT = "Builders need user namespaces for ordinary users: see docs/builds.md";
+
+	private final String id;
+
+	private final Http2Connection connection;
+
+	private final Mirror mirror;
+
+	private final BuiltImages images;
+
+	private final Semaphore clients = new Semaphore(MOST_CLIENTS);
+
+	private final AtomicInteger builds = new AtomicInteger();
+
+	private volatile long lastUse = System.nanoTime();
+
+	private Builder(String id, Http2Connection connection, Mirror mirror, Daemon daemon) {
+		this.id = id;
+		this.connection = connection;
+		this.mirror = mirror;
+		this.images = new BuiltImages(daemon, new Blobs(connection, mirror));
+	}
+
+	/**
+	 * Starts a builder.
+	 * @param user the user, or an empty text for a trial
+	 * @param mirror its mirror, which is closed with it
+	 * @param environment its configuration
+	 * @throws EngineException if it does not start
+	 */
+	static Builder start(BuilderContainer containers, String user, Mirror mirror, List<String> environment) {
+		Daemon daemon = containers.daemon();
+		String id = containers.create(user, environment);
+		StringBuffer errors = new StringBuffer();
+		Http2Connection connection = null;
+		try {
+			EngineResponse attached = daemon.hijack(DockerPath.of("containers", id, "attach")
+				.with("stream", "1")
+				.with("stdin", "1")
+				.with("stdout", "1")
+				.with("stderr", "1"), null);
+			connection = Http2Connection.connect(new Output(attached, (bytes) -> {
+				if (errors.length() < LONGEST_ERROR) {
+					errors.append(new String(bytes, StandardCharsets.UTF_8));
+				}
+			}), Objects.requireNonNull(attached.hijacked()).output(), () -> {
+				attached.close();
+				mirror.close();
+			});
+			daemon.call("POST", DockerPath.of("containers", id, "start"), null);
+			if (!connection.awaitGreeting(START)) {
+				throw daemon.failure("BuildKit does not start (" + errors.toString().strip() + "). " + HINT);
+			}
+			return new Builder(id, connection, mirror, daemon);
+		}
+		catch (IOException | EngineException ex) {
+			if (connection != null) {
+				connection.close();
+			}
+			containers.remove(id);
+			throw daemon.failure(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/** Returns the id of its container. */
+	String id() {
+		return this.id;
+	}
+
+	Http2Connection connection() {
+		return this.connection;
+	}
+
+	BuiltImages images() {
+		return this.images;
+	}
+
+	/** Notes that a user needs the builder. The groups of the user can have changed. */
+	void usedBy(Caller caller) {
+		this.lastUse = System.nanoTime();
+		this.mirror.serve(caller);
+	}
+
+	/**
+	 * Counts the connection of a client.
+	 * @return ends it
+	 * @throws EngineException if the user has too many
+	 */
+	Runnable connect() {
+		if (!this.clients.tryAcquire()) {
+			throw new EngineException(ErrorCode.BUSY, null,
+					"Your builder has " + MOST_CLIENTS + " connections: wait until some of your builds have ended");
+		}
+		return new Once(this.clients::release);
+	}
+
+	/**
+	 * Counts a build, which keeps the builder running.
+	 * @return ends it
+	 */
+	Runnable beginBuild() {
+		this.builds.incrementAndGet();
+		return new Once(() -> {
+			this.lastUse = System.nanoTime();
+			if (this.builds.decrementAndGet() == 0) {
+				this.mirror.deleteFiles();
+			}
+		});
+	}
+
+	/** Returns the time since its last work; zero during a build. */
+	Duration idleTime() {
+		return (this.builds.get() > 0) ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - this.lastUse);
+	}
+
+	boolean isRunning() {
+		return this.connection.isOpen();
+	}
+
+	@Override
+	public void close() {
+		this.connection.close();
+	}
+
+}

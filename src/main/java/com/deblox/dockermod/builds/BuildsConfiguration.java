@@ -1,0 +1,50 @@
+package com.deblox.dockermod.builds;
+
+import java.nio.file.Path;
+
+import com.deblox.dockermod.cluster.Members;
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.images.ImageIndex;
+import com.deblox.dockermod.rights.ImageNames;
+import com.deblox.dockermod.routing.Cluster;
+import com.hazelcast.core.HazelcastInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * The beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(BuildersProperties.class)
+class BuildsConfiguration {
+
+	/** The cluster needs the filters of this host, so the mirror asks for it later. */
+	@Bean
+	Builders builders(BuildersProperties settings, ImageNames names, ImageIndex images, ObjectProvider<Cluster> cluster,
+			MemberProperties members) {
+		Path cache = CacheFile.named("base-images", members).path();
+		if (cache != null) {
+			// a node that was killed during a build has left them
+			FileSystemUtils.deleteRecursively(cache.toFile());
+		}
+		Path folder = (cache != null) ? cache : Path.of(System.getProperty("java.io.tmpdir"));
+		BaseImages bases = new BaseImages(names, images, cluster::getObject);
+		return new Builders(settings, names, (address) -> new Mirror(bases, address, folder));
+	}
+
+	@Bean
+	BuildsFilter buildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings) {
+		return new BuildsFilter(self, names, builders, settings);
+	}
+
+	@Bean
+	UserBuilds userBuilds(Cluster cluster, ImageNames names, HazelcastInstance hazelcast) {
+		return new UserBuilds(cluster, names, () -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList());
+	}
+
+}
