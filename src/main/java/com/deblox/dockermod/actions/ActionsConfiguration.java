@@ -7,6 +7,7 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.provisioning.ContainerCreator;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
@@ -37,10 +38,10 @@ class ActionsConfiguration {
 
 	@Bean
 	ActionTable actionTable(CreateActions creates, Cluster cluster, OperationDeadlines deadlines, ContainerIndex index,
-			NodeAdministration nodes, ContainerUpdater updater, Moves moves) {
+			NodeAdministration nodes, ContainerUpdater updater, Moves moves, ImageResolver names) {
 		return new ActionTable(creates, new ContainerActions(cluster, deadlines, updater::update),
 				new LogsAction(cluster, deadlines), new ListActions(cluster, deadlines),
-				new ImageActions(cluster, deadlines),
+				new ImageActions(cluster, deadlines, names),
 				new NodeActions(cluster, index::load, nodes::register, nodes::unregister), new MoveActions(moves));
 	}
 

@@ -11,6 +11,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.provisioning.PullResponse;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,10 @@ final class ImageActions {
 
 	private final OperationDeadlines deadlines;
 
-	ImageActions(Cluster cluster, OperationDeadlines deadlines) {
+	private final ImageResolver names;
+
+	ImageActions(Cluster cluster, OperationDeadlines deadlines, ImageResolver names) {
+		this.names = names;
 		this.cluster = cluster;
 		this.deadlines = deadlines;
 	}
@@ -51,8 +55,8 @@ final class ImageActions {
 	}
 
 	ActionResult delete(ActionRequest request) {
-		DockerPath path = DockerPath.of("images", Names.image(request.requiredText("image")))
-			.with("force", request.flag("force") ? 1 : null);
+		String image = this.names.resolve(Names.image(request.requiredText("image")), request.context().caller());
+		DockerPath path = DockerPath.of("images", image).with("force", request.flag("force") ? 1 : null);
 		return execute(request,
 				EngineRequest.of("DELETE", path, request.context(), this.deadlines.quickAnd(REMOVE_TIME)), Envelope::of,
 				ReplyStatus::ofRemoval);

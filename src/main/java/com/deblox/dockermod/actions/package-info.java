@@ -3,7 +3,7 @@
  * cluster, and writes the reply.
  */
 @ApplicationModule(allowedDependencies = { "moves", "updates", "provisioning", "placement", "routing", "templates",
-		"index", "cluster", "web", "observability", "security", "docker", "shutdown", "engine" })
+		"index", "rights", "cluster", "web", "observability", "security", "docker", "shutdown", "engine" })
 @NullMarked
 package com.deblox.dockermod.actions;
 

@@ -11,6 +11,8 @@ import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.provisioning.ContainerCreator;
 import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.rights.ImageNames;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
@@ -37,12 +39,18 @@ class DockerApiConfiguration {
 	}
 
 	@Bean
-	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, Placement placement,
-			Locations locations, NetworkSupply networks, ImageIndex images, SupportedVersions versions, UserBuilds builds) {
+	ImageRoutes imageRoutes(Cluster cluster, OperationDeadlines deadlines, Placement placement, NetworkSupply networks,
+			ImageIndex images, ImageResolver resolver, ImageNames names) {
 		ClusterRequests requests = new ClusterRequests(cluster, deadlines::quick);
-		return RouteTable.of(requests, creator::create, new ImageRoutes(requests,
-				new NetworkNames(requests, networks.use()), placement::choose, images::isOutdated, images::onlyHolders),
-				locations, networks, versions).withBuildsOfUsers(builds::execute);
+		return new ImageRoutes(requests, new NetworkNames(requests, networks.use()), placement::choose,
+				images::isOutdated, images::onlyHolders, resolver, names.areBuildsAllowed());
+	}
+
+	@Bean
+	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
+			Locations locations, NetworkSupply networks, SupportedVersions versions, UserBuilds builds) {
+		return RouteTable.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations,
+				networks, versions).withBuildsOfUsers(builds::execute);
 	}
 
 	@Bean

@@ -9,10 +9,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
@@ -24,6 +26,7 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.images.ImageTagFilter;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -54,6 +57,10 @@ final class ImageRoutes {
 
 	private final Function<String, List<NodeName>> onlyHolders;
 
+	private final ImageResolver names;
+
+	private final boolean usersBuild;
+
 	/**
 	 * Creates the routes.
 	 * @param requests the cluster
@@ -61,9 +68,14 @@ final class ImageRoutes {
 	 * @param placement chooses the node for a build
 	 * @param isOutdated whether a node has an older image under a tag
 	 * @param onlyHolders returns the nodes that have an image, if no registry has it
+	 * @param names finds a user's own image of a name
+	 * @param usersBuild whether users can have images
 	 */
 	ImageRoutes(ClusterRequests requests, NetworkNames networks, BuildHandler.BuildPlacement placement,
-			BiPredicate<String, NodeName> isOutdated, Function<String, List<NodeName>> onlyHolders) {
+			BiPredicate<String, NodeName> isOutdated, Function<String, List<NodeName>> onlyHolders, ImageResolver names,
+			boolean usersBuild) {
+		this.names = names;
+		this.usersBuild = usersBuild;
 		this.requests = requests;
 		this.build = new BuildHandler(requests, networks, placement);
 		this.isOutdated = isOutdated;
@@ -73,17 +85,19 @@ final class ImageRoutes {
 	Map<String, Engine> handlers() {
 		Cluster cluster = this.requests.cluster();
 		Holders holders = new Holders(this.requests);
-		Engine one = holders.one((path) -> List.of(image(name(path))), this::checkHolders);
-		Engine all = holders.all(REMOVE_TIMEOUT);
+		Engine one = resolving(holders.one((path) -> List.of(image(name(path))), this::checkHolders));
+		Engine all = resolving(holders.all(REMOVE_TIMEOUT));
 		Engine thisNode = (request) -> cluster.execute(this.requests.toNode(request));
-		// "docker system prune" also asks for these two, and no image belongs to a user
+		// "docker system prune" also asks for these two, also if users have no images
 		Engine prune = (request) -> request.caller().isAdmin() ? SumHandler.prune(cluster).execute(request)
 				: EngineResponse.of(cluster.self(), 200, Map.of("Content-Type", List.of("application/json")),
 						DaemonJson.write(JsonNodeFactory.instance.objectNode().put("SpaceReclaimed", 0)));
 		return Map.ofEntries(
 				Map.entry("GET /images/json",
-						(request) -> new ResponseMerger(cluster).merge(request, this::mergeLists)),
-				Map.entry("POST /images/prune", prune), Map.entry("POST /build/prune", prune),
+						(request) -> new ResponseMerger(cluster).merge(request,
+								(parts) -> mergeLists(parts, request.caller()))),
+				Map.entry("POST /images/prune", this.usersBuild ? SumHandler.prune(cluster) : prune),
+				Map.entry("POST /build/prune", prune),
 				Map.entry("POST /images/create",
 						(request) -> (request.path().parameter("fromSrc") != null) ? thisNode.execute(request)
 								: pull(request)),
@@ -95,6 +109,23 @@ final class ImageRoutes {
 				Map.entry("POST /images/**/tag", all), Map.entry("DELETE /images/**", all),
 				Map.entry("POST /build", this.build), Map.entry("POST /session", thisNode),
 				Map.entry("POST /grpc", thisNode), Map.entry("POST /commit", this::commit));
+	}
+
+	/** All hosts must mean the same image by a name, also while they remove it. */
+	private Engine resolving(Engine handler) {
+		return (request) -> {
+			DockerPath path = request.path();
+			List<String> segments = new ArrayList<>(path.segments());
+			List<String> parts = segments.subList(1, segments.size() - (request.method().equals("DELETE") ? 0 : 1));
+			String name = String.join("/", parts);
+			String full = this.names.resolve(name, request.caller());
+			if (full.equals(name)) {
+				return handler.execute(request);
+			}
+			parts.clear();
+			parts.add(full);
+			return handler.execute(request.withPath(new DockerPath(path.version(), segments, path.query())));
+		};
 	}
 
 	/**
@@ -184,12 +215,12 @@ final class ImageRoutes {
 	}
 
 	/** An image that several nodes have is one row, with all its tags and nodes. */
-	private JsonNode mergeLists(List<ResponseMerger.Part<JsonNode>> parts) {
+	private JsonNode mergeLists(List<ResponseMerger.Part<JsonNode>> parts, Caller caller) {
 		Map<String, ObjectNode> rows = new LinkedHashMap<>();
 		for (ResponseMerger.Part<JsonNode> part : parts) {
 			for (JsonNode item : part.content()) {
 				if (item instanceof ObjectNode row) {
-					separateOutdatedTags(row, part.node());
+					separateOutdatedTags(row, part.node(), caller);
 					ObjectNode first = rows.putIfAbsent(row.path("Id").asString(""), row);
 					if (first == null) {
 						row.putArray("Nodes").add(part.node().value());
@@ -206,10 +237,11 @@ final class ImageRoutes {
 	}
 
 	/** A tag means the newest image. The row of an older one names the tag apart. */
-	private void separateOutdatedTags(ObjectNode row, NodeName node) {
+	private void separateOutdatedTags(ObjectNode row, NodeName node, Caller caller) {
 		if (row.get("RepoTags") instanceof ArrayNode tags) {
 			List<JsonNode> outdated = tags.valueStream()
-				.filter((tag) -> this.isOutdated.test(tag.asString(""), node))
+				.filter((tag) -> this.isOutdated
+					.test(Objects.requireNonNullElse(this.names.find(tag.asString(""), caller), ""), node))
 				.toList();
 			if (!outdated.isEmpty()) {
 				tags.removeIf(outdated::contains);

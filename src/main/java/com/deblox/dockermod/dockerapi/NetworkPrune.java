@@ -19,6 +19,7 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
+import com.deblox.dockermod.engine.PruneFilter;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.routing.NetworkUse;
 import tools.jackson.databind.JsonNode;

@@ -96,6 +96,10 @@ public final class DockerFilters {
 		return this.filters.has(name);
 	}
 
+	List<String> names() {
+		return List.copyOf(this.filters.propertyNames());
+	}
+
 	private DockerFilters set(String name, List<String> values) {
 		ObjectNode written = this.filters.putObject(name);
 		values.forEach((value) -> written.put(value, true));

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.engine;
 
+import java.util.List;
 import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param tag the tag or digest; {@code latest} if the reference has none
  */
 public record ImageReference(String name, String tag) {
+
+	/**
+	 * The hosts in the names of images that belong to a user, and to a group. No registry
+	 * has them.
+	 */
+	public static final List<String> PRIVATE_HOSTS = List.of("user.localhost", "group.localhost");
 
 	private static final String HUB = "docker.io/";
 
@@ -55,6 +62,17 @@ public record ImageReference(String name, String tag) {
 			name = name.substring(OFFICIAL.length());
 		}
 		return name + ":" + reference.tag();
+	}
+
+	/**
+	 * Whether a name belongs to a user or a group. Daemons also find such an image after
+	 * {@code docker.io/}.
+	 * @param text the reference
+	 * @return whether it does
+	 */
+	public static boolean isPrivate(String text) {
+		String tag = toTag(text.replaceFirst("@.*", ""));
+		return tag != null && PRIVATE_HOSTS.contains(registry(tag));
 	}
 
 	/**

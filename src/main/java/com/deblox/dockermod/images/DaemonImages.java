@@ -90,9 +90,12 @@ final class DaemonImages {
 			JsonNode image = images.next();
 			String id = image.path("Id").asString("");
 			boolean isForTests = image.path("Labels").path(FOR_TESTS).asString("").equals("true");
-			for (String name : isForTests ? List.<String>of() : names(image)) {
-				ids.add(id);
-				tagged.add(new Tagged(name, id, digests(image, name)));
+			for (String name : names(image)) {
+				// nodes find the images of a user in the index
+				if (!isForTests || ImageReference.isPrivate(name)) {
+					ids.add(id);
+					tagged.add(new Tagged(name, id, digests(image, name)));
+				}
 			}
 		}
 		this.contents.keySet().retainAll(ids);

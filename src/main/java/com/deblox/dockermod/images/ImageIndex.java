@@ -152,9 +152,36 @@ public final class ImageIndex {
 			.collect(Collectors.toSet());
 	}
 
-	/** Whether any node has an image under a tag, also one that is away. */
-	boolean isKnown(String tag) {
+	/**
+	 * Finds the tags that an image has on any node.
+	 * @param id its full id
+	 * @return the tags
+	 */
+	public List<String> tagsOf(String id) {
+		return this.map.values().stream().filter((entry) -> entry.id().equals(id)).map(ImageTag::tag).toList();
+	}
+
+	/**
+	 * Whether any node has an image under a tag, also one that is away.
+	 * @param tag the tag as daemons list it
+	 * @return whether one has
+	 */
+	public boolean isKnown(String tag) {
 		return !all(tag).isEmpty();
+	}
+
+	/**
+	 * Whether a node's image of a tag may have been in a registry.
+	 * @param tag the tag as daemons list it
+	 * @param node the node
+	 * @return {@code false} if a host made it and nobody pushed it, or if the index does
+	 * not have it yet. For a node without the tag, the newest image counts
+	 */
+	public boolean mayBeOfRegistry(String tag, NodeName node) {
+		ImageTag own = this.map.get(ImageTag.prefix(tag) + node);
+		ImageTag asked = (own != null) ? own : newest(tag);
+		return asked != null && all(tag).stream()
+			.anyMatch((entry) -> entry.content().equals(asked.content()) && (!entry.isMadeHere() || entry.isPushed()));
 	}
 
 	/**
@@ -219,7 +246,7 @@ public final class ImageIndex {
 
 	/**
 	 * Finds the images that were made on other hosts of the same platform, and that a
-	 * node lacks.
+	 * node lacks. The images of users travel only to their containers.
 	 * @param node the node
 	 * @param limit the maximum number of results
 	 * @param isNew whether to leave out the images that the node had and removed
@@ -229,6 +256,7 @@ public final class ImageIndex {
 		return this.map.values()
 			.stream()
 			.filter((entry) -> entry.isMadeHere() && this.map.get(ImageTag.prefix(entry.tag()) + node) == null)
+			.filter((entry) -> !ImageReference.isPrivate(entry.tag()))
 			.filter((entry) -> !isNew
 					|| entry.changed() > this.removed.getOrDefault(ImageTag.prefix(entry.tag()) + node, -1L))
 			.sorted(Comparator.comparingLong(ImageTag::changed).reversed())

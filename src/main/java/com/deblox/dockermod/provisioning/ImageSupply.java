@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -89,7 +90,7 @@ public final class ImageSupply {
 				return missing;
 			}
 		}
-		return (this.order.pull() == PullPolicy.NEVER || this.image.isEmpty()) ? null
+		return (policy() == PullPolicy.NEVER || this.image.isEmpty()) ? null
 				: this.ensured.get(node, () -> pullIfNeeded(node));
 	}
 
@@ -163,7 +164,7 @@ public final class ImageSupply {
 
 	/** Whether a node that lacks the image asks a registry for it. */
 	boolean canPull() {
-		return switch (this.order.pull()) {
+		return switch (policy()) {
 			case NEVER -> false;
 			case MISSING -> !this.sources.index().isLocal(this.image);
 			case ALWAYS -> true;
@@ -197,6 +198,7 @@ public final class ImageSupply {
 	@Nullable NodeResponse copyTo(NodeName node, NodeResponse missing) {
 		return this.copied.get(node, () -> {
 			if (this.image.contains("@") && this.order.pull() == PullPolicy.NEVER
+					&& !ImageReference.isPrivate(this.image)
 					&& PullResponse.failureOf(this.sources.fanOut().askOne(node, pull())) == null) {
 				return null;
 			}
@@ -242,9 +244,16 @@ public final class ImageSupply {
 		return failure;
 	}
 
+	/** No registry has the images of users. */
+	private PullPolicy policy() {
+		return ImageReference.isPrivate(this.image) ? PullPolicy.NEVER : this.order.pull();
+	}
+
+	/** Only its host knows whether a user may read the image that has an id. */
 	private EngineRequest inspect() {
-		return EngineRequest.of("GET", DockerPath.of("images", this.image, "json"), this.order.context().privileged(),
-				this.sources.deadlines().quick());
+		boolean isNamed = ImageReference.toTag(this.image) != null && !DockerFormat.isIdOrBeginning(this.image);
+		return EngineRequest.of("GET", DockerPath.of("images", this.image, "json"),
+				isNamed ? this.order.context().privileged() : this.order.context(), this.sources.deadlines().quick());
 	}
 
 	private EngineRequest pull() {

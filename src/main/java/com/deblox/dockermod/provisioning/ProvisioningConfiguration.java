@@ -11,6 +11,7 @@ import com.deblox.dockermod.peer.Engines;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.rights.ComposeSubstitutes;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.AccessCheck;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.NameClaims;
@@ -71,11 +72,15 @@ class ProvisioningConfiguration {
 	}
 
 	@Bean
+	UserOrders userOrders(Locations locations, ComposeSubstitutes substitutes, ImageSupply.Sources images,
+			ImageResolver names) {
+		return new UserOrders(locations, substitutes, images, names);
+	}
+
+	@Bean
 	ContainerCreator containerCreator(AccessCheck accessCheck, Placement placement, OperationDeadlines deadlines,
-			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single, Locations locations,
-			ComposeSubstitutes substitutes) {
-		return new ContainerCreator(accessCheck, placement, deadlines, images, networks, single,
-				new UserOrders(locations, substitutes, images));
+			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single, UserOrders orders) {
+		return new ContainerCreator(accessCheck, placement, deadlines, images, networks, single, orders);
 	}
 
 }

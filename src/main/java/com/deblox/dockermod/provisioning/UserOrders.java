@@ -13,6 +13,7 @@ import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.rights.ComposeSubstitutes;
+import com.deblox.dockermod.rights.ImageResolver;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,9 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param locations knows the owners of compose projects
  * @param substitutes replaces ports and folders
  * @param images finds the image
+ * @param names finds the user's own image of a name
  */
-public record UserOrders(Locations locations, ComposeSubstitutes substitutes,
-		ImageSupply.Sources images) implements Function<ContainerOrder, UserOrders.Prepared> {
+public record UserOrders(Locations locations, ComposeSubstitutes substitutes, ImageSupply.Sources images,
+		ImageResolver names) implements Function<ContainerOrder, UserOrders.Prepared> {
 
 	@Override
 	public Prepared apply(ContainerOrder order) {
@@ -33,14 +35,16 @@ public record UserOrders(Locations locations, ComposeSubstitutes substitutes,
 		}
 		ObjectNode spec = order.spec().deepCopy();
 		this.locations.nameOwner(spec, order.caller());
-		List<String> warnings = this.substitutes.apply(spec, () -> volumesOf(order));
+		if (spec.path("Image").isString()) {
+			spec.put("Image", this.names.resolve(spec.path("Image").asString(), order.caller()));
+		}
+		List<String> warnings = this.substitutes.apply(spec, () -> volumesOf(spec.path("Image").asString(""), order));
 		return new Prepared(new ContainerOrder(spec, order.name(), order.instances(), order.pull(), order.node(),
 				order.asked(), order.platform(), order.version(), order.registryAuth(), order.context()), warnings);
 	}
 
 	/** Compose pulls the image before it creates a container. */
-	private Collection<String> volumesOf(ContainerOrder order) {
-		String image = order.spec().path("Image").asString("");
+	private Collection<String> volumesOf(String image, ContainerOrder order) {
 		if (image.isEmpty()) {
 			return List.of();
 		}

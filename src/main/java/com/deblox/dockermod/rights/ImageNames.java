@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.ImageReference;
@@ -13,14 +14,20 @@ import com.deblox.dockermod.engine.Sha256;
 
 /**
  * The names of the images that users build. A name without a registry belongs to the
- * person or the group: Alice's {@code web} is {@code user.localhost/alice/web}, and that of
- * the group dev is {@code group.localhost/dev/web}. No registry has these hosts, so
+ * person or the group: Alice's {@code web} is {@code user.localhost/alice/web}, and that
+ * of the group dev is {@code group.localhost/dev/web}. No registry has these hosts, so
  * nobody can pull a stranger's image under such a name.
  */
 public final class ImageNames {
 
 	/** The hosts in the names of images that belong to somebody. */
-	public static final List<String> HOSTS = List.of("user.localhost", "group.localhost");
+	public static final List<String> HOSTS = ImageReference.PRIVATE_HOSTS;
+
+	/** The repository of a user's builds without a name. */
+	public static final String UNTAGGED = "untagged";
+
+	/** In a registry, the paths of groups are below this one. */
+	private static final String GROUPS = "groups";
 
 	private static final Pattern PLAIN = Pattern.compile("[a-z0-9]+([._-][a-z0-9]+)*");
 
@@ -55,14 +62,14 @@ public final class ImageNames {
 	}
 
 	/**
-	 * Returns the name of an owner in a form that the name of an image allows. Two owners
-	 * never have the same one.
+	 * Returns the name of an owner in a form that the name of an image allows. Two users
+	 * never have the same one, and neither have two groups.
 	 * @param owner a user, or a group after {@code @}
 	 * @return one part of a path
 	 */
 	public static String pathOf(String owner) {
 		String name = owner.startsWith(Caller.GROUP) ? owner.substring(1) : owner;
-		if (PLAIN.matcher(name).matches()) {
+		if (PLAIN.matcher(name).matches() && !name.equals(GROUPS)) {
 			return name;
 		}
 		String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
@@ -84,18 +91,16 @@ public final class ImageNames {
 	 */
 	public String ofNew(String name, Caller caller) {
 		String tag = (name.length() <= LONGEST) ? ImageReference.toTag(name) : null;
-		if (tag == null || !TAG.matcher(tag).matches()) {
+		String full = (tag != null && isShort(tag)) ? prefixOf(caller.defaultOwner()) + tag : tag;
+		if (full == null || !TAG.matcher(full).matches() || DockerFormat.isId(name)) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
 					"The name of the image is not valid: use lower-case letters and digits, as in web:1.2");
 		}
-		if (isShort(tag)) {
-			return prefixOf(caller.defaultOwner()) + withoutLocalhost(tag);
-		}
-		if (!isOwn(tag, caller) && !mayPush(tag, caller)) {
+		if (!isOwn(full, caller) && !mayPush(full, caller)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null, "You may not use the name " + name
 					+ ": use one without a registry" + pushHint(", or one that begins with ", caller));
 		}
-		return tag;
+		return full;
 	}
 
 	/**
@@ -108,9 +113,10 @@ public final class ImageNames {
 		String tag = ImageReference.toTag(name);
 		if (tag == null || !TAG.matcher(tag).matches() || !mayPush(tag, caller)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,
-					"You may not push " + name + ": " + (this.settings.pushRegistries().isEmpty()
-							? "ask an administrator to add a registry to dockermod.users.push-registries"
-							: pushHint("use a name that begins with ", caller)));
+					"You may not push " + name + ": "
+							+ (this.settings.pushRegistries().isEmpty()
+									? "ask an administrator to add a registry to dockermod.users.push-registries"
+									: pushHint("use a name that begins with ", caller)));
 		}
 	}
 
@@ -123,12 +129,12 @@ public final class ImageNames {
 	 */
 	public List<String> candidates(String name, Caller caller) {
 		String tag = ImageReference.toTag(name);
-		if (tag == null || !isShort(tag)) {
+		if (tag == null || !isShort(tag) || DockerFormat.isId(name)) {
 			return (isPrivate(name) && !isOwn(name, caller)) ? List.of() : List.of(name);
 		}
 		Stream<String> own = Stream.concat(Stream.of(caller.defaultOwner()), caller.owners().stream())
 			.distinct()
-			.map((owner) -> prefixOf(owner) + withoutLocalhost(tag));
+			.map((owner) -> prefixOf(owner) + tag);
 		return Stream.concat(own, Stream.of(name)).toList();
 	}
 
@@ -138,7 +144,26 @@ public final class ImageNames {
 	 * @return whether it does
 	 */
 	public static boolean isPrivate(String name) {
-		return HOSTS.contains(ImageReference.registry(name));
+		return ImageReference.isPrivate(name);
+	}
+
+	/** Whether a user may give and remove a full name. */
+	boolean belongsTo(String name, Caller caller) {
+		return caller.owners().stream().anyMatch((owner) -> isOf(name, owner));
+	}
+
+	boolean isOf(String name, String owner) {
+		return name.startsWith(prefixOf(owner)) || pushPrefixes(owner).anyMatch(name::startsWith);
+	}
+
+	/** Whether users can build images under such names. */
+	boolean isInPushRegistry(String name) {
+		return areBuildsAllowed() && this.settings.pushRegistries().contains(ImageReference.registry(name));
+	}
+
+	/** Whether a full name is that of a build without a name. */
+	static boolean isUntagged(String name) {
+		return isPrivate(name) && name.matches("[^/]+/[^/]+/" + UNTAGGED + ":[0-9a-f]{12}");
 	}
 
 	static boolean isOwn(String name, Caller caller) {
@@ -150,19 +175,18 @@ public final class ImageNames {
 		return List.of("docker.io", "localhost").contains(ImageReference.registry(tag));
 	}
 
-	private static String withoutLocalhost(String tag) {
-		return tag.replaceFirst("^localhost/", "");
-	}
-
 	private boolean mayPush(String tag, Caller caller) {
 		return pushPrefixes(caller).anyMatch(tag::startsWith);
 	}
 
 	private Stream<String> pushPrefixes(Caller caller) {
-		return this.settings.pushRegistries()
-			.stream()
-			.flatMap((registry) -> caller.owners().stream().map((owner) -> registry + "/" + pathOf(owner) + "/"))
-			.distinct();
+		return caller.owners().stream().flatMap(this::pushPrefixes);
+	}
+
+	/** A user and a group can have the same name. */
+	private Stream<String> pushPrefixes(String owner) {
+		String path = (owner.startsWith(Caller.GROUP) ? GROUPS + "/" : "") + pathOf(owner);
+		return this.settings.pushRegistries().stream().map((registry) -> registry + "/" + path + "/");
 	}
 
 	private String pushHint(String words, Caller caller) {

@@ -1,7 +1,10 @@
 package com.deblox.dockermod.rights;
 
+import java.util.Objects;
+
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.ImageReference;
 
 /**
  * The refusals that users see. They tell nothing about objects of others.
@@ -43,6 +46,11 @@ final class Refusal {
 	/** The object does not exist, or belongs to somebody else: no difference shows. */
 	static EngineException notFound(String message) {
 		return new EngineException(ErrorCode.NOT_FOUND, null, message);
+	}
+
+	/** A daemon has the same words. */
+	static EngineException noImage(String reference) {
+		return notFound("No such image: " + Objects.requireNonNullElse(ImageReference.toTag(reference), reference));
 	}
 
 	static EngineException noContainer(String reference) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.rights;
 
+import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.images.ImageIndex;
@@ -26,6 +27,21 @@ class RightsConfiguration {
 	}
 
 	@Bean
+	ImageOwners imageOwners(ImageNames names, ImageIndex index, NodeName self) {
+		return new ImageOwners(names, index, self);
+	}
+
+	@Bean
+	EarlierBuilds earlierBuilds(DockerEngine daemon, DaemonSubscription events, UsersProperties settings) {
+		EarlierBuilds builds = new EarlierBuilds(daemon);
+		if (settings.builds()) {
+			events.addListener(builds);
+			builds.start();
+		}
+		return builds;
+	}
+
+	@Bean
 	HostPorts hostPorts(TakenPorts ports, UsersProperties settings) {
 		return new HostPorts(ports.ofNode(), settings.ports());
 	}
@@ -36,9 +52,9 @@ class RightsConfiguration {
 	}
 
 	@Bean
-	RightsFilter rightsFilter(NodeName self, VerifiedOwners owners, ImageIndex images, UsersProperties settings,
+	RightsFilter rightsFilter(NodeName self, VerifiedOwners owners, ImageOwners images, UsersProperties settings,
 			HostPorts ports) {
-		return new RightsFilter(self, owners, images::isOnlyInCluster, ports, settings);
+		return new RightsFilter(self, owners, images, ports, settings);
 	}
 
 }

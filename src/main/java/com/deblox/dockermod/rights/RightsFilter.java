@@ -28,7 +28,7 @@ public final class RightsFilter implements EngineFilter {
 
 	private final VerifiedOwners owners;
 
-	private final UserImages.LocalImages images;
+	private final ImageOwners images;
 
 	private final HostPorts ports;
 
@@ -39,8 +39,7 @@ public final class RightsFilter implements EngineFilter {
 	/** For {@link UserEvents}. */
 	private final Map<String, String> ownersOfRemoved = UserEvents.memory();
 
-	RightsFilter(NodeName self, VerifiedOwners owners, UserImages.LocalImages images, HostPorts ports,
-			UsersProperties settings) {
+	RightsFilter(NodeName self, VerifiedOwners owners, ImageOwners images, HostPorts ports, UsersProperties settings) {
 		this.self = self;
 		this.owners = owners;
 		this.images = images;
@@ -61,12 +60,13 @@ public final class RightsFilter implements EngineFilter {
 			return next.execute(request);
 		}
 		UserObjects objects = new UserObjects(next, this.self, this.owners);
-		UserEvents events = new UserEvents(objects, this.ownersOfRemoved);
+		VisibleImages visible = new VisibleImages(objects, this.images);
+		UserEvents events = new UserEvents(objects, visible, this.ownersOfRemoved);
 		return switch (role) {
 			case ADMIN -> create(request, objects);
-			case USER -> answer(new UserEngine(objects, events, this.images, this.ports, this.settings), request);
-			case VIEWER -> answer(new ViewerEngine(objects, events), request);
-			case READER -> answer(new ReaderEngine(objects, new ViewerEngine(objects, events)), request);
+			case USER -> answer(new UserEngine(objects, events, visible, this.ports, this.settings), request);
+			case VIEWER -> answer(new ViewerEngine(objects, events, visible), request);
+			case READER -> answer(new ReaderEngine(objects, new ViewerEngine(objects, events, visible)), request);
 		};
 	}
 

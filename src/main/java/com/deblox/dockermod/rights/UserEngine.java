@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerFilters;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
@@ -58,7 +60,7 @@ final class UserEngine implements Engine {
 
 	private final UsersProperties settings;
 
-	UserEngine(UserObjects objects, UserEvents events, UserImages.LocalImages images, HostPorts ports,
+	UserEngine(UserObjects objects, UserEvents events, VisibleImages images, HostPorts ports,
 			UsersProperties settings) {
 		this.engine = objects.engine();
 		this.objects = objects;
@@ -81,9 +83,9 @@ final class UserEngine implements Engine {
 		DockerPath path = request.path();
 		return switch (request.operation().name()) {
 			case "GET /info" -> this.lists.info(request, () -> this.objects.containers(request));
-			case "GET /events" -> this.events.select(this.engine.execute(request), request);
-			case "GET /system/df" -> this.lists.diskUsage(request);
-			case "GET /containers/json" -> this.lists.containers(request);
+			case "GET /events" -> this.events.select(this.engine.execute(withImageFilter(request)), request);
+			case "GET /system/df" -> this.lists.diskUsage(request, this.images.visible());
+			case "GET /containers/json" -> this.lists.containers(request, this.images.visible());
 			case "POST /containers/create" -> create(request);
 			case "POST /containers/prune" -> prune(request);
 			case "GET /containers/{id}/json" -> inspect(request);
@@ -120,6 +122,19 @@ final class UserEngine implements Engine {
 				default -> this.engine.execute(withoutBody(request));
 			};
 		};
+	}
+
+	/** A daemon compares this filter with names, with or without their tags. */
+	private EngineRequest withImageFilter(EngineRequest request) {
+		DockerFilters filters = DockerFilters.of(request);
+		return (this.settings.builds() && filters.has("image"))
+				? filters
+					.replace("image", (name) -> Stream
+						.concat(Stream.of(name),
+								request.caller().owners().stream().map((owner) -> ImageNames.prefixOf(owner) + name))
+						.toList())
+					.write()
+				: request;
 	}
 
 	/** Nobody has checked the body of an operation without a case of its own. */
@@ -166,8 +181,8 @@ final class UserEngine implements Engine {
 		}
 		JsonNode sent = read(request);
 		String image = sent.path("Image").asString("");
-		if (!image.isEmpty() && this.objects.get(DockerPath.of("images", image, "json"), request) == null) {
-			throw Refusal.notFound("No such image: " + image);
+		if (!image.isEmpty() && sent instanceof ObjectNode spec) {
+			spec.put("Image", this.images.ofContainer(image, request));
 		}
 		return this.engine.execute(write(request, createSpec(sent, request)));
 	}

@@ -3,8 +3,11 @@ package com.deblox.dockermod.rights;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The events of this host's daemon that a caller may see.
@@ -24,6 +29,8 @@ final class UserEvents {
 	private static final int MOST = 10_000;
 
 	private final UserObjects objects;
+
+	private final VisibleImages images;
 
 	/**
 	 * The owners of volumes and networks by type and id. The event of a removal comes too
@@ -35,7 +42,8 @@ final class UserEvents {
 	 * Creates the events.
 	 * @param owners remembers the owners for all requests, from {@link #memory}
 	 */
-	UserEvents(UserObjects objects, Map<String, String> owners) {
+	UserEvents(UserObjects objects, VisibleImages images, Map<String, String> owners) {
+		this.images = images;
 		this.objects = objects;
 		this.owners = owners;
 	}
@@ -52,11 +60,10 @@ final class UserEvents {
 		byte[] inMemory = response.bodyInMemory();
 		if (inMemory == null) {
 			return new EngineResponse(response.node(), response.status(), response.headers(),
-					new SelectedLines(response.body(), (line) -> isVisible(line, request) ? line : null),
-					response::close);
+					new SelectedLines(response.body(), (line) -> select(line, request)), response::close);
 		}
 		try (SelectedLines lines = new SelectedLines(new ByteArrayInputStream(inMemory),
-				(line) -> isVisible(line, request) ? line : null)) {
+				(line) -> select(line, request))) {
 			return response.withBody(lines.readAllBytes());
 		}
 		catch (IOException ex) {
@@ -64,13 +71,39 @@ final class UserEvents {
 		}
 	}
 
-	private boolean isVisible(byte @Nullable [] line, EngineRequest request) {
+	private byte @Nullable [] select(byte @Nullable [] line, EngineRequest request) {
 		try {
-			return line != null && isVisible(JsonMapper.shared().readTree(line), request);
+			JsonNode event = (line != null) ? JsonMapper.shared().readTree(line) : null;
+			if (event == null || !isVisible(event, request)) {
+				return null;
+			}
+			if (request.caller().role() == Caller.Role.VIEWER && event.path("Type").asString("").equals("image")
+					&& event.path("Actor").path("Attributes") instanceof ObjectNode attributes
+					&& !isAbout(event, this.images.owners()::isCommon, request)) {
+				// the others are the labels of the image
+				attributes.retain("name");
+				return (event + "\n").getBytes(StandardCharsets.UTF_8);
+			}
+			return line;
 		}
 		catch (JacksonException ex) {
-			return false;
+			return null;
 		}
+	}
+
+	/** Whether an event is about an image with one of some names. */
+	private boolean isAbout(JsonNode event, Predicate<String> isWanted, EngineRequest request) {
+		String id = event.path("Actor").path("ID").asString("");
+		// a pull and a push have the name as the id; in other events, "name" can be a
+		// label
+		String name = List.of("tag", "untag").contains(event.path("Action").asString(""))
+				? event.path("Actor").path("Attributes").path("name").asString(id) : id;
+		if (!name.startsWith("sha256:")) {
+			return isWanted.test(name) && !name.startsWith("moby-dangling@");
+		}
+		// a removed image has no names
+		return this.images.has(Objects.requireNonNullElse(this.images.inspect(id, request), MissingNode.getInstance()),
+				isWanted);
 	}
 
 	private boolean isVisible(JsonNode event, EngineRequest request) {
@@ -88,9 +121,15 @@ final class UserEvents {
 					&& (caller.owns(this.objects.owners().ownerOf(id))
 							|| !event.path("Action").asString("").startsWith("exec_"));
 			case "volume", "network" -> caller.sees(ownerOf(event, id, request)) && seesContainer(actor, caller);
-			case "image" -> caller.role() != Caller.Role.READER;
+			case "image" -> seesImage(event, request);
 			default -> false;
 		};
+	}
+
+	private boolean seesImage(JsonNode event, EngineRequest request) {
+		Caller caller = request.caller();
+		return caller.role() == Caller.Role.VIEWER || (caller.role() == Caller.Role.USER
+				&& isAbout(event, (name) -> this.images.owners().mayRead(name, caller), request));
 	}
 
 	/** Volumes and networks have events about the containers that use them. */

@@ -1,5 +1,10 @@
 package com.deblox.dockermod.rights;
 
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerFilters;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
@@ -15,20 +20,117 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param objects finds the objects of a user
  * @param lists hides the containers that use an image
- * @param local tells which images a registry must not replace
+ * @param visible tells which images exist for the user
  * @param settings names the registries
  */
-record UserImages(UserObjects objects, UserLists lists, LocalImages local, UsersProperties settings) {
+record UserImages(UserObjects objects, UserLists lists, VisibleImages visible, UsersProperties settings) {
 
 	EngineResponse execute(EngineRequest request) {
 		Engine engine = this.objects.engine();
 		return switch (request.operation().name()) {
-			case "GET /images/json" -> this.lists.images(request);
-			case "GET /images/**/json" -> this.lists.change(engine.execute(request), UserLists::hideUse);
+			case "GET /images/json" -> list(request);
+			case "GET /images/**/json" -> inspect(request);
+			case "GET /images/**/history" -> history(request);
 			case "POST /images/create" -> engine.execute(pull(request));
 			case "POST /auth" -> engine.execute(login(request));
-			default -> engine.execute(request);
+			case "POST /images/**/tag" -> changes(request).tag(name(request, 1), request);
+			case "POST /images/**/push" -> changes(request).push(name(request, 1), request);
+			case "DELETE /images/**" -> changes(request).remove(name(request, 0), request);
+			case "POST /images/prune" -> changes(request).prune(request);
+			default -> throw refused(request);
 		};
+	}
+
+	private UserImageChanges changes(EngineRequest request) {
+		if (!this.settings.builds()) {
+			throw refused(request);
+		}
+		return new UserImageChanges(this.objects, this.visible, this.visible.owners().names());
+	}
+
+	private static EngineException refused(EngineRequest request) {
+		return Refusal.forbidden(request.method() + " /" + String.join("/", request.path().segments()));
+	}
+
+	/** Returns the image of a path that has some segments after it. */
+	private static String name(EngineRequest request, int after) {
+		List<String> segments = request.path().segments();
+		return String.join("/", segments.subList(1, segments.size() - after));
+	}
+
+	private String resolve(String name, EngineRequest request) {
+		return this.visible.owners().resolve(name, request.caller());
+	}
+
+	private static EngineRequest withName(String name, EngineRequest request) {
+		DockerPath path = request.path();
+		return request
+			.withPath(new DockerPath(path.version(), List.of("images", name, path.segments().getLast()), path.query()));
+	}
+
+	/** Checks the image of a new container, and returns its name for the daemon. */
+	String ofContainer(String image, EngineRequest request) {
+		String name = resolve(image, request);
+		this.visible.get(name, request);
+		return name;
+	}
+
+	/** A user's dangling images are the builds without a name. */
+	private EngineResponse list(EngineRequest request) {
+		Caller caller = request.caller();
+		DockerFilters filters = DockerFilters.of(request)
+			.replace("before", (name) -> List.of(ofContainer(name, request)))
+			.replace("since", (name) -> List.of(ofContainer(name, request)));
+		List<String> dangling = this.settings.builds() ? filters.remove("dangling") : List.of();
+		if (this.settings.builds()) {
+			filters.replace("reference",
+					(pattern) -> Stream
+						.concat(Stream.of(pattern),
+								caller.owners().stream().map((owner) -> ImageNames.prefixOf(owner) + pattern))
+						.toList());
+		}
+		boolean isDangling = dangling.contains("true") || dangling.contains("1");
+		EngineResponse response = this.objects.engine()
+			.execute((request.path().parameter("filters") != null) ? filters.write() : request);
+		return this.lists.replace(
+				this.lists.select(response, (row) -> dangling.isEmpty() || isDangling == isUntagged(row, caller)),
+				(rows) -> this.visible.select(rows, caller));
+	}
+
+	private boolean isUntagged(JsonNode image, Caller caller) {
+		return !this.visible.has(image,
+				(name) -> this.visible.owners().mayRead(name, caller) && !ImageNames.isUntagged(name));
+	}
+
+	private EngineResponse inspect(EngineRequest request) {
+		String name = resolve(name(request, 1), request);
+		if (request.path().parameter("platform") != null) {
+			// the daemon would tell that the image lacks the platform
+			this.visible.get(name, request);
+		}
+		EngineResponse response = this.objects.engine().execute(withName(name, request));
+		if (response.status() == 404) {
+			response.close();
+			throw Refusal.noImage(name);
+		}
+		return this.lists.change(response, (image) -> {
+			if (!this.visible.mayRead(image, request)) {
+				throw Refusal.noImage(name);
+			}
+			this.visible.show(image, request.caller());
+		});
+	}
+
+	/** The steps of an image can be images of others. */
+	private EngineResponse history(EngineRequest request) {
+		String name = resolve(name(request, 1), request);
+		String id = this.visible.get(name, request).path("Id").asString("");
+		return this.lists.changeEach(this.objects.engine().execute(withName(name, request)), (row) -> {
+			if (row instanceof ObjectNode step && !this.visible.showTags(step, "Tags", request.caller())
+					&& this.settings.builds() && !step.path("Id").asString("").equals(id)) {
+				step.put("Id", "<missing>");
+			}
+		});
 	}
 
 	private EngineRequest login(EngineRequest request) {
@@ -59,9 +161,14 @@ record UserImages(UserObjects objects, UserLists lists, LocalImages local, Users
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
 					"The name of the image is " + image + ": use a name with one tag or digest");
 		}
+		if (ImageNames.isPrivate(image)) {
+			throw new EngineException(ErrorCode.FORBIDDEN, null, "No registry has the image " + image + ": build it");
+		}
 		checkRegistry(ImageReference.registry(reference.name()));
 		checkPlatform(request);
-		if (this.local.isOnlyInCluster(reference.name(), tag)) {
+		ImageOwners owners = this.visible.owners();
+		boolean isOwn = this.settings.builds() && owners.names().belongsTo(image, request.caller());
+		if (!isOwn && owners.index().isOnlyInCluster(reference.name(), tag)) {
 			throw Refusal.forbidden("A pull of " + image + ", which was made in this cluster,");
 		}
 		return request.withPath(request.path()
@@ -89,16 +196,6 @@ record UserImages(UserObjects objects, UserLists lists, LocalImages local, Users
 			throw Refusal.forbidden("The registry " + registry, "use " + String.join(" or ", this.settings.registries())
 					+ ", or ask an administrator to add it to dockermod.users.registries");
 		}
-	}
-
-	/**
-	 * Tells which images a registry must not replace.
-	 */
-	interface LocalImages {
-
-		/** Implemented by {@link com.deblox.dockermod.images.ImageIndex}. */
-		boolean isOnlyInCluster(String repository, String tag);
-
 	}
 
 }

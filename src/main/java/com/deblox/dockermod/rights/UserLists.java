@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.engine.ApiVersion;
 import com.deblox.dockermod.engine.DiskUsage;
@@ -32,12 +33,13 @@ record UserLists(UserObjects objects) {
 	 * Asks for each owner apart, since a daemon selects by one label much faster than
 	 * this class could read the containers of all.
 	 */
-	EngineResponse containers(EngineRequest request) {
+	EngineResponse containers(EngineRequest request, VisibleImages images) {
 		String limit = request.path().parameter("limit");
 		List<JsonNode> own = new ArrayList<>();
 		for (String owner : request.caller().owners()) {
 			EngineResponse response = this.objects.engine()
 				.execute(UserObjects.onlyOf(owner, request)
+					.replace("ancestor", (image) -> List.of(images.inFilter(image, request.caller())))
 					.replace("since", (reference) -> List.of(this.objects.container(reference, request)))
 					.replace("before", (reference) -> List.of(this.objects.container(reference, request)))
 					.write());
@@ -58,10 +60,6 @@ record UserLists(UserObjects objects) {
 	}
 
 	/** Images tell which containers use them. */
-	EngineResponse images(EngineRequest request) {
-		return changeEach(this.objects.engine().execute(request), UserLists::hideUse);
-	}
-
 	static void hideUse(JsonNode image) {
 		if (image instanceof ObjectNode object && object.has("Containers")) {
 			object.put("Containers", -1);
@@ -96,7 +94,7 @@ record UserLists(UserObjects objects) {
 	/**
 	 * Asks for lists, selects what is the user's, and sums it in the form of the client.
 	 */
-	EngineResponse diskUsage(EngineRequest request) {
+	EngineResponse diskUsage(EngineRequest request, VisibleImages images) {
 		Set<String> mounted = this.objects.mountedVolumes(request);
 		ApiVersion version = request.path().version();
 		boolean hasSums = version == null || version.compareTo(DiskUsage.SUMS) >= 0;
@@ -108,7 +106,12 @@ record UserLists(UserObjects objects) {
 					select(answer.path("Containers"), (row) -> this.objects.ownsContainer(row, request.caller())));
 			answer.set("Volumes",
 					select(answer.path("Volumes"), (row) -> UserObjects.owns(row, request.caller(), mounted)));
-			answer.path("Images").forEach(UserLists::hideUse);
+			ArrayNode visible = images.select(answer.path("Images"), request.caller());
+			if (visible.size() < answer.path("Images").size()) {
+				answer.put("LayersSize", Math.min(answer.path("LayersSize").asLong(0),
+						visible.valueStream().mapToLong((image) -> image.path("Size").asLong(0)).sum()));
+			}
+			answer.set("Images", visible);
 			answer.putArray("BuildCache");
 			if (hasSums) {
 				DiskUsage.addSums(answer, request.flag("verbose"));
@@ -131,10 +134,12 @@ record UserLists(UserObjects objects) {
 
 	/** Leaves rows out of a list. */
 	EngineResponse select(EngineResponse response, Predicate<JsonNode> isOwn) {
-		if (response.isError()) {
-			return response;
-		}
-		return UserObjects.with(response, select(read(response), isOwn));
+		return replace(response, (rows) -> select(rows, isOwn));
+	}
+
+	/** Replaces the body of an answer that is no error. */
+	EngineResponse replace(EngineResponse response, UnaryOperator<JsonNode> change) {
+		return response.isError() ? response : UserObjects.with(response, change.apply(read(response)));
 	}
 
 	private static ArrayNode select(JsonNode rows, Predicate<JsonNode> isOwn) {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.rights;
 
 import java.util.List;
 
+import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.settings.Ranges;
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -18,12 +19,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * docker.io,registry.example.com:5000
  * @param ports ports of the host below 1024 that users may publish, as in 80,443
  * @param builds whether users may build images, each in a builder of their own
- * @param pushRegistries the registries to which users may push, below their own name or
- * that of one of their groups, as in registry.example.com
+ * @param pushRegistries the registries to which users may push, as in
+ * registry.example.com. Alice pushes below alice/ there, and the group dev below
+ * groups/dev/
  */
 @ConfigurationProperties("dockermod.users")
 record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker.io") List<String> registries,
-		@DefaultValue List<Integer> ports, @DefaultValue("false") boolean builds, @DefaultValue List<String> pushRegistries) {
+		@DefaultValue List<Integer> ports, @DefaultValue("false") boolean builds,
+		@DefaultValue List<String> pushRegistries) {
 
 	UsersProperties {
 		ports.forEach((port) -> Ranges.number("dockermod.users.ports", port, 1, 1023));
@@ -35,6 +38,14 @@ record UsersProperties(@DefaultValue List<String> folders, @DefaultValue("docker
 		}
 		checkRegistries("registries", registries);
 		checkRegistries("push-registries", pushRegistries);
+		for (String registry : pushRegistries) {
+			String name = registry + "/x";
+			if (List.of("docker.io", "localhost").contains(ImageReference.registry(name))
+					|| ImageNames.isPrivate(name)) {
+				throw new WrongSettingException("dockermod.users.push-registries has '" + registry
+						+ "', whose names mean the users' own images: use a host with a domain or a port, other than docker.io");
+			}
+		}
 	}
 
 	private static void checkRegistries(String setting, List<String> registries) {

@@ -29,7 +29,10 @@ final class ViewerEngine implements Engine {
 
 	private final UserEvents events;
 
-	ViewerEngine(UserObjects objects, UserEvents events) {
+	private final VisibleImages images;
+
+	ViewerEngine(UserObjects objects, UserEvents events, VisibleImages images) {
+		this.images = images;
 		this.engine = objects.engine();
 		this.lists = new UserLists(objects);
 		this.events = events;
@@ -44,11 +47,14 @@ final class ViewerEngine implements Engine {
 			case "GET /events" -> this.events.select(response, request);
 			case "GET /containers/json" -> this.lists.changeEach(response, ViewerEngine::withoutCommand);
 			case "GET /containers/{id}/json" -> this.lists.change(response, ViewerEngine::withoutSecrets);
+			case "GET /images/json" -> this.lists.changeEach(response, this.images::showToViewer);
 			case "GET /volumes" -> this.lists.change(response, (answer) -> without(OPTIONS, answer.path("Volumes")));
 			case "GET /volumes/**" -> this.lists.change(response, (volume) -> volume.remove(OPTIONS));
 			case "GET /system/df" -> this.lists.change(response, (answer) -> {
 				answer.path("Containers").forEach(ViewerEngine::withoutCommand);
+				answer.path("Images").forEach(this.images::showToViewer);
 				// since version 1.52
+				answer.path("ImageUsage").path("Items").forEach(this.images::showToViewer);
 				answer.path("ContainerUsage").path("Items").forEach(ViewerEngine::withoutCommand);
 				without(OPTIONS, answer.path("Volumes"));
 				without(OPTIONS, answer.path("VolumeUsage").path("Items"));

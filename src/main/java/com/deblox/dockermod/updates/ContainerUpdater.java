@@ -1,6 +1,7 @@
 package com.deblox.dockermod.updates;
 
 import java.util.List;
+import java.util.Objects;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
@@ -13,6 +14,7 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.placement.PullPolicy;
 import com.deblox.dockermod.provisioning.ImageSupply;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,11 @@ public final class ContainerUpdater {
 
 	private final RoleRights rights;
 
-	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights) {
+	private final ImageResolver names;
+
+	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights,
+			ImageResolver names) {
+		this.names = names;
 		this.cluster = cluster;
 		this.images = images;
 		this.registries = registries;
@@ -51,7 +57,14 @@ public final class ContainerUpdater {
 	 * @return the results, the outdated images first
 	 */
 	public List<ImageVersion> check(List<Target> targets, RequestContext context) {
-		return new ImageCheck(this.registries, context).run(targets);
+		return new ImageCheck(this.registries, context)
+			.run(targets.stream().map((target) -> resolved(target, context)).toList());
+	}
+
+	/** A user may have built an image under the name that the container has. */
+	private Target resolved(Target target, RequestContext context) {
+		String image = Objects.requireNonNullElse(this.names.find(target.image(), context.caller()), target.image());
+		return new Target(target.node(), target.id(), target.name(), image, target.imageId(), target.service());
 	}
 
 	/**
@@ -74,8 +87,8 @@ public final class ContainerUpdater {
 		if (json == null) {
 			return inspected;
 		}
-		Target old = Target.ofInspected(inspected.node(), json);
-		String image = change.path("image").asString(old.image());
+		Target old = resolved(Target.ofInspected(inspected.node(), json), context);
+		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
 		PullPolicy pull = (change.isEmpty() || change.has("image")) ? pull(image, old.node(), context)
 				: pullIfMissing(old, context);
 		String login = (registryAuth == null && pull != PullPolicy.NEVER) ? login(image, old, context.caller())
@@ -107,8 +120,8 @@ public final class ContainerUpdater {
 
 	/**
 	 * A user gets the credentials of the host only for the tag that the container has.
-	 * Users cannot tag images, so somebody with credentials has brought this tag into the
-	 * cluster.
+	 * Users tag images only in their own paths, so somebody with credentials has brought
+	 * any other tag into the cluster.
 	 */
 	private @Nullable String login(String image, Target old, Caller caller) {
 		String tag = old.tag();

@@ -70,6 +70,9 @@ record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
 	 * @throws EngineException if only the registry can tell it, and does not answer
 	 */
 	boolean isLocal(String tag, RequestContext context, Function<String, NodeResponse> registry) {
+		if (ImageReference.isPrivate(tag)) {
+			return true;
+		}
 		ImageReference reference = ImageReference.parse(tag);
 		if (!this.index.isOnlyInCluster(reference.name(), reference.tag())) {
 			return false;

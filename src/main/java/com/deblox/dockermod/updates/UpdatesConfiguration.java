@@ -12,6 +12,7 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.provisioning.ImageSupply;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.tokens.IssuedTokens;
@@ -50,8 +51,8 @@ class UpdatesConfiguration {
 
 	@Bean
 	ContainerUpdater containerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries,
-			RoleRights rights) {
-		return new ContainerUpdater(cluster, images, registries, rights);
+			RoleRights rights, ImageResolver names) {
+		return new ContainerUpdater(cluster, images, registries, rights, names);
 	}
 
 	@Bean

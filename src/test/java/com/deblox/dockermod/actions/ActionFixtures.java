@@ -131,7 +131,7 @@ public final class ActionFixtures {
 		OperationDeadlines deadlines = RoutingFixtures.deadlines();
 		return new ActionTable(creates(maxInstances), new ContainerActions(this.cluster, deadlines, this::update),
 				new LogsAction(this.cluster, deadlines), new ListActions(this.cluster, deadlines),
-				new ImageActions(this.cluster, deadlines),
+				new ImageActions(this.cluster, deadlines, (name, caller) -> name),
 				new NodeActions(this.cluster, (node) -> new Load(5, 3),
 						(node, context) -> this.registrations.add("+" + node),
 						(node, context) -> this.registrations.add("-" + node)),

@@ -45,7 +45,7 @@ class ImageRoutesTests {
 				this.placed.add(spec);
 				return wanted.isEmpty() ? C : wanted.getFirst();
 			}, (tag, node) -> tag.equals("old:1") && node.equals(C),
-			(image) -> image.equals("built") ? List.of(C) : List.of())
+			(image) -> image.equals("built") ? List.of(C) : List.of(), (name, caller) -> name, false)
 		.handlers()), this.nodes.cluster);
 
 	@Test

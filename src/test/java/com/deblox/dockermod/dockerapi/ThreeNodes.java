@@ -46,7 +46,8 @@ final class ThreeNodes {
 	 */
 	static ImageRoutes imageRoutes(ClusterRequests requests) {
 		return new ImageRoutes(requests, new NetworkNames(requests, new FakeNetworkUse()),
-				(spec, preferred, request) -> requests.cluster().self(), (tag, node) -> false, (image) -> List.of());
+				(spec, preferred, request) -> requests.cluster().self(), (tag, node) -> false, (image) -> List.of(),
+				(name, caller) -> name, false);
 	}
 
 	/** Calls the handler of a route. */

@@ -2,12 +2,12 @@ package com.deblox.dockermod.images;
 
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardFixtures;
 import com.deblox.dockermod.replication.ShardedMap;
-
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -58,6 +58,11 @@ public final class ImageFixtures {
 		public void build(String tag, NodeName node) {
 			String image = tag + " " + ++this.builds;
 			ImageTag entry = new ImageTag(tag, node, image, image, true, this.builds, false);
+			this.tags.put(entry.key(), entry);
+		}
+
+		public void push(String tag, NodeName node) {
+			ImageTag entry = Objects.requireNonNull(this.tags.get(ImageTag.prefix(tag) + node)).pushed();
 			this.tags.put(entry.key(), entry);
 		}
 

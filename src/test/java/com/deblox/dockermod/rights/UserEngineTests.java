@@ -19,6 +19,7 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.engine.Streaming;
+import com.deblox.dockermod.images.ImageFixtures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,9 +53,12 @@ class UserEngineTests {
 
 	UserEngineTests() {
 		this.daemon.answers(this::answer);
-		this.engine = new RightsFilter(new NodeName("node1"), new VerifiedOwners(this.daemon),
-				(image, tag) -> image.equals("built"), new HostPorts(Set.of(5701, 8080), List.of(443)),
-				new UsersProperties(List.of("/srv/shared"), List.of("docker.io"), List.of(443), false, List.of()))
+		NodeName self = new NodeName("node1");
+		UsersProperties settings = new UsersProperties(List.of("/srv/shared"), List.of("docker.io"), List.of(443),
+				false, List.of());
+		this.engine = new RightsFilter(self, new VerifiedOwners(this.daemon),
+				new ImageOwners(new ImageNames(settings), ImageFixtures.index(Map.of("built:1", self)), self),
+				new HostPorts(Set.of(5701, 8080), List.of(443)), settings)
 			.before(this.daemon);
 	}
 

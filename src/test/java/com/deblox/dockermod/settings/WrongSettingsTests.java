@@ -87,6 +87,9 @@ class WrongSettingsTests {
 			dockermod.placement.host-labels | =k3d | has '=k3d': use names of labels, or a name and a value, such as app=k3d
 			dockermod.placement.new-projects | anywhere | is anywhere: use asked-node or least-loaded or spread
 			dockermod.placement.shared-folders | data | has 'data': use absolute paths, such as /mnt/shared
+			dockermod.users.push-registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
+			dockermod.users.push-registries | docker.io | has 'docker.io', whose names mean the users' own images: use a host with a domain or a port, other than docker.io
+			dockermod.users.builds | some | is some: use true or false
 			dockermod.users.ports | 8080 | is 8080: use 1 to 1023
 			dockermod.limits.containers | many | is 'many': use a whole number, or unlimited
 			dockermod.limits.memory | 8 | is '8': use a size of 6m or more, as in 512m or 8g, or a part, as in 25%, or unlimited

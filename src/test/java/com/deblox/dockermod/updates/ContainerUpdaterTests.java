@@ -101,6 +101,17 @@ class ContainerUpdaterTests {
 			.containsExactly(isLent);
 	}
 
+	@Test
+	void updateToImageOfUserAsksNoRegistry() {
+		this.cluster.dockerC.images.add("user.localhost/alice/own:latest");
+		this.cluster.dockerB.engine().answers(this::recreate);
+		NodeResponse response = updater(Map.of(), null).update(DockerPath.of("containers", "b/web"),
+				JsonNodeFactory.instance.objectNode().put("image", "own"), null, Requests.ORIGIN);
+		assertThat(response.status()).isEqualTo(201);
+		assertThat(this.cluster.dockerB.asked())
+			.noneMatch((asked) -> asked.matches(".*/(images/create|distribution).*"));
+	}
+
 	private NodeResponse update() {
 		return updater(Map.of(IMAGE, RoutingCluster.C), null).update(DockerPath.of("containers", "web"),
 				JsonNodeFactory.instance.objectNode(), null, Requests.ORIGIN);
@@ -112,7 +123,7 @@ class ContainerUpdaterTests {
 				new ImageSupply.Sources(index, this.cluster.nodeA.nodes, this.cluster.fanOut, this.cluster.deadlines,
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),
-				new RoleRights());
+				new RoleRights(), (name, caller) -> name.equals("own") ? "user.localhost/alice/own:latest" : name);
 	}
 
 	private EngineResponse recreate(EngineRequest request) {

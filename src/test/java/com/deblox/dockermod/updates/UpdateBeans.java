@@ -27,7 +27,8 @@ public class UpdateBeans {
 		return new ContainerUpdater(cluster,
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull)),
-				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights());
+				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
+				(name, caller) -> name);
 	}
 
 }

@@ -1,13 +1,11 @@
-package com.deblox.dockermod.dockerapi;
+package com.deblox.dockermod.engine;
 
 import java.time.Instant;
 
-import com.deblox.dockermod.engine.DockerPath;
-import com.deblox.dockermod.engine.EngineException;
-import com.deblox.dockermod.engine.Requests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -39,14 +37,15 @@ class PruneFilterTests {
 			"'{\"label\":{\"a=2\":true}}', false", "'{\"label!\":[\"a=1\"]}', false", "'{\"label!\":[\"b\"]}', true",
 			"'{\"until\":[\"1h\"]}', true", "'{\"until\":[\"100h\"]}', false" })
 	void acceptsWhatADaemonAccepts(String filters, boolean accepted) {
-		assertThat(filter(filters).accepts(DaemonJson.read("{\"a\":\"1\"}"), Instant.parse("2026-06-01T12:00:00Z")))
+		assertThat(filter(filters).accepts(JsonMapper.shared().readTree("{\"a\":\"1\"}"),
+				Instant.parse("2026-06-01T12:00:00Z")))
 			.isEqualTo(accepted);
 	}
 
 	@Test
 	void ofWhenThereAreNoFiltersAcceptsAll() {
-		assertThat(PruneFilter.of(Requests.post("networks", "prune"), NOW).accepts(DaemonJson.read("{}"), Instant.MAX))
-			.isTrue();
+		assertThat(PruneFilter.of(Requests.post("networks", "prune"), NOW)
+			.accepts(JsonMapper.shared().readTree("{}"), Instant.MAX)).isTrue();
 	}
 
 	private static PruneFilter filter(String filters) {

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.dockerapi;
+package com.deblox.dockermod.engine;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -16,9 +16,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.engine.EngineException;
-import com.deblox.dockermod.engine.EngineRequest;
-import com.deblox.dockermod.engine.ErrorCode;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -30,7 +27,7 @@ import tools.jackson.databind.JsonNode;
  * @param excluded a network that matches all of these stays, if there are any
  * @param until only older networks go; {@code null} for no limit
  */
-record PruneFilter(List<String> labels, List<String> excluded, @Nullable Instant until) {
+public record PruneFilter(List<String> labels, List<String> excluded, @Nullable Instant until) {
 
 	private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
 
@@ -54,18 +51,18 @@ record PruneFilter(List<String> labels, List<String> excluded, @Nullable Instant
 	 * @return the filters
 	 * @throws EngineException if a filter is unknown or invalid
 	 */
-	static PruneFilter of(EngineRequest request, Instant now) {
-		JsonNode filters = DaemonJson.readParameter(request, "filters");
-		for (String name : filters.propertyNames()) {
+	public static PruneFilter of(EngineRequest request, Instant now) {
+		DockerFilters filters = DockerFilters.of(request);
+		for (String name : filters.names()) {
 			if (!List.of("label", "label!", "until").contains(name)) {
 				throw new EngineException(ErrorCode.BAD_REQUEST, null, "invalid filter '" + name + "'");
 			}
 		}
-		List<String> until = DaemonJson.names(filters.path("until"));
+		List<String> until = filters.remove("until");
 		if (until.size() > 1) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null, "more than one until filter specified");
 		}
-		return new PruneFilter(DaemonJson.names(filters.path("label")), DaemonJson.names(filters.path("label!")),
+		return new PruneFilter(filters.remove("label"), filters.remove("label!"),
 				until.isEmpty() ? null : time(until.getFirst(), now));
 	}
 
@@ -95,7 +92,7 @@ record PruneFilter(List<String> labels, List<String> excluded, @Nullable Instant
 		}
 	}
 
-	boolean accepts(JsonNode labels, Instant created) {
+	public boolean accepts(JsonNode labels, Instant created) {
 		return matchesAll(this.labels, labels) && (this.excluded.isEmpty() || !matchesAll(this.excluded, labels))
 				&& (this.until == null || !created.isAfter(this.until));
 	}
