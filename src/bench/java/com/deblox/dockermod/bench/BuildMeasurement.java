@@ -62,9 +62,11 @@ final class BuildMeasurement {
 
 	private static void measure(BenchLab lab, Report report) throws IOException {
 		double[] first = compare(lab, 1, true);
-		report.add(FIRST, first[0] / first[1], "%.1f s with the start of the builder; an administrator %.1f s", first[0], first[1]);
+		report.add(FIRST, first[0] / first[1], "%.1f s with the start of the builder; an administrator %.1f s",
+				first[0], first[1]);
 		double[] unchanged = compare(lab, ROUNDS, false);
-		report.add(UNCHANGED, unchanged[0], "%.1f x an administrator's %.2f s", unchanged[0] / unchanged[1], unchanged[1]);
+		report.add(UNCHANGED, unchanged[0], "%.1f x an administrator's %.2f s", unchanged[0] / unchanged[1],
+				unchanged[1]);
 		double[] changed = compare(lab, ROUNDS, true);
 		report.add(CHANGED, changed[0] / changed[1], "%.2f s; an administrator %.2f s", changed[0], changed[1]);
 	}

@@ -36,7 +36,9 @@ record Blobs(Http2Connection builder, Mirror mirror) {
 		}
 	}
 
-	/** Opens a blob. The stream fails unless it has exactly the size in the descriptor. */
+	/**
+	 * Opens a blob. The stream fails unless it has exactly the size in the descriptor.
+	 */
 	InputStream open(JsonNode descriptor) throws IOException {
 		String digest = digestOf(descriptor);
 		Call call = Call.open(this.builder, READ, Map.of());

@@ -35,9 +35,10 @@ record BuildKitConfig(JsonNode info, List<String> registries, String mirror, lon
 	}
 
 	private String toml() {
-		StringBuilder toml = new StringBuilder("[worker.oci]\ngc = true\nreservedSpace = " + this.cacheBytes / 10
-				+ "\nmaxUsedSpace = " + this.cacheBytes + "\nminFreeSpace = \"10%\"\n[worker.containerd]\nenabled = false\n"
-				+ "[registry." + quoted(mirrorHost()) + "]\nhttp = true\n");
+		StringBuilder toml = new StringBuilder(
+				"[worker.oci]\ngc = true\nreservedSpace = " + this.cacheBytes / 10 + "\nmaxUsedSpace = "
+						+ this.cacheBytes + "\nminFreeSpace = \"10%\"\n[worker.containerd]\nenabled = false\n"
+						+ "[registry." + quoted(mirrorHost()) + "]\nhttp = true\n");
 		JsonNode known = this.info.path("RegistryConfig").path("IndexConfigs");
 		Set<String> hosts = new TreeSet<>(this.registries);
 		hosts.addAll(ImageNames.HOSTS);

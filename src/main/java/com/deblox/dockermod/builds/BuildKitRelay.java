@@ -76,7 +76,8 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime) {
 						ex.getMessage());
 			}
 			catch (IOException | JacksonException | IllegalArgumentException ex) {
-				call.fail(Call.FAILED_PRECONDITION, builder.isRunning() ? String.valueOf(ex.getMessage()) : ended(this.self));
+				call.fail(Call.FAILED_PRECONDITION,
+						builder.isRunning() ? String.valueOf(ex.getMessage()) : ended(this.self));
 			}
 		}, builder.connect());
 	}

@@ -22,9 +22,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Starts the container of a user's builder. It belongs to the node, and has no privileges:
- * its root is an ordinary user of the host. It ends when the node closes its input, so a
- * node that dies leaves only the cache, in a volume.
+ * Starts the container of a user's builder. It belongs to the node, and has no
+ * privileges: its root is an ordinary user of the host. It ends when the node closes its
+ * input, so a node that dies leaves only the cache, in a volume.
  *
  * @param daemon this host's daemon
  * @param settings the image and the limits
@@ -89,7 +89,8 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		if (!gateway.isEmpty()) {
 			return InetAddress.ofLiteral(gateway);
 		}
-		byte[] first = InetAddress.ofLiteral(addresses.path("Subnet").asString("").replaceFirst("/.*", "")).getAddress();
+		byte[] first = InetAddress.ofLiteral(addresses.path("Subnet").asString("").replaceFirst("/.*", ""))
+			.getAddress();
 		first[first.length - 1]++;
 		try {
 			return InetAddress.getByAddress(first);
@@ -156,7 +157,8 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		// newuidmap needs these two for the user namespace
 		config.putArray("CapDrop").add("ALL");
 		config.putArray("CapAdd").add("SETUID").add("SETGID");
-		// Docker's profile of AppArmor forbids mounts, and a step needs a /proc of its own
+		// Docker's profile of AppArmor forbids mounts, and a step needs a /proc of its
+		// own
 		config.putArray("SecurityOpt").add("seccomp=" + seccompProfile()).add("apparmor=unconfined");
 		config.putArray("MaskedPaths");
 		config.putArray("ReadonlyPaths");
@@ -167,8 +169,14 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 			.put("defaultAction", "SCMP_ACT_ERRNO")
 			.put("defaultErrnoRet", ENOSYS);
 		ArrayNode architectures = profile.putArray("archMap");
-		architectures.addObject().put("architecture", "SCMP_ARCH_X86_64").putArray("subArchitectures").add("SCMP_ARCH_X86");
-		architectures.addObject().put("architecture", "SCMP_ARCH_AARCH64").putArray("subArchitectures").add("SCMP_ARCH_ARM");
+		architectures.addObject()
+			.put("architecture", "SCMP_ARCH_X86_64")
+			.putArray("subArchitectures")
+			.add("SCMP_ARCH_X86");
+		architectures.addObject()
+			.put("architecture", "SCMP_ARCH_AARCH64")
+			.putArray("subArchitectures")
+			.add("SCMP_ARCH_ARM");
 		ArrayNode rules = profile.putArray("syscalls");
 		Stream.of(resource("builder-syscalls.txt").replaceAll("#.*", "").strip().split("\\s+", -1))
 			.forEach(rules.addObject().put("action", "SCMP_ACT_ALLOW").putArray("names")::add);
@@ -178,7 +186,9 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		return profile;
 	}
 
-	/** Finds the volume by its label, since another user could take a known name first. */
+	/**
+	 * Finds the volume by its label, since another user could take a known name first.
+	 */
 	private String cacheOf(String user) {
 		String volume = this.daemon
 			.call("GET", DockerPath.of("volumes").with("filters", filter("label", Labels.BUILDER + "=" + user)), null)

@@ -178,7 +178,8 @@ final class Builders implements AutoCloseable {
 	private <T> T locked(Supplier<T> action) {
 		try {
 			if (!this.lock.tryLock(WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-				throw new EngineException(ErrorCode.BUSY, null, "another builder is still starting: try it again later");
+				throw new EngineException(ErrorCode.BUSY, null,
+						"another builder is still starting: try it again later");
 			}
 		}
 		catch (InterruptedException ex) {

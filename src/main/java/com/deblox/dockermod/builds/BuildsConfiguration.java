@@ -44,7 +44,8 @@ class BuildsConfiguration {
 
 	@Bean
 	UserBuilds userBuilds(Cluster cluster, ImageNames names, HazelcastInstance hazelcast) {
-		return new UserBuilds(cluster, names, () -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList());
+		return new UserBuilds(cluster, names,
+				() -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList());
 	}
 
 }

@@ -16,8 +16,8 @@ import com.deblox.dockermod.rights.ImageNames;
 
 /**
  * Runs the builds of users in their builders on this host. It comes before the rights,
- * which refuse these requests for all but administrators: so nothing of a user's build can
- * reach the daemon's own BuildKit, which knows no users.
+ * which refuse these requests for all but administrators: so nothing of a user's build
+ * can reach the daemon's own BuildKit, which knows no users.
  */
 public final class BuildsFilter implements EngineFilter {
 

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ImageReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -24,8 +25,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Copies the images of one builder into the host's daemon: only the layers that the user's
- * earlier images lack. Thread-safe.
+ * Copies the images of one builder into the host's daemon: only the layers that the
+ * user's earlier images lack. Thread-safe.
  */
 final class BuiltImages {
 
@@ -73,7 +74,7 @@ final class BuiltImages {
 				logger.debug("The daemon needs all layers of {}: {}", names, ex.getMessage());
 				send(platforms, names, 0);
 			}
-			String id = this.daemon.call("GET", DockerPath.of("images", names.getFirst(), "json"), null).path("Id").asString("");
+			String id = announce(names.getFirst());
 			if (this.loaded.size() >= REMEMBERED) {
 				this.loaded.clear();
 			}
@@ -81,19 +82,33 @@ final class BuiltImages {
 			return id;
 		}
 		catch (IOException | JacksonException | EngineException ex) {
-			throw this.daemon.failure("The image is built, but " + this.daemon.self() + " could not store it: " + ex.getMessage());
+			throw this.daemon
+				.failure("The image is built, but " + this.daemon.self() + " could not store it: " + ex.getMessage());
 		}
-		
+
+	}
+
+	/**
+	 * The event of a load does not have the name, and that of a tag does. By it, the node
+	 * knows that it may remove the image when a later build has taken its name.
+	 * @return the id of the image
+	 */
+	private String announce(String name) {
+		ImageReference reference = ImageReference.parse(name);
+		this.daemon.call("POST",
+				DockerPath.of("images", name, "tag").with("repo", reference.name()).with("tag", reference.tag()), null);
+		return this.daemon.call("GET", DockerPath.of("images", name, "json"), null).path("Id").asString("");
 	}
 
 	/** Leaves out attestations, and the platforms that this host's store cannot keep. */
 	private List<Platform> platforms(JsonNode descriptor, boolean isPushed) throws IOException {
 		JsonNode root = JsonMapper.shared().readTree(this.blobs.read(descriptor));
-		List<JsonNode> manifests = !root.has(MANIFESTS) ? List.of(descriptor) : root.path(MANIFESTS)
-			.valueStream()
-			.filter((manifest) -> !manifest.path("platform").path("os").asString("").equals("unknown"))
-			.limit(MOST_PLATFORMS)
-			.toList();
+		List<JsonNode> manifests = !root.has(MANIFESTS) ? List.of(descriptor)
+				: root.path(MANIFESTS)
+					.valueStream()
+					.filter((manifest) -> !manifest.path("platform").path("os").asString("").equals("unknown"))
+					.limit(MOST_PLATFORMS)
+					.toList();
 		if (manifests.size() > 1 && !hasContainerdStore()) {
 			if (!isPushed) {
 				throw new IOException("its Docker keeps one platform of an image. Build one, or add --push");
@@ -117,7 +132,10 @@ final class BuiltImages {
 	}
 
 	private boolean hasContainerdStore() {
-		return this.daemon.call("GET", DockerPath.of("info"), null).path("DriverStatus").toString().contains("io.containerd.snapshotter");
+		return this.daemon.call("GET", DockerPath.of("info"), null)
+			.path("DriverStatus")
+			.toString()
+			.contains("io.containerd.snapshotter");
 	}
 
 	/**
@@ -160,9 +178,10 @@ final class BuiltImages {
 			ArrayNode manifests = JsonNodeFactory.instance.arrayNode();
 			ObjectNode forDocker = JsonNodeFactory.instance.objectNode();
 			for (Platform platform : platforms) {
-				ObjectNode descriptor = addBlob(tar, platform.manifest().path("mediaType").asString(SavedImage.MANIFEST),
-						platform.bytes());
-				manifests.add((platforms.size() > 1) ? descriptor.set("platform", platform.descriptor().path("platform")) : descriptor);
+				ObjectNode descriptor = addBlob(tar,
+						platform.manifest().path("mediaType").asString(SavedImage.MANIFEST), platform.bytes());
+				manifests.add((platforms.size() > 1)
+						? descriptor.set("platform", platform.descriptor().path("platform")) : descriptor);
 				forDocker.put("Config", ImageTar.nameOf(addBlob(tar, "", platform.config()).path("digest").asString()));
 				ArrayNode layers = forDocker.putArray("Layers");
 				for (JsonNode layer : platform.manifest().path("layers")) {
@@ -179,7 +198,10 @@ final class BuiltImages {
 			ArrayNode tags = forDocker.putArray("RepoTags");
 			for (String name : names) {
 				tags.add(name);
-				named.addObject().setAll((ObjectNode) root).putObject("annotations").put("io.containerd.image.name", name);
+				named.addObject()
+					.setAll((ObjectNode) root)
+					.putObject("annotations")
+					.put("io.containerd.image.name", name);
 			}
 			tar.add("index.json", index(named));
 			tar.add("manifest.json", JsonMapper.shared().writeValueAsBytes(List.of(forDocker)));

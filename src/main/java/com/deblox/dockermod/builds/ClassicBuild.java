@@ -36,8 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A {@code POST /build} of a user, as docker-java and Testcontainers send it: a tar comes
- * in, and lines of JSON go out. This stream is the answer. The builder unpacks the tar, so
- * its links and paths reach only what belongs to the user.
+ * in, and lines of JSON go out. This stream is the answer. The builder unpacks the tar,
+ * so its links and paths reach only what belongs to the user.
  */
 final class ClassicBuild extends ProducedStream {
 
@@ -73,7 +73,8 @@ final class ClassicBuild extends ProducedStream {
 
 	private volatile boolean isOver;
 
-	private ClassicBuild(EngineRequest request, Daemon daemon, Builder builder, Solve solve, BuildersProperties settings) {
+	private ClassicBuild(EngineRequest request, Daemon daemon, Builder builder, Solve solve,
+			BuildersProperties settings) {
 		this.daemon = daemon;
 		this.builder = builder;
 		this.solve = solve;
@@ -149,7 +150,8 @@ final class ClassicBuild extends ProducedStream {
 		}
 		catch (IOException ex) {
 			throw new EngineException(ErrorCode.BAD_REQUEST, this.daemon.self(),
-					"The builder could not unpack the build context (" + ex.getMessage() + "): send a tar, plain or with gzip",
+					"The builder could not unpack the build context (" + ex.getMessage()
+							+ "): send a tar, plain or with gzip",
 					ex);
 		}
 	}
@@ -194,7 +196,9 @@ final class ClassicBuild extends ProducedStream {
 	/** Returns the last lines, as the classic builder writes them. */
 	private String finish() {
 		try {
-			JsonNode descriptor = JsonMapper.shared().readTree(this.result.toByteArray()).path("containerimage.descriptor");
+			JsonNode descriptor = JsonMapper.shared()
+				.readTree(this.result.toByteArray())
+				.path("containerimage.descriptor");
 			if (descriptor.isObject()) {
 				String image = this.solve.load(descriptor, this.builder.images());
 				return this.isQuiet ? line("stream", image + "\n") : success(image);
@@ -218,8 +222,8 @@ final class ClassicBuild extends ProducedStream {
 	}
 
 	private static String failure(String message) {
-		return JsonMapper.shared().writeValueAsString(Map.of("errorDetail", Map.of("message", message), "error", message))
-				+ "\r\n";
+		return JsonMapper.shared()
+			.writeValueAsString(Map.of("errorDetail", Map.of("message", message), "error", message)) + "\r\n";
 	}
 
 	private static String line(String field, Object value) {

@@ -85,7 +85,8 @@ record ClassicOptions(EngineRequest request) {
 		ObjectNode config = JsonNodeFactory.instance.objectNode();
 		ObjectNode logins = config.putObject("auths");
 		for (Map.Entry<String, JsonNode> login : sentLogins().properties()) {
-			String pair = login.getValue().path("username").asString("") + ":" + login.getValue().path("password").asString("");
+			String pair = login.getValue().path("username").asString("") + ":"
+					+ login.getValue().path("password").asString("");
 			logins.putObject(login.getKey())
 				.put("auth", Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)))
 				.put("identitytoken", login.getValue().path("identitytoken").asString(""));

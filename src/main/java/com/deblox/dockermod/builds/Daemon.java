@@ -64,7 +64,9 @@ record Daemon(Engine engine, NodeName self) {
 			.withStreaming(Streaming.of(upload));
 		String error = null;
 		try (EngineResponse response = check(request);
-				MappingIterator<JsonNode> lines = JsonMapper.shared().readerFor(JsonNode.class).readValues(response.body())) {
+				MappingIterator<JsonNode> lines = JsonMapper.shared()
+					.readerFor(JsonNode.class)
+					.readValues(response.body())) {
 			// the node publishes the tags at the end of the answer
 			while (lines.hasNext()) {
 				error = lines.next().path("errorDetail").path("message").asString(error);

@@ -126,7 +126,10 @@ final class Mirror implements AutoCloseable {
 		byte[] manifest = (known != null) ? known : unpack(image, null);
 		String digest = SavedImage.describe("", manifest).path("digest").asString();
 		this.owners.put(digest, image);
-		JsonMapper.shared().readTree(manifest).findValuesAsString("digest").forEach((blob) -> this.owners.put(blob, image));
+		JsonMapper.shared()
+			.readTree(manifest)
+			.findValuesAsString("digest")
+			.forEach((blob) -> this.owners.put(blob, image));
 		exchange.getResponseHeaders().set("Content-Type", SavedImage.MANIFEST);
 		send(exchange, digest, manifest.length, () -> new ByteArrayInputStream(manifest));
 	}
@@ -155,7 +158,9 @@ final class Mirror implements AutoCloseable {
 		}
 	}
 
-	/** Returns the file of a blob that a manifest of this mirror names, or {@code null}. */
+	/**
+	 * Returns the file of a blob that a manifest of this mirror names, or {@code null}.
+	 */
 	@Nullable Path find(String digest) throws IOException {
 		BaseImages.Found image = this.owners.get(digest);
 		if (image == null) {
@@ -190,7 +195,8 @@ final class Mirror implements AutoCloseable {
 	/** Returns the layers of each image that this mirror has served, by its id. */
 	Map<String, List<String>> layers() {
 		Map<String, List<String>> layers = new HashMap<>();
-		this.manifests.forEach((id, manifest) -> layers.put(id, SavedImage.layersOf(JsonMapper.shared().readTree(manifest))));
+		this.manifests
+			.forEach((id, manifest) -> layers.put(id, SavedImage.layersOf(JsonMapper.shared().readTree(manifest))));
 		return layers;
 	}
 

@@ -100,7 +100,8 @@ final class SavedImage {
 				out.write(piece, 0, length);
 			}
 		}
-		ObjectNode descriptor = describe(LAYER + ((magic == GZIP) ? "+gzip" : (magic == ZSTD) ? "+zstd" : ""), sha, size);
+		ObjectNode descriptor = describe(LAYER + ((magic == GZIP) ? "+gzip" : (magic == ZSTD) ? "+zstd" : ""), sha,
+				size);
 		Files.move(part, fileOf(descriptor.path("digest").asString(), folder), StandardCopyOption.ATOMIC_MOVE);
 		return descriptor;
 	}

@@ -27,8 +27,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class Solve {
 
-	
-
 	/** The options for an image that the daemon gets. It would unpack it at once. */
 	static final Map<String, String> UNCOMPRESSED = Map.of("compression", "uncompressed", "force-compression", "true");
 
@@ -84,7 +82,8 @@ final class Solve {
 		}
 		List<byte[]> exporters = new ArrayList<>(request.all(EXPORTERS));
 		if (exporters.isEmpty() && !request.text(OLD_EXPORTER).isEmpty()) {
-			exporters.add(new Proto().add(1, request.text(OLD_EXPORTER)).set(2, request.map(OLD_EXPORTER_OPTIONS)).write());
+			exporters
+				.add(new Proto().add(1, request.text(OLD_EXPORTER)).set(2, request.map(OLD_EXPORTER_OPTIONS)).write());
 		}
 		request.remove(OLD_EXPORTER).remove(OLD_EXPORTER_OPTIONS).remove(EXPORTERS);
 		for (byte[] exporter : exporters) {
@@ -185,7 +184,8 @@ final class Solve {
 
 	/** An image without a name would belong to nobody. */
 	String load(JsonNode descriptor, BuiltImages images) throws IOException {
-		String untagged = "untagged:" + Blobs.digestOf(descriptor).substring("sha256:".length()).substring(0, DockerFormat.SHORT_ID);
+		String untagged = ImageNames.UNTAGGED + ":"
+				+ Blobs.digestOf(descriptor).substring("sha256:".length()).substring(0, DockerFormat.SHORT_ID);
 		return images.load(descriptor,
 				this.names.isEmpty() ? List.of(this.imageNames.ofNew(untagged, this.caller)) : names(), this.isPushed);
 	}

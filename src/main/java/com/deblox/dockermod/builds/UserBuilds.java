@@ -24,9 +24,9 @@ import com.deblox.dockermod.rights.ImageNames;
 import com.deblox.dockermod.routing.Cluster;
 
 /**
- * Sends the builds of a user to the host of the user's builder. Every node tries the hosts
- * in the same order for one user. So all connections of a build meet on one host, and the
- * next build finds its cache through any node.
+ * Sends the builds of a user to the host of the user's builder. Every node tries the
+ * hosts in the same order for one user. So all connections of a build meet on one host,
+ * and the next build finds its cache through any node.
  */
 public final class UserBuilds {
 
@@ -78,7 +78,8 @@ public final class UserBuilds {
 		List<String> reasons = new ArrayList<>();
 		for (NodeName node : candidates(request.caller().name())) {
 			NodeResponse prepared = this.cluster
-				.executeOn(List.of(node), EngineRequest.of("POST", BuildsFilter.PREPARE, request.context(), Deadline.in(START)))
+				.executeOn(List.of(node),
+						EngineRequest.of("POST", BuildsFilter.PREPARE, request.context(), Deadline.in(START)))
 				.getFirst();
 			if (!prepared.isError()) {
 				return node;
@@ -112,12 +113,15 @@ public final class UserBuilds {
 		nodes.removeAll(this.olderNodes.get());
 		Map<NodeName, String> problems = new TreeMap<>();
 		this.olderNodes.get().forEach((node) -> problems.put(node, "it has an older DockerMod: upgrade it"));
-		EngineRequest trial = EngineRequest.of("POST", BuildsFilter.PREPARE, RequestContext.ofNode(), Deadline.in(TRIAL));
+		EngineRequest trial = EngineRequest.of("POST", BuildsFilter.PREPARE, RequestContext.ofNode(),
+				Deadline.in(TRIAL));
 		for (NodeResponse response : this.cluster.executeOn(nodes, trial)) {
 			if (response.isError()) {
 				problems.put(Objects.requireNonNull(response.node()),
-						response.isSlow() ? "it has not started one within " + TRIAL.toSeconds()
-								+ " s, and may still pull its image: run the doctor again" : response.errorMessage());
+						response.isSlow()
+								? "it has not started one within " + TRIAL.toSeconds()
+										+ " s, and may still pull its image: run the doctor again"
+								: response.errorMessage());
 			}
 		}
 		return problems;

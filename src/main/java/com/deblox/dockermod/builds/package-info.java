@@ -2,7 +2,8 @@
  * The builds of users: each user has a BuildKit of their own, in a container without
  * privileges, and the node stands between it and the user's client.
  */
-@ApplicationModule(allowedDependencies = { "grpc", "rights", "routing", "images", "cluster", "discovery", "docker", "settings", "engine" })
+@ApplicationModule(allowedDependencies = { "grpc", "rights", "routing", "images", "cluster", "discovery", "docker",
+		"settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.builds;
 

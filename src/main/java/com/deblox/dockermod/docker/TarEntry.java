@@ -156,8 +156,8 @@ public record TarEntry(String name, char type, long size, long mode, long user, 
 	 */
 	public InputStream archive(InputStream content) {
 		byte[] end = new byte[(int) (paddedSize() - this.size) + 2 * BLOCK];
-		return new SequenceInputStream(Collections.enumeration(
-				List.of(new ByteArrayInputStream(headers()), content, new ByteArrayInputStream(end))));
+		return new SequenceInputStream(Collections
+			.enumeration(List.of(new ByteArrayInputStream(headers()), content, new ByteArrayInputStream(end))));
 	}
 
 	/**

@@ -49,8 +49,9 @@ class DockerApiConfiguration {
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
 			Locations locations, NetworkSupply networks, SupportedVersions versions, UserBuilds builds) {
-		return RouteTable.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations,
-				networks, versions).withBuildsOfUsers(builds::execute);
+		return RouteTable
+			.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations, networks, versions)
+			.withBuildsOfUsers(builds::execute);
 	}
 
 	@Bean

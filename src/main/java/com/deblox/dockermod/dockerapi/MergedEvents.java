@@ -196,7 +196,7 @@ final class MergedEvents implements Engine {
 		if (!key.caller().isAdmin()) {
 			check(this.streams.keySet()
 				.stream()
-				.filter((other) -> other.caller().equals(key.caller()))
+				.filter((other) -> other.caller().account().equals(key.caller().account()))
 				.count() < MAX_OF_USER,
 					key.caller().name() + " follows " + MAX_OF_USER + " different sets of filters through ");
 		}

@@ -75,7 +75,8 @@ final class RouteTable {
 	 */
 	RouteTable withBuildsOfUsers(Engine builders) {
 		for (String operation : List.of("POST /build", "POST /session", "POST /grpc")) {
-			this.handlers.computeIfPresent(operation, (name, daemon) -> (request) -> (request.caller().isAdmin() ? daemon : builders).execute(request));
+			this.handlers.computeIfPresent(operation,
+					(name, daemon) -> (request) -> (request.caller().isAdmin() ? daemon : builders).execute(request));
 		}
 		return this;
 	}

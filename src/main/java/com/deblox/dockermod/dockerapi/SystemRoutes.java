@@ -74,7 +74,8 @@ final class SystemRoutes {
 	private EngineResponse ping(EngineRequest request) {
 		Map<String, List<String>> headers = new LinkedHashMap<>();
 		headers.put("Api-Version", List.of(this.versions.newest().toString()));
-		// the builders of users lack the BuildKit of docker 20.10, and buildx ignores this
+		// the builders of users lack the BuildKit of docker 20.10, and buildx ignores
+		// this
 		headers.put("Builder-Version", List.of((hasBuildKit() && request.caller().isAdmin()) ? "2" : "1"));
 		headers.put("Cache-Control", List.of("no-cache, no-store, must-revalidate"));
 		headers.put("Content-Type", List.of("text/plain; charset=utf-8"));

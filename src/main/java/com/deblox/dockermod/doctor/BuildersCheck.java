@@ -6,19 +6,18 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.tokens.IssuedTokens;
 
 /**
  * Finds the hosts that cannot run the builder of a user.
  *
- * @param tokens the tokens of people
+ * @param hasUsers whether the cluster has users
  * @param builds tries a builder on each host
  */
-record BuildersCheck(IssuedTokens tokens, UserBuilds builds) implements Supplier<List<Finding>> {
+record BuildersCheck(HasUsers hasUsers, UserBuilds builds) implements Supplier<List<Finding>> {
 
 	@Override
 	public List<Finding> get() {
-		Map<NodeName, String> problems = SharedRoot.hasUsers(this.tokens) ? this.builds.findProblems() : Map.of();
+		Map<NodeName, String> problems = this.hasUsers.getAsBoolean() ? this.builds.findProblems() : Map.of();
 		return problems.entrySet()
 			.stream()
 			.map((problem) -> Finding.warning("builds", problem.getKey().value(),

@@ -45,10 +45,15 @@ class DoctorConfiguration {
 	}
 
 	@Bean
-	SelfCheck.Rights hostRights(IssuedTokens tokens, DockerEngine daemon, LocalCallers callers, DockerUsers users,
+	HasUsers hasUsers(IssuedTokens tokens, ObjectProvider<ProviderCheck> provider) {
+		return new HasUsers(tokens, provider.getIfAvailable() != null);
+	}
+
+	@Bean
+	SelfCheck.Rights hostRights(HasUsers hasUsers, DockerEngine daemon, LocalCallers callers, DockerUsers users,
 			ControlGroups groups, ObjectProvider<ProviderCheck> provider, TlsPort tls) {
 		ProviderCheck check = provider.getIfAvailable();
-		return new SelfCheck.Rights(new SharedRoot(tokens, daemon), new OpenAccess(callers, users, groups, daemon),
+		return new SelfCheck.Rights(new SharedRoot(hasUsers, daemon), new OpenAccess(callers, users, groups, daemon),
 				(check != null) ? check::examine : Map::of, tls::problem);
 	}
 
@@ -60,9 +65,12 @@ class DoctorConfiguration {
 	}
 
 	@Bean
-	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, IssuedTokens tokens, ClusterUsage usage, UserBuilds builds, HazelcastInstance hazelcast, Clock clock) {
-		List<Supplier<List<Finding>>> ofUsers = List.of(new LimitsCheck(tokens, usage, hazelcast), new BuildersCheck(tokens, builds));
-		return new ClusterCheck(nodes, images, () -> ofUsers.stream().flatMap((check) -> check.get().stream()).toList(), hazelcast, clock);
+	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, HasUsers hasUsers, ClusterUsage usage, UserBuilds builds,
+			HazelcastInstance hazelcast, Clock clock) {
+		List<Supplier<List<Finding>>> ofUsers = List.of(new LimitsCheck(hasUsers, usage, hazelcast),
+				new BuildersCheck(hasUsers, builds));
+		return new ClusterCheck(nodes, images, () -> ofUsers.stream().flatMap((check) -> check.get().stream()).toList(),
+				hazelcast, clock);
 	}
 
 }

@@ -6,26 +6,25 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.limits.ClusterUsage;
-import com.deblox.dockermod.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
 
 /**
  * Finds users without limits, and nodes whose limits differ.
  *
- * @param tokens the tokens of people
+ * @param hasUsers whether the cluster has users
  * @param usage knows the limits of this node
  * @param hazelcast knows the members
  */
-record LimitsCheck(IssuedTokens tokens, ClusterUsage usage,
+record LimitsCheck(HasUsers hasUsers, ClusterUsage usage,
 		HazelcastInstance hazelcast) implements Supplier<List<Finding>> {
 
 	@Override
 	public List<Finding> get() {
-		if (!SharedRoot.hasUsers(this.tokens)) {
+		if (!this.hasUsers.getAsBoolean()) {
 			return List.of();
 		}
 		Members members = Members.of(this.hazelcast);
-		String others = members.peers()
+		String others = members.all()
 			.stream()
 			.filter(this.usage::differs)
 			.map((member) -> Members.nameOf(member).value())

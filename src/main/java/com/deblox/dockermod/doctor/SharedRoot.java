@@ -3,7 +3,6 @@ package com.deblox.dockermod.doctor;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
@@ -11,7 +10,6 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.RequestContext;
-import com.deblox.dockermod.tokens.IssuedTokens;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,23 +17,16 @@ import tools.jackson.databind.json.JsonMapper;
  * Whether root in the containers of users is also root on this host. A user namespace of
  * the daemon prevents that.
  *
- * @param tokens the tokens of people
+ * @param hasUsers whether the cluster has users
  * @param daemon the Docker daemon of this host
  */
-record SharedRoot(IssuedTokens tokens, Engine daemon) implements BooleanSupplier {
+record SharedRoot(HasUsers hasUsers, Engine daemon) implements BooleanSupplier {
 
 	private static final Duration TIME = Duration.ofSeconds(3);
 
 	@Override
 	public boolean getAsBoolean() {
-		return hasUsers(this.tokens) && !hasUserNamespace();
-	}
-
-	static boolean hasUsers(IssuedTokens tokens) {
-		return tokens.all()
-			.stream()
-			.anyMatch((record) -> !record.revoked() && record.token().caller().role() == Caller.Role.USER);
-
+		return this.hasUsers.getAsBoolean() && !hasUserNamespace();
 	}
 
 	/** A daemon that does not answer is another finding. */

@@ -134,6 +134,15 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	}
 
 	/**
+	 * Returns the name under which requests and streams count against the limits of a
+	 * node. All readers of one person share it, and they do not hold up that person.
+	 * @return the name, for people
+	 */
+	public String account() {
+		return (this.share != null) ? "A reader of " + this.name : this.name;
+	}
+
+	/**
 	 * Returns the longest body that a node reads into memory for the caller.
 	 * @param most the limit for administrators, in bytes
 	 * @return the limit; lower for others, so that they cannot use up the memory

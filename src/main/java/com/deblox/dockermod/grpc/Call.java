@@ -17,8 +17,9 @@ import org.apache.hc.core5.http.message.BasicHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of <a href="https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md">gRPC</a>,
- * on either side. One thread reads, and one writes.
+ * A call of
+ * <a href="https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md">gRPC</a>, on
+ * either side. One thread reads, and one writes.
  */
 public final class Call implements AutoCloseable {
 
@@ -79,7 +80,10 @@ public final class Call implements AutoCloseable {
 	}
 
 	private static String find(List<Header> headers, String name) {
-		return headers.stream().filter((each) -> each.getName().equals(name)).map(Header::getValue).collect(Collectors.joining(","));
+		return headers.stream()
+			.filter((each) -> each.getName().equals(name))
+			.map(Header::getValue)
+			.collect(Collectors.joining(","));
 	}
 
 	/**
@@ -175,7 +179,8 @@ public final class Call implements AutoCloseable {
 	 */
 	public void write(Proto message, boolean isLast) throws IOException {
 		byte[] bytes = message.write();
-		this.stream.write(ByteBuffer.allocate(PREFIX + bytes.length).put((byte) 0).putInt(bytes.length).put(bytes).array(),
+		this.stream.write(
+				ByteBuffer.allocate(PREFIX + bytes.length).put((byte) 0).putInt(bytes.length).put(bytes).array(),
 				isLast);
 	}
 
@@ -210,7 +215,8 @@ public final class Call implements AutoCloseable {
 	 * @param sentence the text that the client prints
 	 */
 	public void fail(int status, String sentence) {
-		List<Header> trailers = new ArrayList<>(this.hasAnswered ? List.of() : List.of(new BasicHeader(":status", "200"), TYPE));
+		List<Header> trailers = new ArrayList<>(
+				this.hasAnswered ? List.of() : List.of(new BasicHeader(":status", "200"), TYPE));
 		trailers.add(new BasicHeader(STATUS, status));
 		trailers.add(new BasicHeader(MESSAGE, URLEncoder.encode(sentence, StandardCharsets.UTF_8).replace("+", "%20")));
 		try {

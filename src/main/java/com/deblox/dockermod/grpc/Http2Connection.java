@@ -1,7 +1,6 @@
 package com.deblox.dockermod.grpc;
 
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,20 +23,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.core5.http.message.BasicHeader;
-import org.apache.hc.core5.http2.hpack.HPackDecoder;
-import org.apache.hc.core5.http2.hpack.HPackEncoder;
-import org.apache.hc.core5.util.ByteArrayBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One side of a connection of <a href="https://www.rfc-editor.org/rfc/rfc9113">HTTP/2</a>.
- * The libraries for it need a socket, and these connections are hijacked streams of
- * Docker's API. A thread of its own reads, and never waits for the reader of a stream.
- * Thread-safe.
+ * One side of a connection of
+ * <a href="https://www.rfc-editor.org/rfc/rfc9113">HTTP/2</a>. The libraries for it need
+ * a socket, and these connections are hijacked streams of Docker's API. A thread of its
+ * own reads, and never waits for the reader of a stream. Thread-safe.
  */
 public final class Http2Connection implements AutoCloseable {
 
@@ -52,12 +46,12 @@ public final class Http2Connection implements AutoCloseable {
 
 	private static final int MOST_UNREAD = 8 * 1024 * 1024;
 
+	private static final int LONGEST_REQUEST_HEADERS = 32 * 1024;
+
 	/** The details of an error can have the source of a Dockerfile. */
-	private static final int LONGEST_HEADERS = 1024 * 1024;
+	private static final int LONGEST_RESPONSE_HEADERS = 1024 * 1024;
 
 	private static final int DEFAULT_WINDOW = 65_535;
-
-	private static final int TABLE_SIZE = 4096;
 
 	private static final short MAX_CONCURRENT_STREAMS = 3;
 
@@ -84,9 +78,7 @@ public final class Http2Connection implements AutoCloseable {
 
 	private final ReentrantLock writing = new ReentrantLock();
 
-	private final HPackDecoder decoder = new HPackDecoder(TABLE_SIZE, StandardCharsets.ISO_8859_1);
-
-	private final HPackEncoder encoder = new HPackEncoder(TABLE_SIZE, StandardCharsets.ISO_8859_1);
+	private final HeaderBlocks headers;
 
 	private final Map<Integer, Http2Stream> streams = new ConcurrentHashMap<>();
 
@@ -107,12 +99,13 @@ public final class Http2Connection implements AutoCloseable {
 
 	private int unconfirmed;
 
-	private Http2Connection(InputStream in, OutputStream out, Runnable onClose, @Nullable Consumer<Http2Stream> server) {
+	private Http2Connection(InputStream in, OutputStream out, Runnable onClose,
+			@Nullable Consumer<Http2Stream> server) {
 		this.in = new BufferedInputStream(in, 4 * Frame.LARGEST);
 		this.out = out;
 		this.onClose = onClose;
 		this.server = server;
-		this.decoder.setMaxListSize(LONGEST_HEADERS);
+		this.headers = new HeaderBlocks((server != null) ? LONGEST_REQUEST_HEADERS : LONGEST_RESPONSE_HEADERS);
 	}
 
 	/**
@@ -217,7 +210,7 @@ public final class Http2Connection implements AutoCloseable {
 				receive(frame);
 			}
 		}
-		catch (IOException | HttpException | RuntimeException ex) {
+		catch (IOException | RuntimeException ex) {
 			logger.debug("A connection of HTTP/2 has ended: {}", ex.toString());
 		}
 		finally {
@@ -225,7 +218,7 @@ public final class Http2Connection implements AutoCloseable {
 		}
 	}
 
-	private void receive(Frame frame) throws IOException, HttpException {
+	private void receive(Frame frame) throws IOException {
 		Http2Stream stream = this.streams.get(frame.stream());
 		switch (frame.type()) {
 			case Frame.DATA -> receiveData(frame, stream);
@@ -260,23 +253,15 @@ public final class Http2Connection implements AutoCloseable {
 		}
 	}
 
-	private void receiveHeaders(Frame first, @Nullable Http2Stream stream) throws IOException, HttpException {
-		ByteArrayOutputStream block = new ByteArrayOutputStream();
-		block.writeBytes(first.content());
-		for (Frame frame = first; !frame.has(Frame.END_HEADERS); block.writeBytes(frame.content())) {
-			frame = Frame.read(this.in);
-			if (frame == null || frame.type() != Frame.CONTINUATION || block.size() > LONGEST_HEADERS) {
-				throw new IOException("The headers are too long, or cut off");
-			}
-		}
-		List<Header> headers = this.decoder.decodeHeaders(ByteBuffer.wrap(block.toByteArray()));
+	private void receiveHeaders(Frame first, @Nullable Http2Stream stream) throws IOException {
+		List<Header> headers = this.headers.read(first, this.in);
 		Consumer<Http2Stream> server = this.server;
 		if (stream != null) {
 			stream.receive(headers, first.has(Frame.END_STREAM));
 		}
 		else if (server != null && first.stream() > this.lastStream) {
-			if (block.size() > 2 * Frame.LARGEST || !this.handlers.tryAcquire()) {
-				throw new IOException("The client sends too many calls, or too long headers");
+			if (!this.handlers.tryAcquire()) {
+				throw new IOException("The client sends too many calls");
 			}
 			Http2Stream call = add(first.stream());
 			call.receive(headers, first.has(Frame.END_STREAM));
@@ -334,21 +319,9 @@ public final class Http2Connection implements AutoCloseable {
 	void writeHeaders(int stream, List<Header> headers, boolean isLast) throws IOException {
 		this.writing.lock();
 		try {
-			ByteArrayBuffer block = new ByteArrayBuffer(256);
-			// sensitive headers need no table, which the other side could make smaller
-			this.encoder.encodeHeaders(block,
-					headers.stream().map((header) -> new BasicHeader(header.getName(), header.getValue(), true)).toList(),
-					false);
-			int at = 0;
-			do {
-				int length = Math.min(Frame.LARGEST, block.length() - at);
-				int flags = ((at == 0 && isLast) ? Frame.END_STREAM : 0)
-						| ((at + length == block.length()) ? Frame.END_HEADERS : 0);
-				write(new Frame((at == 0) ? Frame.HEADERS : Frame.CONTINUATION, flags, stream,
-						ByteBuffer.wrap(block.array(), at, length)));
-				at += length;
+			for (Frame frame : this.headers.write(stream, headers, isLast)) {
+				write(frame);
 			}
-			while (at < block.length());
 		}
 		finally {
 			this.writing.unlock();

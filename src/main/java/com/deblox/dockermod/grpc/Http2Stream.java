@@ -160,7 +160,8 @@ public final class Http2Stream implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the last headers of the other side, after {@link #read()} has found the end.
+	 * Returns the last headers of the other side, after {@link #read()} has found the
+	 * end.
 	 * @return the headers
 	 */
 	public List<Header> trailers() {

@@ -60,14 +60,15 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code subnets} or the daemon chose it
  */
 record HostFilters(AuditFilter audit, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation,
-		FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights, LimitsFilter limits, MeasuresFilter measures,
-		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
-		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights, LimitsFilter limits,
+		MeasuresFilter measures, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
+		ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets,
+		NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.builds, this.index, this.rights,
-				this.limits, this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
-				this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.builds, this.index,
+				this.rights, this.limits, this.measures, this.starts, this.ports, this.overlays, this.imageTags,
+				this.imageIds, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -2,6 +2,7 @@ package com.deblox.dockermod.limits;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,9 @@ final class Admission {
 	/** The requests that are under way may fail, and leave room. */
 	private static final Duration BEHIND_CLAIMS = Duration.ofSeconds(10);
 
+	/** A restart waits for the stop of its container. */
+	private static final Duration BEHIND_CHANGE = Duration.ofSeconds(30);
+
 	private static final int LONGEST_PAUSE_MILLIS = 100;
 
 	private final ClusterUsage cluster;
@@ -39,6 +43,8 @@ final class Admission {
 	 * back. There are at most as many owners as tokens.
 	 */
 	private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
+
+	private final Set<String> changing = ConcurrentHashMap.newKeySet();
 
 	Admission(ClusterUsage cluster, HostUsage host) {
 		this.cluster = cluster;
@@ -62,6 +68,37 @@ final class Admission {
 		}
 	}
 
+	/**
+	 * Runs a request when no other one for the same container runs.
+	 * @throws EngineException if another one takes too long
+	 */
+	EngineResponse alone(String container, Supplier<EngineResponse> request) {
+		Deadline end = Deadline.in(BEHIND_CHANGE);
+		while (!this.changing.add(container)) {
+			if (end.isExpired()) {
+				throw new EngineException(ErrorCode.CONFLICT, null,
+						"Another request is still starting or changing this container: try it again");
+			}
+			pause();
+		}
+		try {
+			return request.get();
+		}
+		finally {
+			this.changing.remove(container);
+		}
+	}
+
+	private static void pause() {
+		try {
+			Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+	}
+
 	private String claim(Use wanted) {
 		Deadline refusal = Deadline.in(BEFORE_REFUSAL);
 		Deadline end = Deadline.in(BEHIND_CLAIMS);
@@ -80,7 +117,7 @@ final class Admission {
 					throw new EngineException(ErrorCode.CONFLICT, null,
 							"Too many requests of " + wanted.owner() + " wait for the same limit: try it again");
 				}
-				Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
+				pause();
 			}
 		}
 		catch (InterruptedException ex) {

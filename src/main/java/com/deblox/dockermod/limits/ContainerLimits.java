@@ -42,6 +42,7 @@ record ContainerLimits(Map<Limit, Long> limits) {
 	 * @return a warning for each value that the user wrote, and that was too high
 	 */
 	List<String> applyToNew(ObjectNode config, Supplier<String> logDriver) {
+		checkProcessors(config);
 		List<String> warnings = new ArrayList<>();
 		if (this.limits.containsKey(Limit.MEMORY)) {
 			if (number(config, MEMORY) <= 0) {
@@ -65,6 +66,15 @@ record ContainerLimits(Map<Limit, Long> limits) {
 		return warnings;
 	}
 
+	/** A daemon rounds a tiny number down to no limit at all. */
+	private void checkProcessors(JsonNode config) {
+		long amount = number(config, NANO_CPUS);
+		if (this.limits.containsKey(Limit.PROCESSORS) && amount > 0 && amount < Limit.PROCESSOR / 100) {
+			throw new EngineException(ErrorCode.BAD_REQUEST, null,
+					"--cpus (compose: cpus) is too small: use 0.01 or more");
+		}
+	}
+
 	/** Docker's value counts the memory, too. */
 	private static boolean hasTooMuchSwap(JsonNode config) {
 		return number(config, SWAP) < 0 || number(config, SWAP) / 2 > number(config, MEMORY);
@@ -86,10 +96,12 @@ record ContainerLimits(Map<Limit, Long> limits) {
 	}
 
 	/**
-	 * Changes an inspected container as {@code docker update} will.
+	 * Changes an inspected container as {@code docker update} will. An update that lowers
+	 * the memory also gets less swap.
 	 * @throws EngineException if the update would lift a limit of the container
 	 */
-	void applyUpdate(JsonNode update, ObjectNode container) {
+	void applyUpdate(ObjectNode update, ObjectNode container) {
+		checkProcessors(update);
 		ObjectNode config = container.withObjectProperty("HostConfig");
 		for (String field : List.of(MEMORY, SWAP, NANO_CPUS, QUOTA, PERIOD)) {
 			if (number(update, field) != 0) {
@@ -100,6 +112,9 @@ record ContainerLimits(Map<Limit, Long> limits) {
 		if (this.limits.containsKey(Limit.MEMORY) && (number(update, MEMORY) < 0 || liftsSwap)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,
 					"Your memory is limited: use a size for --memory, and at most twice as much for --memory-swap");
+		}
+		if (this.limits.containsKey(Limit.MEMORY) && number(update, MEMORY) > 0 && hasTooMuchSwap(config)) {
+			update.put(SWAP, 2 * number(update, MEMORY));
 		}
 		if (this.limits.containsKey(Limit.PROCESSORS) && (number(update, QUOTA) < 0 || number(update, NANO_CPUS) < 0)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,

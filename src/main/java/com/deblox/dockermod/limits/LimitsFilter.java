@@ -31,13 +31,11 @@ public final class LimitsFilter implements EngineFilter {
 
 	private static final String CREATE = "POST /containers/create";
 
-	private static final String UPDATE = "POST /containers/{id}/update";
-
 	private static final Map<String, Limit> CREATES = Map.of(CREATE, Limit.CONTAINERS, "POST /networks/create",
 			Limit.NETWORKS, "POST /volumes/create", Limit.VOLUMES);
 
-	private static final Set<String> STARTS = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
-			UPDATE);
+	private static final Set<String> CHANGES = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
+			"POST /containers/{id}/update", "POST /containers/{id}/rename");
 
 	private final NodeName self;
 
@@ -63,7 +61,7 @@ public final class LimitsFilter implements EngineFilter {
 
 	@Override
 	public boolean concerns(Operation operation) {
-		return CREATES.containsKey(operation.name()) || STARTS.contains(operation.name());
+		return CREATES.containsKey(operation.name()) || CHANGES.contains(operation.name());
 	}
 
 	@Override
@@ -73,7 +71,7 @@ public final class LimitsFilter implements EngineFilter {
 		}
 		Limit kind = CREATES.get(request.operation().name());
 		if (kind == null) {
-			return start(request, next);
+			return change(request, next);
 		}
 		ObjectNode spec = read(request);
 		String owner = DaemonUses.ownerIn(spec);
@@ -98,32 +96,58 @@ public final class LimitsFilter implements EngineFilter {
 				: response.withBody(DockerFormat.withWarnings(response.readBody(), warnings));
 	}
 
-	/** An update counts like a start, since a start can follow at any moment. */
-	private EngineResponse start(EngineRequest request, Engine next) {
+	/**
+	 * The changes of one container take turns, since each is admitted by what the
+	 * container was before it.
+	 */
+	private EngineResponse change(EngineRequest request, Engine next) {
 		String id = request.path().containerReference();
 		String owner = this.owners.ownerOf(id);
-		if (owner == null || !this.limits.counts(owner) || !(this.daemon.inspect(id) instanceof ObjectNode container)) {
+		if (owner == null || !this.limits.counts(owner)) {
 			return next.execute(request);
 		}
-		if (request.operation().name().equals(UPDATE)) {
-			Use.Size before = Use.Size.of(container);
-			new ContainerLimits(this.usage.limitsOf(owner)).applyUpdate(read(request), container);
-			Use.Size after = Use.Size.of(container);
-			if (after.memory() <= before.memory() && after.processors() <= before.processors()) {
+		return this.admission.alone(id, () -> {
+			if (!(this.daemon.inspect(id) instanceof ObjectNode container)) {
 				return next.execute(request);
 			}
-		}
+			return switch (request.path().segments().getLast()) {
+				case "update" -> update(owner, container, request, next);
+				case "rename" -> rename(owner, container, request, next);
+				default -> start(owner, container, request, next);
+			};
+		});
+	}
+
+	/** A container that replaces another one counts under any other name. */
+	private EngineResponse rename(String owner, ObjectNode container, EngineRequest request, Engine next) {
+		container.put("Name", request.path().parameter("name"));
+		return admit(useOf(owner, container, container.path("State").path("Running").asBoolean(false)),
+				() -> next.execute(request));
+	}
+
+	private EngineResponse update(String owner, ObjectNode container, EngineRequest request, Engine next) {
+		ObjectNode update = read(request);
+		new ContainerLimits(this.usage.limitsOf(owner)).applyUpdate(update, container);
+		return admit(useOf(owner, container, container.path("State").path("Running").asBoolean(false)),
+				() -> next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(update))));
+	}
+
+	private EngineResponse start(String owner, JsonNode container, EngineRequest request, Engine next) {
 		try {
-			return admit(new Use(owner, Limit.CONTAINERS, id,
-					DockerFormat.withoutSlash(container.path("Name").asString("")), this.self, Use.Size.of(container)),
-					() -> next.execute(request));
+			return admit(useOf(owner, container, true), () -> next.execute(request));
 		}
 		catch (EngineException ex) {
-			if (!ex.errorCode().mayHaveHappened() && !request.operation().name().equals(UPDATE)) {
+			if (!ex.errorCode().mayHaveHappened()) {
 				removeIfAutomatic(container, request, next);
 			}
 			throw ex;
 		}
+	}
+
+	private Use useOf(String owner, JsonNode container, boolean runs) {
+		return new Use(owner, Limit.CONTAINERS, container.path("Id").asString(""),
+				DockerFormat.withoutSlash(container.path("Name").asString("")), this.self,
+				runs ? Use.Size.of(container) : null);
 	}
 
 	/**

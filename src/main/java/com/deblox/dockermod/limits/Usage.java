@@ -23,8 +23,12 @@ record Usage(Map<Limit, Long> limits, List<Use> uses) {
 
 	private static final int MOST_SHOWN = 5;
 
+	/** A container that gets another name no longer counts under the old one. */
 	Usage with(Use use) {
-		return new Usage(this.limits, Stream.concat(this.uses.stream(), Stream.of(use)).toList());
+		return new Usage(this.limits, Stream
+			.concat(this.uses.stream()
+				.filter((other) -> !other.id().equals(use.id()) || other.name().equals(use.name())), Stream.of(use))
+			.toList());
 	}
 
 	long sum(Limit limit) {

@@ -17,7 +17,9 @@ import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.problems.Problem.Kind;
 import com.deblox.dockermod.replication.ShardedMap;
@@ -60,13 +62,18 @@ public final class Problems {
 	 */
 	public ObjectNode describe(Caller caller, @Nullable String id, int limit) {
 		List<Problem> seen = all().stream()
-			.filter((problem) -> !problem.isOfContainer() || caller.sees(problem.owner()))
+			.filter((problem) -> !problem.isOfContainer() || caller.sees(problem.owner(), projectOf(problem)))
 			.filter((problem) -> id == null || id.equals(problem.containerId()))
 			.sorted(Problem.ORDER)
 			.toList();
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		body.putArray("problems").addAll(seen.stream().limit(limit).map((problem) -> problem.toJson(caller)).toList());
 		return body.put("total", seen.size());
+	}
+
+	private @Nullable String projectOf(Problem problem) {
+		ContainerEntry container = this.index.byId(String.valueOf(problem.containerId()));
+		return (container != null) ? container.labels().get(Labels.PROJECT) : null;
 	}
 
 	/** Leaves out the containers of a node that is not up: nobody knows their state. */

@@ -80,6 +80,11 @@ public final class Containers {
 		return this.context;
 	}
 
+	/** Returns the same containers for what the node does on its own behalf. */
+	Containers privileged() {
+		return new Containers(this.engine, this.context.privileged(), this.sleeper);
+	}
+
 	public JsonNode inspect(String reference) {
 		return get(DockerPath.of("containers", reference, "json"));
 	}

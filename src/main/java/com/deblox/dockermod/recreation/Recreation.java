@@ -60,7 +60,8 @@ final class Recreation {
 			swap(old, pair);
 		}
 		catch (DaemonError ex) {
-			undo(pair, this.containers::start);
+			// the limits of a user could refuse the start of what ran until now
+			undo(pair, this.containers.privileged()::start);
 			restart(dependents.of(old));
 			throw new DaemonError(CONFLICT, "The new container of " + pair.name()
 					+ " does not run, so the old one is back: " + ex.getMessage());

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -42,7 +43,10 @@ record HostPorts(Set<Integer> ofNode, List<Integer> allowed) {
 		}
 		int first = Integer.parseInt(range.group(1));
 		int last = (range.group(2) != null) ? Integer.parseInt(range.group(2)) : first;
-		for (int port = Math.max(first, 1); port <= Math.max(first, last); port++) {
+		for (int port : IntStream
+			.concat(IntStream.range(first, FIRST), this.ofNode.stream().mapToInt(Integer::intValue))
+			.filter((each) -> each > 0 && each >= first && each <= Math.max(first, last))
+			.toArray()) {
 			String reason = whyNot(port);
 			if (reason != null) {
 				throw new EngineException(ErrorCode.FORBIDDEN, null, "The port " + port + " of the host " + reason

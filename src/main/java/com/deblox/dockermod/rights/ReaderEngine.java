@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.Labels;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -50,15 +51,18 @@ record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
 
 	private boolean isShared(JsonNode row, EngineRequest request) {
 		return request.caller()
-			.sees(this.objects.owners().ownerOf(row.path("Id").asString("")),
-					row.path("Labels").path(Labels.PROJECT).asString(null));
+			.sees(this.objects.owners().ownerOf(row.path("Id").asString("")), projectIn(row.path("Labels")));
+	}
+
+	/** Compose also writes the project into the images that it builds, but no hash. */
+	private static @Nullable String projectIn(JsonNode labels) {
+		return labels.has("com.docker.compose.config-hash") ? labels.path(Labels.PROJECT).asString(null) : null;
 	}
 
 	private String container(String reference, EngineRequest request) {
 		JsonNode inspected = this.objects.get(DockerPath.of("containers", reference, "json"), request);
 		if (inspected == null || !request.caller()
-			.sees(this.objects.owners().remember(inspected),
-					inspected.path("Config").path("Labels").path(Labels.PROJECT).asString(null))) {
+			.sees(this.objects.owners().remember(inspected), projectIn(inspected.path("Config").path("Labels")))) {
 			throw Refusal.noContainer(reference);
 		}
 		return inspected.path("Id").asString("");

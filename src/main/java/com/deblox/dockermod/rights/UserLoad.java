@@ -39,8 +39,7 @@ final class UserLoad {
 	 * @throws EngineException {@code BUSY} if the user has too many
 	 */
 	Runnable begin(EngineRequest request) {
-		// the readers of a project must not hold up the person who has shared it
-		String name = ((request.caller().share() != null) ? "A reader of " : "") + request.caller().name();
+		String name = request.caller().account();
 		Semaphore permits = (request.streaming() != null)
 				? this.streams.computeIfAbsent(name, (user) -> new Semaphore(MAX_STREAMS))
 				: this.requests.computeIfAbsent(name, (user) -> new Semaphore(MAX_REQUESTS));

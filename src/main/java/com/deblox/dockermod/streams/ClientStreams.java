@@ -44,7 +44,7 @@ public final class ClientStreams {
 	private final AtomicInteger open = new AtomicInteger();
 
 	/** The number of streams of each caller. */
-	private final Map<Caller, Integer> byCaller = new ConcurrentHashMap<>();
+	private final Map<String, Integer> byCaller = new ConcurrentHashMap<>();
 
 	ClientStreams(NodeName self) {
 		this.self = self;
@@ -116,7 +116,7 @@ public final class ClientStreams {
 
 	private Runnable begin(HttpServletRequest request) {
 		Caller caller = CurrentCaller.of(request);
-		int own = this.byCaller.merge(caller, 1, Integer::sum);
+		int own = this.byCaller.merge(caller.account(), 1, Integer::sum);
 		if (own > MOST_FOR_CALLER && !caller.isAdmin()) {
 			leave(caller);
 			throw new EngineException(ErrorCode.BUSY, this.self, "You have " + MOST_FOR_CALLER
@@ -135,7 +135,7 @@ public final class ClientStreams {
 	}
 
 	private void leave(Caller caller) {
-		this.byCaller.computeIfPresent(caller, (key, count) -> (count > 1) ? count - 1 : null);
+		this.byCaller.computeIfPresent(caller.account(), (key, count) -> (count > 1) ? count - 1 : null);
 	}
 
 	int open() {

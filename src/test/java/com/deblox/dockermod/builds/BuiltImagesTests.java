@@ -65,9 +65,10 @@ class BuiltImagesTests {
 
 	private String load(JsonNode descriptor) throws IOException {
 		this.daemon.answers(this::answer);
-		try (Http2Connection builder = Wire.to((call, stream) -> Wire.succeed(stream,
-				new Proto().add(2, this.content.getOrDefault(Objects.requireNonNull(call.read()).text(1), new byte[0]))))) {
-			return new BuiltImages(new Daemon(this.daemon, new NodeName("node1")), new Blobs(builder, mock(Mirror.class)))
+		try (Http2Connection builder = Wire.to((call, stream) -> Wire.succeed(stream, new Proto().add(2,
+				this.content.getOrDefault(Objects.requireNonNull(call.read()).text(1), new byte[0]))))) {
+			return new BuiltImages(new Daemon(this.daemon, new NodeName("node1")),
+					new Blobs(builder, mock(Mirror.class)))
 				.load(descriptor, NAME, false);
 		}
 	}
@@ -98,7 +99,10 @@ class BuiltImagesTests {
 		assertThat(SavedImage.fileOf(served.getLast(), this.folder)).hasContent("top layer");
 	}
 
-	/** Only the containerd store shows a descriptor, and may have the layer in another form. */
+	/**
+	 * Only the containerd store shows a descriptor, and may have the layer in another
+	 * form.
+	 */
 	@ParameterizedTest
 	@CsvSource({ "Size, false", "Descriptor, true" })
 	void layerOfTheEarlierImageIsLeftOutIfTheDaemonSurelyHasIt(String field, boolean isSent) throws IOException {

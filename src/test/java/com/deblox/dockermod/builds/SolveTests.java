@@ -28,7 +28,9 @@ class SolveTests {
 
 	private static byte[] entry(String type, String options) {
 		Map<String, String> map = new LinkedHashMap<>();
-		Stream.of(options.split(" ", -1)).map((option) -> option.split("=", 2)).forEach((pair) -> map.put(pair[0], pair[1]));
+		Stream.of(options.split(" ", -1))
+			.map((option) -> option.split("=", 2))
+			.forEach((pair) -> map.put(pair[0], pair[1]));
 		return new Proto().add(1, type).set(2, map).write();
 	}
 
@@ -97,7 +99,8 @@ class SolveTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "remote=http://127.0.0.1/", "networkmode=host", "version=2", "dockerfile=../x", "labels=%7B" })
+	@ValueSource(
+			strings = { "remote=http://127.0.0.1/", "networkmode=host", "version=2", "dockerfile=../x", "labels=%7B" })
 	void classicBuildRefusesWhatNeedsTheHost(String query) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(classic(query)::arguments);
 	}

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 /**
  * Calls through a relay, and a server that gets other bytes than HTTP/2.
  */
-@Timeout(60)
+@Timeout(30)
 class CallTests {
 
 	private static Proto ask(Http2Connection server, Proto request) throws IOException {
@@ -44,15 +44,16 @@ class CallTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2 })
 	void messagesOfAnySizeArriveWholeSideBySide(long seed) throws IOException {
-		try (Http2Connection echo = Wire.to((call, stream) -> Wire.succeed(stream, Objects.requireNonNull(call.read())));
+		try (Http2Connection echo = Wire
+			.to((call, stream) -> Wire.succeed(stream, Objects.requireNonNull(call.read())));
 				Http2Connection relay = Wire.to((call, stream) -> call.relayTo(echo));
 				Call unread = Call.open(relay, "/echo", Map.of())) {
 			unread.write(new Proto().add(1, new byte[3_000_000]), true);
 			new Random(seed).ints(8, 0, 22).parallel().forEach((bits) -> {
 				byte[] bytes = new byte[(1 << bits) - 1];
 				new Random(bits).nextBytes(bytes);
-				assertThatCode(() -> assertThat(Arrays.mismatch(ask(relay, new Proto().add(1, bytes)).bytes(1), bytes)).isEqualTo(-1))
-					.doesNotThrowAnyException();
+				assertThatCode(() -> assertThat(Arrays.mismatch(ask(relay, new Proto().add(1, bytes)).bytes(1), bytes))
+					.isEqualTo(-1)).doesNotThrowAnyException();
 			});
 		}
 	}
@@ -60,7 +61,8 @@ class CallTests {
 	@Test
 	void errorArrivesWithLongHeaders() throws IOException {
 		String sentence = "x".repeat(3 * Frame.LARGEST);
-		try (Http2Connection server = Wire.to((call, stream) -> call.fail(Call.PERMISSION_DENIED, call.method() + sentence));
+		try (Http2Connection server = Wire
+			.to((call, stream) -> call.fail(Call.PERMISSION_DENIED, call.method() + sentence));
 				Http2Connection relay = Wire.to((call, stream) -> call.relayTo(server));
 				Call call = Call.open(relay, "m", Map.of())) {
 			assertThat(call.read()).isNull();
@@ -94,11 +96,14 @@ class CallTests {
 			ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 			bytes.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 			// the header ":method: POST"
-			bytes.writeBytes(new Frame(Frame.HEADERS, Frame.END_HEADERS, 1, ByteBuffer.wrap(new byte[] { (byte) 0x83 })).bytes());
+			bytes.writeBytes(new Frame(Frame.HEADERS, Frame.END_HEADERS, 1, ByteBuffer.wrap(new byte[] { (byte) 0x83 }))
+				.bytes());
 			for (int frames = random.nextInt(8); frames > 0; frames--) {
 				byte[] payload = new byte[random.nextInt(13)];
 				random.nextBytes(payload);
-				bytes.writeBytes(new Frame(random.nextInt(11), random.nextInt(64), random.nextInt(4), ByteBuffer.wrap(payload)).bytes());
+				bytes.writeBytes(
+						new Frame(random.nextInt(11), random.nextInt(64), random.nextInt(4), ByteBuffer.wrap(payload))
+							.bytes());
 			}
 			CountDownLatch ended = new CountDownLatch(2);
 			Http2Connection.serve(new ByteArrayInputStream(bytes.toByteArray()), OutputStream.nullOutputStream(),
@@ -106,7 +111,8 @@ class CallTests {
 						catchThrowable(new Call(stream)::read);
 						ended.countDown();
 					});
-			assertThatCode(() -> assertThat(ended.await(30, TimeUnit.SECONDS)).as("seed %d", seed).isTrue()).doesNotThrowAnyException();
+			assertThatCode(() -> assertThat(ended.await(30, TimeUnit.SECONDS)).as("seed %d", seed).isTrue())
+				.doesNotThrowAnyException();
 		}
 	}
 

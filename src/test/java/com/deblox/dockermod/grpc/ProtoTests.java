@@ -32,7 +32,9 @@ class ProtoTests {
 		Random random = new Random(seed);
 		int read = 0;
 		for (int i = 0; i < 5000; i++) {
-			byte[] bytes = new Proto().add(1 + random.nextInt(300), new byte[random.nextInt(200)]).add(2, "text").write();
+			byte[] bytes = new Proto().add(1 + random.nextInt(300), new byte[random.nextInt(200)])
+				.add(2, "text")
+				.write();
 			bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
 			try {
 				byte[] written = Proto.read(bytes).write();

@@ -34,8 +34,8 @@ class HostFiltersTests {
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
-			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter MeasuresFilter", "GET, invented, RightsFilter",
-			"GET, audit/records, AuditFilter RightsFilter",
+			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter MeasuresFilter",
+			"GET, invented, RightsFilter", "GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

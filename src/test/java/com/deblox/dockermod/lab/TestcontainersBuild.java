@@ -15,7 +15,8 @@ final class TestcontainersBuild {
 
 	static void main(String[] arguments) {
 		ImageFromDockerfile image = new ImageFromDockerfile().withBuildArg("WORD", "built")
-			.withFileFromString("Dockerfile", "FROM busybox\nARG WORD\nRUN echo $WORD >/word\nCMD cat /word; sleep 600");
+			.withFileFromString("Dockerfile",
+					"FROM busybox\nARG WORD\nRUN echo $WORD >/word\nCMD cat /word; sleep 600");
 		try (GenericContainer<?> container = new GenericContainer<>(image)) {
 			container.waitingFor(Wait.forLogMessage("built\n", 1)).start();
 		}

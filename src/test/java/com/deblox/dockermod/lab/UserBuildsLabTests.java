@@ -94,8 +94,10 @@ class UserBuildsLabTests extends LabTests {
 			int first = round;
 			atOnce(2, (i) -> does(users.get(i), lab.nodes().get((first + i) % 3), "ROUND=" + first + "\n" + JOB));
 		}
-		assertThat(Http.send("GET", "http://" + lab.registry() + "/v2/bob/direct/tags/list", null).text()).contains("\"2\"");
-		assertThat(does(users.getFirst(), node1, "echo 'FROM web\nRUN cat /www/index.html' | docker build --progress plain -"))
+		assertThat(Http.send("GET", "http://" + lab.registry() + "/v2/bob/direct/tags/list", null).text())
+			.contains("\"2\"");
+		assertThat(does(users.getFirst(), node1,
+				"echo 'FROM web\nRUN cat /www/index.html' | docker build --progress plain -"))
 			.contains("alice-2");
 	}
 
@@ -103,20 +105,26 @@ class UserBuildsLabTests extends LabTests {
 	void otherClientsBuild() throws IOException {
 		loadBuilder();
 		Path alice = user("alice");
-		assertThat(does(alice, node3, """
-				printf 'FROM busybox\\nARG WORD\\nRUN echo $WORD >/word\\n' >Dockerfile
-				echo '{"target": {"default": {"tags": ["baked"], "args": {"WORD": "by-bake"}}}}' >docker-bake.json
-				docker buildx bake
-				DOCKER_BUILDKIT=0 docker build -t classic --build-arg WORD=by-classic .
-				docker run --rm baked cat /word
-				docker run --rm classic cat /word
-				printf 'FROM busybox\\nRUN --mount=type=ssh,required test -S $SSH_AUTH_SOCK\\n' | ssh-agent docker build -q --ssh default -
-				printf 'FROM scratch\\nCOPY Dockerfile /\\n' | docker build -q --platform linux/amd64,linux/arm64 --push -t $REGISTRY/alice/both -f - .
-				""")).contains("\nby-bake\nby-classic\n");
-		does(alice, node2, "TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE=busybox "
-				+ Path.of(System.getProperty("java.home"), "bin", "java") + " -XX:TieredStopAtLevel=1 -Duser.home=. -cp '"
-				+ Stream.of(System.getProperty("java.class.path").split(":", -1)).map((part) -> Path.of(part).toAbsolutePath().toString()).collect(Collectors.joining(":"))
-				+ "' " + TestcontainersBuild.class.getName());
+		assertThat(does(alice, node3,
+				"""
+						printf 'FROM busybox\\nARG WORD\\nRUN echo $WORD >/word\\n' >Dockerfile
+						echo '{"target": {"default": {"tags": ["baked"], "args": {"WORD": "by-bake"}}}}' >docker-bake.json
+						docker buildx bake
+						DOCKER_BUILDKIT=0 docker build -t classic --build-arg WORD=by-classic .
+						docker run --rm baked cat /word
+						docker run --rm classic cat /word
+						printf 'FROM busybox\\nRUN --mount=type=ssh,required test -S $SSH_AUTH_SOCK\\n' | ssh-agent docker build -q --ssh default -
+						printf 'FROM scratch\\nCOPY Dockerfile /\\n' | docker build -q --platform linux/amd64,linux/arm64 --push -t $REGISTRY/alice/both -f - .
+						"""))
+			.contains("\nby-bake\nby-classic\n");
+		does(alice, node2,
+				"TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE=busybox "
+						+ Path.of(System.getProperty("java.home"), "bin", "java")
+						+ " -XX:TieredStopAtLevel=1 -Duser.home=. -cp '"
+						+ Stream.of(System.getProperty("java.class.path").split(":", -1))
+							.map((part) -> Path.of(part).toAbsolutePath().toString())
+							.collect(Collectors.joining(":"))
+						+ "' " + TestcontainersBuild.class.getName());
 	}
 
 	@Test
@@ -137,7 +145,8 @@ class UserBuildsLabTests extends LabTests {
 		does(alice, node1, build);
 		assertThat(does(bob, node2, build)).contains("file-of-bob", "secret-of-bob").doesNotContain("of-alice");
 		assertThat(does(bob, node2, "docker buildx history ls | grep -c Completed")).isEqualTo("1\n");
-		assertThat(does(bob, node3, "docker buildx prune -af; docker images; docker ps -a; docker volume ls")).doesNotContain("alice", "builder");
+		assertThat(does(bob, node3, "docker buildx prune -af; docker images; docker ps -a; docker volume ls"))
+			.doesNotContain("alice", "builder");
 		assertThat(does(alice, node3, build)).contains("CACHED", "secret-of-alice").doesNotContain("of-bob");
 
 		Map<String, String> refused = Map.of("FROM user.localhost/alice/web|", "not found",
@@ -151,11 +160,15 @@ class UserBuildsLabTests extends LabTests {
 				"FROM busybox\nRUN dd if=/dev/zero of=/dev/null bs=3G count=1|", "exit code: 137");
 		refused.entrySet().parallelStream().forEach((attempt) -> {
 			String[] parts = attempt.getKey().split("\\|", -1);
-			Docker docker = run(bob, node1, "echo '" + parts[0] + "' | docker build --progress plain " + parts[1] + " -");
+			Docker docker = run(bob, node1,
+					"echo '" + parts[0] + "' | docker build --progress plain " + parts[1] + " -");
 			assertThat(docker.exit()).as(attempt.getKey()).isNotZero();
 			assertThat(docker.output()).contains(attempt.getValue());
 		});
-		assertThat(does(bob, node1, "echo 'FROM busybox\nRUN test ! -e " + lab.folder() + " && cat /proc/self/cgroup' | docker build --progress plain --cgroup-parent /outside -")).doesNotContain("/outside");
+		assertThat(does(bob, node1,
+				"echo 'FROM busybox\nRUN test ! -e " + lab.folder()
+						+ " && cat /proc/self/cgroup' | docker build --progress plain --cgroup-parent /outside -"))
+			.doesNotContain("/outside");
 		assertThat(does(alice, node2, "docker run --rm web cat /file")).contains("file-of-alice");
 	}
 
@@ -176,7 +189,8 @@ class UserBuildsLabTests extends LabTests {
 	/** Returns the output of a long build that an action has ended. */
 	private String interrupt(Path user, Runnable action) {
 		CompletableFuture<Docker> build = CompletableFuture.supplyAsync(
-				() -> run(user, node1, "echo 'FROM busybox\nRUN sleep 777' | docker build -"), Thread::startVirtualThread);
+				() -> run(user, node1, "echo 'FROM busybox\nRUN sleep 777' | docker build -"),
+				Thread::startVirtualThread);
 		await(60).until(() -> steps().contains("sleep 777"));
 		action.run();
 		Docker ended = build.orTimeout(30, TimeUnit.SECONDS).join();

@@ -102,10 +102,27 @@ class UsageTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "{'Memory':-1}", "{'MemorySwap':-1}", "{'MemorySwap':999999999}", "{'CpuQuota':-1}" })
+	@ValueSource(strings = { "{'Memory':-1}", "{'MemorySwap':-1}", "{'MemorySwap':999999999}", "{'CpuQuota':-1}",
+			"{'NanoCpus':1}" })
 	void updateCannotLiftALimit(String update) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> new ContainerLimits(LIMITS)
 			.applyUpdate(json(update), json("{'HostConfig':{'Memory':67108864}}")));
+	}
+
+	@Test
+	void lessMemoryAlsoMeansLessSwap() {
+		ObjectNode update = json("{'Memory':10000000}");
+		new ContainerLimits(LIMITS).applyUpdate(update,
+				json("{'HostConfig':{'Memory':900000000,'MemorySwap':1800000000}}"));
+		assertThat(update.path("MemorySwap").asLong()).isEqualTo(20_000_000);
+	}
+
+	@Test
+	void replacementCountsWhenItGetsANameOfItsOwn() {
+		Usage replacing = usage(container("1", "db", -1), container("2", "web", -1),
+				container("3", "0123456789ab_web", -1));
+		assertThat(replacing.findPassed(container("3", "other", -1))).isEqualTo(Limit.CONTAINERS);
+		assertThat(replacing.findPassed(container("1", "other", -1))).isNull();
 	}
 
 	@Test

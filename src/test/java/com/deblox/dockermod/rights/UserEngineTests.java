@@ -64,7 +64,7 @@ class UserEngineTests {
 
 	private static String container(String id, String field) {
 		return """
-				{"Id":"%s","Config":{"Labels":{"dockermod.owner":"alice","com.docker.compose.project":"web"}},"HostConfig":{"ContainerIDFile":"%s"}}"""
+				{"Id":"%s","Config":{"Labels":{"dockermod.owner":"alice","com.docker.compose.project":"web","com.docker.compose.config-hash":"1"}},"HostConfig":{"ContainerIDFile":"%s"}}"""
 			.formatted(id, field);
 	}
 
