@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
@@ -159,6 +160,26 @@ public final class ImageIndex {
 	 */
 	public List<String> tagsOf(String id) {
 		return this.map.values().stream().filter((entry) -> entry.id().equals(id)).map(ImageTag::tag).toList();
+	}
+
+	/**
+	 * Finds a tag under which a node can provide an image that was made in the cluster.
+	 * @param reference the id of the image, or at least 12 digits of it
+	 * @param node the node
+	 * @return the tag, or {@code null} if there is none, or if the reference is a name
+	 */
+	public @Nullable String tagOf(String reference, NodeName node) {
+		String digits = reference.replaceFirst("^sha256:", "");
+		if (digits.length() < DockerFormat.SHORT_ID || !DockerFormat.isIdOrBeginning(digits)) {
+			return null;
+		}
+		return this.map.values()
+			.stream()
+			.filter((entry) -> entry.node().equals(node) && entry.isMadeHere()
+					&& entry.id().startsWith("sha256:" + digits) && !isOutdated(entry.tag(), node))
+			.map(ImageTag::tag)
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**

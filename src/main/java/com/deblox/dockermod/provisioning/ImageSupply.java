@@ -205,7 +205,7 @@ public final class ImageSupply {
 			EngineException failure = null;
 			List<NodeName> others = this.sources.nodes().up().stream().filter((other) -> !other.equals(node)).toList();
 			for (NodeName source : holders(others).stream().limit(MAX_SOURCES).toList()) {
-				ImageCopier.Copy copy = this.sources.copies().copy(this.image, source, node, this.order.context());
+				ImageCopier.Copy copy = this.sources.copies().copy(nameAt(source), source, node, this.order.context());
 				failure = copy.failure();
 				if (failure == null) {
 					if (copy.id() != null) {
@@ -218,6 +218,12 @@ public final class ImageSupply {
 			failure = (failure != null) ? failure : away(node);
 			return (failure != null) ? new NodeResponse.Failed(node, failure) : missing;
 		});
+	}
+
+	/** A copy without a name would belong to no user. */
+	private String nameAt(NodeName source) {
+		return this.order.caller().isAdmin() ? this.image
+				: Objects.requireNonNullElse(this.sources.index().tagOf(this.image, source), this.image);
 	}
 
 	/** Lets the next copy begin anew, with the nodes that have the image then. */

@@ -34,17 +34,21 @@ class UserImagesLabTests extends LabTests {
 		String first = build("alice", "first");
 		String bobs = build("bob", "bobs");
 
-		does(alice, node2, "run", "-d", "--name", "site", "-e", "constraint:node==node3", "--network", "none",
-				"--stop-signal", "KILL", "web", "sleep", "1000");
-		assertThat(does(alice, node1, "exec", "site", "printenv", "BUILD")).contains("first");
-		assertThat(does(alice, node2, "ps", "--filter", "ancestor=web", "--format", "{{.Names}}")).contains("site");
+		assertThat(does(alice, node2, "run", "--name", "site", "-e", "constraint:node==node3", "--network", "none",
+				"web", "sh", "-c", "echo $BUILD"))
+			.contains("first");
+		assertThat(does(alice, node2, "ps", "-a", "--filter", "ancestor=web", "--format", "{{.Names}}"))
+			.contains("site");
 		assertThat(does(bob, node3, "images", "--no-trunc", "web")).contains(bobs).doesNotContain(first, "localhost");
+		assertThat(does(bob, node1, "run", "--rm", "-e", "constraint:node==node2", "--network", "none", bobs, "sh",
+				"-c", "echo $BUILD"))
+			.contains("bobs");
 		assertThat(bob.docker(node2, "create", "--pull", "never", first).output()).contains("No such image");
 
 		String second = build("alice", "second");
 		Http.Answer updated = alice.send(node2, "POST", "/", "{\"action\":\"update-container\",\"id\":\"site\"}");
-		assertThat(updated.status()).as(updated.toString()).isEqualTo(201);
-		assertThat(does(alice, node1, "exec", "site", "printenv", "BUILD")).contains("second");
+		assertThat(updated.status()).as(updated.toString()).isEqualTo(200);
+		assertThat(does(alice, node1, "start", "-a", "site")).contains("second");
 		assertThat(bob.send(node3, "GET", "/images/json?all=1", null).toString()).doesNotContain(first, second);
 
 		String pushed = lab.registry() + "/alice/web:1";
@@ -66,8 +70,9 @@ class UserImagesLabTests extends LabTests {
 			.path("Id")
 			.asString();
 		String id = node1
-			.send("POST", "/commit?repo=user.localhost/" + user + "/web&container=" + container,
-					"{\"Env\":[\"BUILD=" + text + "\"]}")
+			.send("POST",
+					"/commit?repo=user.localhost/" + user + "/web&changes=ENV+BUILD%3D" + text + "&container="
+							+ container)
 			.json()
 			.path("Id")
 			.asString();
