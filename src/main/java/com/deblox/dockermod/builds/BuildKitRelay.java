@@ -178,9 +178,9 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime) {
 				return out;
 			}
 
-			/** A client of HTTP/2 that sends no more has left. */
 			@Override
 			public void shutdownOutput() {
+				// a client of HTTP/2 that sends no more has left
 				close.run();
 			}
 

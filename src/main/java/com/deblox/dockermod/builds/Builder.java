@@ -1,5 +1,6 @@
 package com.deblox.dockermod.builds;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class Builder implements AutoCloseable {
 	static Builder start(BuilderContainer containers, String user, Mirror mirror, List<String> environment) {
 		Daemon daemon = containers.daemon();
 		String id = containers.create(user, environment);
-		StringBuffer errors = new StringBuffer();
+		ByteArrayOutputStream errors = new ByteArrayOutputStream();
 		Http2Connection connection = null;
 		try {
 			EngineResponse attached = daemon.hijack(DockerPath.of("containers", id, "attach")
@@ -71,8 +72,8 @@ final class Builder implements AutoCloseable {
 				.with("stdout", "1")
 				.with("stderr", "1"), null);
 			connection = Http2Connection.connect(new Output(attached, (bytes) -> {
-				if (errors.length() < LONGEST_ERROR) {
-					errors.append(new String(bytes, StandardCharsets.UTF_8));
+				if (errors.size() < LONGEST_ERROR) {
+					errors.writeBytes(bytes);
 				}
 			}), Objects.requireNonNull(attached.hijacked()).output(), () -> {
 				attached.close();
@@ -80,7 +81,8 @@ final class Builder implements AutoCloseable {
 			});
 			daemon.call("POST", DockerPath.of("containers", id, "start"), null);
 			if (!connection.awaitGreeting(START)) {
-				throw daemon.failure("BuildKit does not start (" + errors.toString().strip() + "). " + HINT);
+				throw daemon.failure(
+						"BuildKit does not start (" + errors.toString(StandardCharsets.UTF_8).strip() + "). " + HINT);
 			}
 			return new Builder(id, connection, mirror, daemon);
 		}

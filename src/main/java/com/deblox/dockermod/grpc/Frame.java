@@ -3,7 +3,6 @@ package com.deblox.dockermod.grpc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,8 +87,9 @@ record Frame(int type, int flags, int stream, ByteBuffer payload) {
 		if (end < start) {
 			throw new IOException("A frame of HTTP/2 has more padding than bytes");
 		}
-		return (end - start == this.payload.limit()) ? this.payload.array()
-				: Arrays.copyOfRange(this.payload.array(), start, end);
+		byte[] content = new byte[end - start];
+		this.payload.get(start, content);
+		return content;
 	}
 
 }

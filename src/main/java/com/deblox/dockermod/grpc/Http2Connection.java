@@ -363,9 +363,12 @@ public final class Http2Connection implements AutoCloseable {
 		if (this.closed.compareAndSet(false, true)) {
 			this.greeted.complete(false);
 			this.state.lock();
-			List<Http2Stream> open = List.copyOf(this.streams.values());
-			this.state.unlock();
-			open.forEach(Http2Stream::cancel);
+			try {
+				this.streams.values().forEach(Http2Stream::cancel);
+			}
+			finally {
+				this.state.unlock();
+			}
 			this.onClose.run();
 		}
 	}

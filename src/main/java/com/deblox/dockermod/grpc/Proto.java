@@ -154,7 +154,7 @@ public final class Proto {
 	private static void writeVarint(int value, ByteArrayOutputStream out) {
 		int rest = value;
 		for (; rest > 127; rest >>>= 7) {
-			out.write(rest & 127 | 128);
+			out.write((rest & 127) | 128);
 		}
 		out.write(rest);
 	}

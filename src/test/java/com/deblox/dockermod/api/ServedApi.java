@@ -30,6 +30,7 @@ import com.deblox.dockermod.events.EventsNode;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.IndexFixtures;
+import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Observations;
@@ -89,6 +90,9 @@ abstract class ServedApi {
 
 	@Autowired
 	ShardedMap<ContainerEntry> containers;
+
+	@MockitoBean
+	ClusterUsage usage;
 
 	@MockitoBean
 	Moves moves;

@@ -108,7 +108,7 @@ class CallTests {
 			CountDownLatch ended = new CountDownLatch(2);
 			Http2Connection.serve(new ByteArrayInputStream(bytes.toByteArray()), OutputStream.nullOutputStream(),
 					ended::countDown, (stream) -> {
-						catchThrowable(new Call(stream)::read);
+						var _ = catchThrowable(new Call(stream)::read);
 						ended.countDown();
 					});
 			assertThatCode(() -> assertThat(ended.await(30, TimeUnit.SECONDS)).as("seed %d", seed).isTrue())
