@@ -61,7 +61,7 @@
 #    folders: [/srv/shared]        # folders of the host that users may mount
 #    registries: [docker.io]       # registries from which users may pull
 #    ports: [80, 443]              # ports below 1024 that users may publish
-#    builds: true                  # users may build, tag and remove images of their own
+#    builds: false                 # true: users may build, tag and remove images of their own
 #    push-registries: [registry.example.com]   # users may push to these, below their own names
 #  limits:                         # of each user and each group, as in limits.yaml; see docs/users.md
 #    containers: 50
