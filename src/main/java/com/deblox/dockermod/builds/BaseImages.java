@@ -12,9 +12,11 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.images.ImageIndex;
 import com.deblox.dockermod.rights.ImageNames;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -23,11 +25,11 @@ import tools.jackson.databind.JsonNode;
  * Finds the images that a {@code FROM} of a user can mean, and that no registry has: the
  * user's own, and those that were built or loaded in the cluster.
  *
- * @param names knows the names of users
+ * @param resolver knows the names of users
  * @param index knows the images of all nodes
  * @param cluster returns the cluster
  */
-record BaseImages(ImageNames names, ImageIndex index, Supplier<Cluster> cluster) {
+record BaseImages(ImageResolver resolver, ImageIndex index, Supplier<Cluster> cluster) {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -36,32 +38,33 @@ record BaseImages(ImageNames names, ImageIndex index, Supplier<Cluster> cluster)
 
 	/** Returns the image, or {@code null} if the builder must ask the registry. */
 	@Nullable Found find(String name, Caller caller) {
-		for (String candidate : this.names.candidates(name, caller)) {
-			String tag = ImageReference.toTag(candidate);
-			List<NodeName> holders = (tag != null) ? this.index.holders(tag) : List.of();
-			if (tag != null && !holders.isEmpty() && (ImageNames.isPrivate(tag) || this.index.isLocal(tag))) {
-				Cluster cluster = this.cluster.get();
-				NodeName node = holders.contains(cluster.self()) ? cluster.self() : holders.getFirst();
-				JsonNode image = cluster.executeOn(List.of(node), request(tag, "json", Deadline.in(TIME)))
-					.getFirst()
-					.json();
-				if (image != null) {
-					return new Found(image.path("Id").asString(""), node);
-				}
-			}
+		String meant = this.resolver.find(name, caller);
+		String tag = (meant != null) ? ImageReference.toTag(meant) : null;
+		List<NodeName> holders = (tag != null) ? this.index.holders(tag) : List.of();
+		if (tag == null || holders.isEmpty() || !(ImageNames.isPrivate(tag) || isOnlyInCluster(tag))) {
+			return null;
 		}
-		return null;
+		Cluster cluster = this.cluster.get();
+		NodeName node = holders.contains(cluster.self()) ? cluster.self() : holders.getFirst();
+		// as the user, so that the host of the image decides who may read it
+		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", tag, "json"),
+				new RequestContext(caller, RequestId.random()), Deadline.in(TIME));
+		JsonNode image = cluster.executeOn(List.of(node), inspect).getFirst().json();
+		return (image != null) ? new Found(image.path("Id").asString(""), node) : null;
+	}
+
+	private boolean isOnlyInCluster(String tag) {
+		ImageReference reference = ImageReference.parse(tag);
+		return this.index.isOnlyInCluster(reference.name(), reference.tag());
 	}
 
 	/** Returns the archive of an image. By its id, since its tag can move meanwhile. */
 	EngineResponse save(Found image) {
 		return this.cluster.get()
-			.execute(request(image.id(), "get", Deadline.whileActive(SILENCE)).withNode(image.node())
+			.execute(EngineRequest
+				.of("GET", DockerPath.of("images", image.id(), "get"), RequestContext.ofNode(), Deadline.whileActive(SILENCE))
+				.withNode(image.node())
 				.withStreaming(Streaming.ANSWER));
-	}
-
-	private static EngineRequest request(String image, String what, Deadline deadline) {
-		return EngineRequest.of("GET", DockerPath.of("images", image, what), RequestContext.ofNode(), deadline);
 	}
 
 	/**

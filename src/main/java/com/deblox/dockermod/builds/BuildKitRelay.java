@@ -42,8 +42,9 @@ import tools.jackson.core.JacksonException;
  * @param self this host's node
  * @param names knows the names that the user may give
  * @param buildTime the time limit of a build
+ * @param onPush gets the tags of this host that a builder has pushed
  */
-record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime) {
+record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime, Consumer<List<String>> onPush) {
 
 	private static final Map<String, List<String>> UPGRADED = Map.of("Connection", List.of("Upgrade"), "Upgrade",
 			List.of("h2c"));
@@ -103,7 +104,11 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime) {
 			atBuilder.write(request, true);
 			Proto response = atBuilder.read();
 			boolean isBuilt = response != null && atBuilder.read() == null && atBuilder.failure() == null;
-			call.answer((response != null && isBuilt) ? solve.finish(response, builder.images()) : null, atBuilder);
+			Proto answer = (response != null && isBuilt) ? solve.finish(response, builder.images()) : null;
+			if (isBuilt && !solve.pushedNames().isEmpty()) {
+				this.onPush.accept(solve.pushedNames());
+			}
+			call.answer(answer, atBuilder);
 		}
 		catch (IOException ex) {
 			if (!isLate.getNow(false)) {

@@ -7,7 +7,9 @@ import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.images.ImageIndex;
+import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.rights.ImageNames;
+import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.hazelcast.core.HazelcastInstance;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,7 +27,7 @@ class BuildsConfiguration {
 
 	/** The cluster needs the filters of this host, so the mirror asks for it later. */
 	@Bean
-	Builders builders(BuildersProperties settings, ImageNames names, ImageIndex images, ObjectProvider<Cluster> cluster,
+	Builders builders(BuildersProperties settings, ImageNames names, ImageResolver resolver, ImageIndex images, ObjectProvider<Cluster> cluster,
 			MemberProperties members) {
 		Path cache = CacheFile.named("base-images", members).path();
 		if (cache != null) {
@@ -33,13 +35,13 @@ class BuildsConfiguration {
 			FileSystemUtils.deleteRecursively(cache.toFile());
 		}
 		Path folder = (cache != null) ? cache : Path.of(System.getProperty("java.io.tmpdir"));
-		BaseImages bases = new BaseImages(names, images, cluster::getObject);
+		BaseImages bases = new BaseImages(resolver, images, cluster::getObject);
 		return new Builders(settings, names, (address) -> new Mirror(bases, address, folder));
 	}
 
 	@Bean
-	BuildsFilter buildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings) {
-		return new BuildsFilter(self, names, builders, settings);
+	BuildsFilter buildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings, ImageTagFilter tags) {
+		return new BuildsFilter(self, names, builders, settings, tags);
 	}
 
 	@Bean

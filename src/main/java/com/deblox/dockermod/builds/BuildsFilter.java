@@ -12,6 +12,7 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.rights.ImageNames;
 
 /**
@@ -38,12 +39,12 @@ public final class BuildsFilter implements EngineFilter {
 
 	private final BuildKitRelay relay;
 
-	BuildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings) {
+	BuildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings, ImageTagFilter tags) {
 		this.self = self;
 		this.names = names;
 		this.builders = builders;
 		this.settings = settings;
-		this.relay = new BuildKitRelay(self, names, settings.buildTime());
+		this.relay = new BuildKitRelay(self, names, settings.buildTime(), tags::pushed);
 	}
 
 	@Override

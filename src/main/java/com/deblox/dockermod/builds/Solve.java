@@ -3,6 +3,7 @@ package com.deblox.dockermod.builds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -60,9 +61,10 @@ final class Solve {
 
 	private final Set<String> names = new LinkedHashSet<>();
 
-	private boolean isLoaded;
+	/** The names that the builder pushes. */
+	private final Set<String> pushed = new HashSet<>();
 
-	private boolean isPushed;
+	private boolean isLoaded;
 
 	Solve(ImageNames imageNames, Caller caller) {
 		this.imageNames = imageNames;
@@ -89,7 +91,7 @@ final class Solve {
 		for (byte[] exporter : exporters) {
 			request.add(EXPORTERS, exporter(Proto.read(exporter)).write());
 		}
-		if (this.isLoaded && !this.isPushed && exporters.size() == 1) {
+		if (this.isLoaded && this.pushed.isEmpty() && exporters.size() == 1) {
 			// the daemon would not get the attestations
 			Map<String, String> options = request.map(FRONTEND_OPTIONS);
 			options.keySet().removeIf((option) -> option.startsWith("attest:"));
@@ -129,8 +131,10 @@ final class Solve {
 			.toList();
 		options.keySet().removeAll(List.of("unpack", "prefer-image-digest"));
 		if (isTrue(options.get("push"))) {
-			sent.forEach((name) -> this.imageNames.checkPush(name, this.caller));
-			this.isPushed = true;
+			for (String name : sent) {
+				this.imageNames.checkPush(name, this.caller);
+				this.pushed.add(this.imageNames.ofNew(name, this.caller));
+			}
 		}
 		else {
 			options.putAll(UNCOMPRESSED);
@@ -165,6 +169,11 @@ final class Solve {
 		return List.copyOf(this.names);
 	}
 
+	/** Returns those of its names that a registry has, too. */
+	List<String> pushedNames() {
+		return this.names.stream().filter(this.pushed::contains).toList();
+	}
+
 	/** Copies the image to the daemon, and tells the client its id there. */
 	Proto finish(Proto response, BuiltImages images) throws IOException {
 		Map<String, String> result = response.map(1);
@@ -174,7 +183,7 @@ final class Solve {
 		}
 		String id = load(JsonMapper.shared().readTree(Base64.getDecoder().decode(descriptor)), images);
 		result.put(CONFIG_DIGEST, id);
-		if (!this.isPushed) {
+		if (this.pushed.isEmpty()) {
 			result.put(DIGEST, id);
 			result.put("image.name", String.join(",", this.names));
 			result.remove("containerimage.descriptor");
@@ -187,7 +196,7 @@ final class Solve {
 		String untagged = ImageNames.UNTAGGED + ":"
 				+ Blobs.digestOf(descriptor).substring("sha256:".length()).substring(0, DockerFormat.SHORT_ID);
 		return images.load(descriptor,
-				this.names.isEmpty() ? List.of(this.imageNames.ofNew(untagged, this.caller)) : names(), this.isPushed);
+				this.names.isEmpty() ? List.of(this.imageNames.ofNew(untagged, this.caller)) : names(), !this.pushed.isEmpty());
 	}
 
 }

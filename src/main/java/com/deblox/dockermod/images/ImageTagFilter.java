@@ -4,6 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -89,6 +90,14 @@ public final class ImageTagFilter implements EngineFilter {
 	 */
 	public boolean isReceiving() {
 		return this.arriving.get() > 0;
+	}
+
+	/**
+	 * Notes a push that this host's daemon has not seen, since a builder has sent it.
+	 * @param tags the tags, which this host has
+	 */
+	public void pushed(Collection<String> tags) {
+		this.tracker.publishPushed(tags);
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.images;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,6 +73,16 @@ final class ImageTracker {
 	 */
 	void publish() {
 		reconcile();
+		this.tags.await();
+	}
+
+	/** Notes that a registry has the images of some tags, and waits for all nodes. */
+	void publishPushed(Collection<String> tags) {
+		synchronized (this) {
+			this.images.given().forEach(this::remember);
+			this.pushed.addAll(tags);
+			write(null);
+		}
 		this.tags.await();
 	}
 

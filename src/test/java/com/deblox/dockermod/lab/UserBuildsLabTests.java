@@ -99,6 +99,9 @@ class UserBuildsLabTests extends LabTests {
 		assertThat(does(users.getFirst(), node1,
 				"echo 'FROM web\nRUN cat /www/index.html' | docker build --progress plain -"))
 			.contains("alice-2");
+		assertThat(does(users.getFirst(), node3, "docker run --rm $REGISTRY/bob/direct:1 cat /www/index.html"))
+			.as("a pushed image is common")
+			.contains("bob-1");
 	}
 
 	@Test
