@@ -62,7 +62,8 @@ record BaseImages(ImageResolver resolver, ImageIndex index, Supplier<Cluster> cl
 	EngineResponse save(Found image) {
 		return this.cluster.get()
 			.execute(EngineRequest
-				.of("GET", DockerPath.of("images", image.id(), "get"), RequestContext.ofNode(), Deadline.whileActive(SILENCE))
+				.of("GET", DockerPath.of("images", image.id(), "get"), RequestContext.ofNode(),
+						Deadline.whileActive(SILENCE))
 				.withNode(image.node())
 				.withStreaming(Streaming.ANSWER));
 	}

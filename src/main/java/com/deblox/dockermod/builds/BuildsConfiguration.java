@@ -27,8 +27,8 @@ class BuildsConfiguration {
 
 	/** The cluster needs the filters of this host, so the mirror asks for it later. */
 	@Bean
-	Builders builders(BuildersProperties settings, ImageNames names, ImageResolver resolver, ImageIndex images, ObjectProvider<Cluster> cluster,
-			MemberProperties members) {
+	Builders builders(BuildersProperties settings, ImageNames names, ImageResolver resolver, ImageIndex images,
+			ObjectProvider<Cluster> cluster, MemberProperties members) {
 		Path cache = CacheFile.named("base-images", members).path();
 		if (cache != null) {
 			// a node that was killed during a build has left them
@@ -40,7 +40,8 @@ class BuildsConfiguration {
 	}
 
 	@Bean
-	BuildsFilter buildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings, ImageTagFilter tags) {
+	BuildsFilter buildsFilter(NodeName self, ImageNames names, Builders builders, BuildersProperties settings,
+			ImageTagFilter tags) {
 		return new BuildsFilter(self, names, builders, settings, tags);
 	}
 

@@ -196,7 +196,8 @@ final class Solve {
 		String untagged = ImageNames.UNTAGGED + ":"
 				+ Blobs.digestOf(descriptor).substring("sha256:".length()).substring(0, DockerFormat.SHORT_ID);
 		return images.load(descriptor,
-				this.names.isEmpty() ? List.of(this.imageNames.ofNew(untagged, this.caller)) : names(), !this.pushed.isEmpty());
+				this.names.isEmpty() ? List.of(this.imageNames.ofNew(untagged, this.caller)) : names(),
+				!this.pushed.isEmpty());
 	}
 
 }
