@@ -51,7 +51,8 @@ public final class ComposeSubstitutes {
 			config.path("PortBindings").forEach((port) -> port.forEach((binding) -> replacePort(binding, warnings)));
 			replaceFolders(config, labels, SingletonSupplier.of(imageVolumes), warnings);
 		}
-		return warnings;
+		// a port can be there for TCP and for UDP
+		return warnings.stream().distinct().toList();
 	}
 
 	private void replacePort(JsonNode binding, List<String> warnings) {
@@ -62,6 +63,11 @@ public final class ComposeSubstitutes {
 			object.put("HostPort", String.valueOf(HostPorts.substitute(port)));
 			warnings.add("The port " + port + " of the host " + reason + ", so this container has the port "
 					+ HostPorts.substitute(port));
+		}
+		// a node never opens a port to more machines than the file does
+		if (port > 0 && List.of("127.0.0.1", "::1").contains(binding.path("HostIp").asString(""))) {
+			warnings.add("The port " + binding.path("HostPort").asString() + " is open only on the loopback address of "
+					+ "the cluster's host, not of your machine: to reach it, remove the address from 'ports:'");
 		}
 	}
 

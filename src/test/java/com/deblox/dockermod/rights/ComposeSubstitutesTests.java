@@ -36,6 +36,18 @@ class ComposeSubstitutesTests {
 	}
 
 	@Test
+	void portOnLoopbackStaysThereWithOneWarning() {
+		ObjectNode spec = spec("/p", """
+				{"PortBindings": {"53/tcp": [{"HostIp": "127.0.0.1", "HostPort": "5353"}],
+				                  "53/udp": [{"HostIp": "127.0.0.1", "HostPort": "5353"}]}}""");
+		ObjectNode sent = spec.deepCopy();
+		assertThat(this.substitutes.apply(spec, List::of)).singleElement()
+			.asString()
+			.startsWith("The port 5353 is open only on the loopback address");
+		assertThat(spec).isEqualTo(sent);
+	}
+
+	@Test
 	void specWithoutComposeStaysAsItIs() {
 		ObjectNode spec = spec("", "{\"PortBindings\":{\"80/tcp\":[{\"HostPort\":\"80\"}]}}");
 		assertThat(this.substitutes.apply(spec, List::of)).isEmpty();
