@@ -67,7 +67,7 @@
 #    containers: 50
 #    memory: 25%
 #    processors: 20
-#    networks: 10
+#    networks: 20
 #    volumes: 50
 #    ports: 30
 #    container-memory: 512m

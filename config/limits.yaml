@@ -5,7 +5,7 @@ dockermod:
     containers: 50                # with the stopped ones
     memory: 25%                   # of the running containers together: a part of the memory of all hosts, or a size such as 8g
     processors: 20                # of the running containers together
-    networks: 10
+    networks: 20
     volumes: 50
     ports: 30                     # that the running containers publish
     container-memory: 512m        # of a container without --memory

@@ -9,6 +9,7 @@ data=/home/user/.local/share/dockermod
 export BUILDKIT_HOST=unix:///run/user/1000/buildkit.sock
 
 serve() {
+  chmod -R u+rwX "$data/contexts" 2>/dev/null || true
   rm -rf "$data/contexts"
   mkdir -p "$data/contexts" "$data/tmp"
   printf %s "$CONFIG" >"$data/buildkitd.toml"
@@ -23,7 +24,9 @@ serve() {
   done
   buildctl dial-stdio || true
   kill $server
-  wait
+  # BuildKit would wait for the builds that are still running
+  (sleep 3 && kill -KILL $server) &
+  wait $server
 }
 
 build() {
@@ -33,7 +36,8 @@ build() {
   trap 'chmod -R u+rwX "$folder"; rm -rf "$folder"' EXIT
   mkdir -p "$folder/context"
   printf %s "$LOGINS" >"$folder/config.json"
-  tar -xpf - -C "$folder/context"
+  # only root may write into a folder that the archive makes read-only
+  rootlesskit tar -xpof - -C "$folder/context"
   DOCKER_CONFIG=$folder buildctl build --progress plain --frontend dockerfile.v0 --local "context=$folder/context" \
     --local "dockerfile=$folder/context/$DOCKERFILE_FOLDER" --metadata-file "$folder/result" "$@" >&2 &
   echo $! >"$folder/pid"

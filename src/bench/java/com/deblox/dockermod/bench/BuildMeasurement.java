@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Builds an image of 300 MB as a user, and as an administrator through the same node. It
- * needs {@code DOCKERMOD_BUILDER_IMAGE}: a file from
+ * needs {@code DOCKERMOD_LAB_BUILDER}: a file from
  * {@code docker save moby/buildkit:rootless}.
  */
 final class BuildMeasurement {
@@ -22,7 +22,7 @@ final class BuildMeasurement {
 
 	private static final String PREPARE = """
 			rm -rf target/bench-build; mkdir -p target/bench-build/context; cd target/bench-build
-			docker load -i "$DOCKERMOD_BUILDER_IMAGE"
+			docker load -i "$DOCKERMOD_LAB_BUILDER"
 			../../script/dockermod --node "$DOCKER_HOST" token create bench --days 1 >token
 			../../script/dockermod --node "$NODE" --token-file token context --docker-config user cluster
 			ln -s "$DOCKER_CONFIG/cli-plugins" user/cli-plugins
@@ -45,8 +45,8 @@ final class BuildMeasurement {
 
 	static Measurement create() {
 		return new Measurement(List.of(FIRST, UNCHANGED, CHANGED), (lab, report) -> {
-			if (System.getenv("DOCKERMOD_BUILDER_IMAGE") == null) {
-				report.print("build needs DOCKERMOD_BUILDER_IMAGE: a file from 'docker save moby/buildkit:rootless'.");
+			if (System.getenv("DOCKERMOD_LAB_BUILDER") == null) {
+				report.print("build needs DOCKERMOD_LAB_BUILDER: a file from 'docker save moby/buildkit:rootless'.");
 				return;
 			}
 			Endpoint node = lab.first().node();

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -26,6 +27,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.HijackedConnection;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ProducedStream;
+import com.deblox.dockermod.grpc.Budget;
 import com.deblox.dockermod.grpc.Call;
 import com.deblox.dockermod.grpc.Http2Connection;
 import com.deblox.dockermod.grpc.Proto;
@@ -49,6 +51,13 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime, Consum
 	private static final Map<String, List<String>> UPGRADED = Map.of("Connection", List.of("Upgrade"), "Upgrade",
 			List.of("h2c"));
 
+	/** Every user can get a refusal, also if nobody may build. */
+	private static final Semaphore REFUSALS = new Semaphore(32);
+
+	private static final int REFUSAL_BYTES = 256 * 1024;
+
+	private static final int REFUSAL_SECONDS = 20;
+
 	private static final String SESSION = "/moby.buildkit.v1.Control/Session";
 
 	/**
@@ -56,13 +65,19 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime, Consum
 	 * would try to start a builder of its own, and print an error about that.
 	 */
 	static EngineResponse refuse(NodeName self, String sentence) {
-		return serve(self, (call) -> call.fail(Call.PERMISSION_DENIED, sentence), () -> {
-		});
+		if (!REFUSALS.tryAcquire()) {
+			throw new EngineException(ErrorCode.FORBIDDEN, self, sentence);
+		}
+		EngineResponse response = serve(self, new Budget(REFUSAL_BYTES),
+				(call) -> call.fail(Call.PERMISSION_DENIED, sentence), REFUSALS::release);
+		CompletableFuture.delayedExecutor(REFUSAL_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+			.execute(response::close);
+		return response;
 	}
 
 	/** Answers {@code POST /grpc}: the client calls the builder. */
 	EngineResponse control(Builder builder, Caller caller) {
-		return serve(this.self, (call) -> {
+		return serve(this.self, builder.budget(), (call) -> {
 			try {
 				builder.usedBy(caller);
 				if (call.method().endsWith("Control/Solve")) {
@@ -96,7 +111,7 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime, Consum
 	private void solve(Call call, Builder builder, Caller caller) throws IOException {
 		Solve solve = new Solve(this.names, caller);
 		Proto request = solve.rewrite(Objects.requireNonNullElseGet(call.read(), Proto::new));
-		Runnable end = builder.beginBuild();
+		Runnable end = builder.beginBuild(this.buildTime);
 		CompletableFuture<Boolean> isLate = new CompletableFuture<Boolean>().completeOnTimeout(true,
 				this.buildTime.toMillis(), TimeUnit.MILLISECONDS);
 		try (Call atBuilder = call.repeatAt(builder.connection())) {
@@ -122,12 +137,12 @@ record BuildKitRelay(NodeName self, ImageNames names, Duration buildTime, Consum
 		}
 	}
 
-	private static EngineResponse serve(NodeName self, Consumer<Call> server, Runnable release) {
+	private static EngineResponse serve(NodeName self, Budget budget, Consumer<Call> server, Runnable release) {
 		try {
 			Pipe toServer = Pipe.open();
 			Pipe toClient = Pipe.open();
 			Http2Connection connection = Http2Connection.serve(Channels.newInputStream(toServer.source()),
-					Channels.newOutputStream(toClient.sink()), () -> {
+					Channels.newOutputStream(toClient.sink()), budget, () -> {
 						close(toServer.source(), toClient.sink());
 						release.run();
 					}, (stream) -> server.accept(new Call(stream)));

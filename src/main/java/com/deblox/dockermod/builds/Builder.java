@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.engine.Caller;
@@ -15,6 +18,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Once;
+import com.deblox.dockermod.grpc.Budget;
 import com.deblox.dockermod.grpc.Http2Connection;
 
 /**
@@ -30,11 +34,27 @@ final class Builder implements AutoCloseable {
 	/** Each build of buildx needs three to five. */
 	private static final int MOST_CLIENTS = 64;
 
+	/** The memory of the node for the calls of one user. */
+	private static final int BUDGET = 24 * 1024 * 1024;
+
+	/** BuildKit gets this time to stop in order. */
+	private static final Duration STOP = Duration.ofSeconds(5);
+
+	/** A build that has reached its time limit may need this to end, with its copy. */
+	private static final Duration OVERTIME = Duration.ofMinutes(2);
+
+	/**
+	 * A client connects a moment before it builds. Calls alone keep no builder longer.
+	 */
+	private static final Duration BEFORE_BUILD = Duration.ofMinutes(1);
+
 	private static final String HINT = "Builders need user namespaces for ordinary users: see docs/builds.md";
 
 	private final String id;
 
 	private final Http2Connection connection;
+
+	private final Budget budget;
 
 	private final Mirror mirror;
 
@@ -44,9 +64,12 @@ final class Builder implements AutoCloseable {
 
 	private final AtomicInteger builds = new AtomicInteger();
 
-	private volatile long lastUse = System.nanoTime();
+	private volatile long lastCall = System.nanoTime();
 
-	private Builder(String id, Http2Connection connection, Mirror mirror, Daemon daemon) {
+	private volatile long lastBuild = System.nanoTime();
+
+	private Builder(String id, Http2Connection connection, Budget budget, Mirror mirror, Daemon daemon) {
+		this.budget = budget;
 		this.id = id;
 		this.connection = connection;
 		this.mirror = mirror;
@@ -64,6 +87,7 @@ final class Builder implements AutoCloseable {
 		Daemon daemon = containers.daemon();
 		String id = containers.create(user, environment);
 		ByteArrayOutputStream errors = new ByteArrayOutputStream();
+		Budget budget = new Budget(BUDGET);
 		Http2Connection connection = null;
 		try {
 			EngineResponse attached = daemon.hijack(DockerPath.of("containers", id, "attach")
@@ -75,16 +99,17 @@ final class Builder implements AutoCloseable {
 				if (errors.size() < LONGEST_ERROR) {
 					errors.writeBytes(bytes);
 				}
-			}), Objects.requireNonNull(attached.hijacked()).output(), () -> {
+			}), Objects.requireNonNull(attached.hijacked()).output(), budget, () -> {
 				attached.close();
 				mirror.close();
+				after(STOP).execute(() -> containers.remove(id));
 			});
 			daemon.call("POST", DockerPath.of("containers", id, "start"), null);
 			if (!connection.awaitGreeting(START)) {
 				throw daemon.failure(
 						"BuildKit does not start (" + errors.toString(StandardCharsets.UTF_8).strip() + "). " + HINT);
 			}
-			return new Builder(id, connection, mirror, daemon);
+			return new Builder(id, connection, budget, mirror, daemon);
 		}
 		catch (IOException | EngineException ex) {
 			if (connection != null) {
@@ -93,6 +118,14 @@ final class Builder implements AutoCloseable {
 			containers.remove(id);
 			throw daemon.failure(String.valueOf(ex.getMessage()));
 		}
+	}
+
+	private static Executor after(Duration time) {
+		return CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+	}
+
+	Budget budget() {
+		return this.budget;
 	}
 
 	/** Returns the id of its container. */
@@ -110,7 +143,7 @@ final class Builder implements AutoCloseable {
 
 	/** Notes that a user needs the builder. The groups of the user can have changed. */
 	void usedBy(Caller caller) {
-		this.lastUse = System.nanoTime();
+		this.lastCall = System.nanoTime();
 		this.mirror.serve(caller);
 	}
 
@@ -129,12 +162,22 @@ final class Builder implements AutoCloseable {
 
 	/**
 	 * Counts a build, which keeps the builder running.
+	 * @param limit its time limit. If it does not end then, the builder does
 	 * @return ends it
 	 */
-	Runnable beginBuild() {
+	Runnable beginBuild(Duration limit) {
 		this.builds.incrementAndGet();
+		CompletableFuture<Boolean> isStuck = new CompletableFuture<Boolean>().completeOnTimeout(true,
+				limit.plus(OVERTIME).toMillis(), TimeUnit.MILLISECONDS);
+		isStuck.thenAcceptAsync((stuck) -> {
+			if (stuck) {
+				close();
+			}
+		}, Thread::startVirtualThread);
 		return new Once(() -> {
-			this.lastUse = System.nanoTime();
+			isStuck.complete(false);
+			this.lastBuild = System.nanoTime();
+			this.lastCall = this.lastBuild;
 			if (this.builds.decrementAndGet() == 0) {
 				this.mirror.deleteFiles();
 			}
@@ -143,7 +186,9 @@ final class Builder implements AutoCloseable {
 
 	/** Returns the time since its last work; zero during a build. */
 	Duration idleTime() {
-		return (this.builds.get() > 0) ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - this.lastUse);
+		long now = System.nanoTime();
+		return (this.builds.get() > 0) ? Duration.ZERO
+				: Duration.ofNanos(Math.max(now - this.lastCall, now - this.lastBuild - BEFORE_BUILD.toNanos()));
 	}
 
 	boolean isRunning() {

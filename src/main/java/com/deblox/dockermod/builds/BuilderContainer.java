@@ -15,6 +15,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.rights.ImageNames;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -33,8 +34,6 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 
 	/** The commands in a builder. */
 	static final List<String> SHELL = List.of("sh", "-c", resource("builder.sh"), "builder");
-
-	private static final String NETWORK = "dockermod-builders";
 
 	private static final int MOST_PROCESSES = 4096;
 
@@ -68,22 +67,31 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		}
 	}
 
-	/**
-	 * Creates the network of all builders, in which they cannot reach each other.
-	 * @return the address of this host in it
-	 */
-	InetAddress ensureNetwork() {
-		if (this.daemon.find(DockerPath.of("networks", NETWORK)) == null) {
-			ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", NETWORK).put("CheckDuplicate", true);
-			spec.putObject("Options").put("com.docker.network.bridge.enable_icc", "false");
-			spec.putObject("Labels").put(Labels.BUILDER, "");
-			this.daemon.call("POST", DockerPath.of("networks", "create"), spec);
+	/** Returns the network of all builders, in which they cannot reach each other. */
+	JsonNode ensureNetwork() {
+		JsonNode network = findNetwork();
+		if (network != null) {
+			return network;
 		}
-		JsonNode network = this.daemon.call("GET", DockerPath.of("networks", NETWORK), null);
-		// users cannot set this label
-		if (!network.path("Labels").has(Labels.BUILDER)) {
-			throw this.daemon.failure("somebody else has created the network " + NETWORK + ": remove it");
-		}
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", "dockermod-builders-" + suffix());
+		spec.putObject("Options").put("com.docker.network.bridge.enable_icc", "false");
+		spec.putObject("Labels").put(Labels.BUILDER, "");
+		this.daemon.call("POST", DockerPath.of("networks", "create"), spec);
+		return this.daemon.call("GET", DockerPath.of("networks", spec.path("Name").asString()), null);
+	}
+
+	/** By its label, which users cannot set. A user could take a known name first. */
+	private @Nullable JsonNode findNetwork() {
+		String name = this.daemon
+			.call("GET", DockerPath.of("networks").with("filters", filter("label", Labels.BUILDER)), null)
+			.path(0)
+			.path("Name")
+			.asString("");
+		return name.isEmpty() ? null : this.daemon.find(DockerPath.of("networks", name));
+	}
+
+	/** Returns the address of this host in a network. */
+	static InetAddress gatewayOf(JsonNode network) {
 		JsonNode addresses = network.path("IPAM").path("Config").path(0);
 		String gateway = addresses.path("Gateway").asString("");
 		if (!gateway.isEmpty()) {
@@ -102,14 +110,14 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 
 	/** Removes the network. Returns {@code false} if a builder still uses it. */
 	boolean removeNetwork() {
-		JsonNode network = this.daemon.find(DockerPath.of("networks", NETWORK));
-		if (network == null || !network.path("Labels").has(Labels.BUILDER)) {
+		JsonNode network = findNetwork();
+		if (network == null) {
 			return true;
 		}
 		if (!network.path("Containers").isEmpty()) {
 			return false;
 		}
-		this.daemon.call("DELETE", DockerPath.of("networks", NETWORK), null);
+		this.daemon.call("DELETE", DockerPath.of("networks", network.path("Name").asString("")), null);
 		return true;
 	}
 
@@ -130,7 +138,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		spec.putArray("Cmd").add("serve");
 		environment.forEach(spec.putArray("Env")::add);
 		spec.putObject("Labels").put(Labels.BUILDER, user);
-		ObjectNode config = spec.putObject("HostConfig");
+		ObjectNode config = spec.putObject("HostConfig").put("NetworkMode", ensureNetwork().path("Name").asString(""));
 		confine(config);
 		config.putArray("Mounts")
 			.addObject()
@@ -147,7 +155,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 				this.daemon.call("GET", DockerPath.of("info"), null).path("NCPU").asInt(1));
 		config.put("AutoRemove", true)
 			.put("Init", true)
-			.put("NetworkMode", NETWORK)
+
 			.put("Memory", this.settings.memory().toBytes())
 			.put("MemorySwap", this.settings.memory().toBytes())
 			.put("NanoCpus", processors * 1_000_000_000L)
@@ -186,9 +194,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		return profile;
 	}
 
-	/**
-	 * Finds the volume by its label, since another user could take a known name first.
-	 */
+	/** Finds the volume by its label, like the network. */
 	private String cacheOf(String user) {
 		String volume = this.daemon
 			.call("GET", DockerPath.of("volumes").with("filters", filter("label", Labels.BUILDER + "=" + user)), null)
@@ -228,8 +234,11 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 	}
 
 	private static String newName(String user) {
-		return "dockermod-builder-" + (user.isEmpty() ? "trial" : ImageNames.pathOf(user)) + "-"
-				+ UUID.randomUUID().toString().substring(0, 8);
+		return "dockermod-builder-" + (user.isEmpty() ? "trial" : ImageNames.pathOf(user)) + "-" + suffix();
+	}
+
+	private static String suffix() {
+		return UUID.randomUUID().toString().substring(0, 8);
 	}
 
 }

@@ -77,6 +77,11 @@ final class Builders implements AutoCloseable {
 		return builder;
 	}
 
+	boolean runsFor(Caller caller) {
+		Builder builder = this.running.get(caller.name());
+		return builder != null && builder.isRunning();
+	}
+
 	/**
 	 * Starts a builder for nobody, and stops it.
 	 * @throws EngineException if this host cannot run builders
@@ -137,7 +142,7 @@ final class Builders implements AutoCloseable {
 		if (this.sweep == null) {
 			this.sweep = this.timer.scheduleWithFixedDelay(() -> stopIdleQuietly(containers), 1, 1, TimeUnit.SECONDS);
 		}
-		Mirror mirror = this.mirrors.apply(containers.ensureNetwork());
+		Mirror mirror = this.mirrors.apply(BuilderContainer.gatewayOf(containers.ensureNetwork()));
 		try {
 			JsonNode info = containers.daemon().call("GET", DockerPath.of("info"), null);
 			return Builder.start(containers, user, mirror,

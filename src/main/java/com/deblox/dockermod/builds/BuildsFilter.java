@@ -22,6 +22,9 @@ import com.deblox.dockermod.rights.ImageNames;
  */
 public final class BuildsFilter implements EngineFilter {
 
+	/** With this parameter, {@link #PREPARE} starts nothing, and answers 404 instead. */
+	static final String IF_RUNNING = "if-running";
+
 	/** Starts the caller's builder. For an administrator, it only tries one out. */
 	static final DockerPath PREPARE = DockerPath.of("host", "builder");
 
@@ -63,14 +66,18 @@ public final class BuildsFilter implements EngineFilter {
 		}
 		Daemon daemon = new Daemon(next, this.self);
 		try {
-			return prepares ? prepare(request.caller(), daemon) : build(request, daemon);
+			return prepares ? prepare(request, daemon) : build(request, daemon);
 		}
 		catch (EngineException ex) {
 			return EngineResponse.error(this.self, ex.errorCode().status(), ex.getMessage());
 		}
 	}
 
-	private EngineResponse prepare(Caller caller, Daemon daemon) {
+	private EngineResponse prepare(EngineRequest request, Daemon daemon) {
+		Caller caller = request.caller();
+		if (request.flag(IF_RUNNING) && !this.builders.runsFor(caller)) {
+			return EngineResponse.error(this.self, 404, "No builder runs");
+		}
 		if (caller.isAdmin()) {
 			this.builders.tryOut(daemon);
 		}

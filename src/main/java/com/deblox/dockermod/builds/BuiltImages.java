@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.DockerPath;
@@ -34,7 +35,7 @@ final class BuiltImages {
 
 	private static final String MANIFESTS = "manifests";
 
-	private static final int MOST_PLATFORMS = 32;
+	private static final int MOST_PLATFORMS = 12;
 
 	private static final int REMEMBERED = 100;
 
@@ -43,6 +44,9 @@ final class BuiltImages {
 	private final Daemon daemon;
 
 	private final Blobs blobs;
+
+	/** A bake can end many builds at once, and each copy needs memory. */
+	private final Semaphore turns = new Semaphore(2, true);
 
 	/** The files of the layers of each image that this builder has made, by its id. */
 	private final Map<String, List<String>> loaded = new ConcurrentHashMap<>();
@@ -61,8 +65,10 @@ final class BuiltImages {
 	 * @throws EngineException if the daemon has not got it
 	 */
 	String load(JsonNode descriptor, List<String> names, boolean isPushed) {
+		// the builder ends a build that waits too long, and with it the copies
+		this.turns.acquireUninterruptibly();
 		try {
-			List<Platform> platforms = platforms(descriptor, isPushed);
+			List<BuiltPlatform> platforms = platforms(descriptor, isPushed);
 			int present = (platforms.size() == 1) ? presentLayers(platforms.getFirst(), names) : 0;
 			try {
 				send(platforms, names, present);
@@ -85,6 +91,9 @@ final class BuiltImages {
 			throw this.daemon
 				.failure("The image is built, but " + this.daemon.self() + " could not store it: " + ex.getMessage());
 		}
+		finally {
+			this.turns.release();
+		}
 
 	}
 
@@ -101,8 +110,8 @@ final class BuiltImages {
 	}
 
 	/** Leaves out attestations, and the platforms that this host's store cannot keep. */
-	private List<Platform> platforms(JsonNode descriptor, boolean isPushed) throws IOException {
-		JsonNode root = JsonMapper.shared().readTree(this.blobs.read(descriptor));
+	private List<BuiltPlatform> platforms(JsonNode descriptor, boolean isPushed) throws IOException {
+		JsonNode root = this.blobs.readManifest(descriptor);
 		List<JsonNode> manifests = !root.has(MANIFESTS) ? List.of(descriptor)
 				: root.path(MANIFESTS)
 					.valueStream()
@@ -119,11 +128,9 @@ final class BuiltImages {
 				.findFirst()
 				.orElse(manifests.getFirst()));
 		}
-		List<Platform> platforms = new ArrayList<>();
+		List<BuiltPlatform> platforms = new ArrayList<>();
 		for (JsonNode manifest : manifests) {
-			byte[] bytes = this.blobs.read(manifest);
-			JsonNode content = JsonMapper.shared().readTree(bytes);
-			platforms.add(new Platform(manifest, bytes, content, this.blobs.read(content.path("config"))));
+			platforms.add(BuiltPlatform.read(manifest, this.blobs));
 		}
 		if (platforms.isEmpty()) {
 			throw new IOException("it has no platform");
@@ -143,8 +150,8 @@ final class BuiltImages {
 	 * may read. The containerd store knows a layer by the digest of its file, which only
 	 * this node remembers. The older stores know it by its content.
 	 */
-	private int presentLayers(Platform image, List<String> names) {
-		List<String> contents = texts(JsonMapper.shared().readTree(image.config()).path("rootfs").path("diff_ids"));
+	private int presentLayers(BuiltPlatform image, List<String> names) {
+
 		Map<String, List<String>> known = new HashMap<>(this.blobs.mirror().layers());
 		known.putAll(this.loaded);
 		Stream<String> related = known.entrySet()
@@ -157,8 +164,9 @@ final class BuiltImages {
 			.map((name) -> this.daemon.find(DockerPath.of("images", name, "json")))
 			.filter(Objects::nonNull)
 			.mapToInt((other) -> other.has("Descriptor")
-					? common(known.getOrDefault(other.path("Id").asString(""), List.of()), image.files())
-					: common(texts(other.path("RootFS").path("Layers")), contents))
+					? Math.min(common(known.getOrDefault(other.path("Id").asString(""), List.of()), image.files()),
+							common(texts(other.path("RootFS").path("Layers")), image.contents()))
+					: common(texts(other.path("RootFS").path("Layers")), image.contents()))
 			.max()
 			.orElse(0);
 	}
@@ -173,21 +181,20 @@ final class BuiltImages {
 		return (different < 0) ? one.size() : different;
 	}
 
-	private void send(List<Platform> platforms, List<String> names, int skipped) throws IOException {
+	private void send(List<BuiltPlatform> platforms, List<String> names, int skipped) throws IOException {
 		try (ImageTar tar = new ImageTar()) {
 			ArrayNode manifests = JsonNodeFactory.instance.arrayNode();
 			ObjectNode forDocker = JsonNodeFactory.instance.objectNode();
-			for (Platform platform : platforms) {
-				ObjectNode descriptor = addBlob(tar,
-						platform.manifest().path("mediaType").asString(SavedImage.MANIFEST), platform.bytes());
-				manifests.add((platforms.size() > 1)
-						? descriptor.set("platform", platform.descriptor().path("platform")) : descriptor);
+			for (BuiltPlatform platform : platforms) {
+				ObjectNode descriptor = addBlob(tar, SavedImage.MANIFEST, platform.manifest());
+				manifests.add((platforms.size() > 1) ? descriptor.set("platform", platform.platform()) : descriptor);
 				forDocker.put("Config", ImageTar.nameOf(addBlob(tar, "", platform.config()).path("digest").asString()));
 				ArrayNode layers = forDocker.putArray("Layers");
-				for (JsonNode layer : platform.manifest().path("layers")) {
+				for (JsonNode layer : platform.layers()) {
 					String file = ImageTar.nameOf(Blobs.digestOf(layer));
 					if (layers.size() >= skipped) {
-						tar.add(file, Math.max(0, layer.path("size").asLong(0)), () -> this.blobs.open(layer));
+						platform.check(layers.size(), this.blobs);
+						tar.add(file, layer.path("size").asLong(0), () -> this.blobs.open(layer));
 					}
 					layers.add(file);
 				}
@@ -222,23 +229,6 @@ final class BuiltImages {
 		ObjectNode descriptor = SavedImage.describe(type, bytes);
 		tar.add(ImageTar.nameOf(descriptor.path("digest").asString()), bytes);
 		return descriptor;
-	}
-
-	/**
-	 * The image of one platform.
-	 *
-	 * @param descriptor the descriptor of its manifest
-	 * @param bytes its manifest as the builder wrote it
-	 * @param manifest the same as JSON
-	 * @param config its configuration
-	 */
-	@SuppressWarnings("ArrayRecordComponent")
-	private record Platform(JsonNode descriptor, byte[] bytes, JsonNode manifest, byte[] config) {
-
-		List<String> files() {
-			return SavedImage.layersOf(this.manifest);
-		}
-
 	}
 
 }

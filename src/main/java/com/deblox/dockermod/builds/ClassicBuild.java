@@ -92,7 +92,7 @@ final class ClassicBuild extends ProducedStream {
 		}
 		this.command.whenClosed(release);
 		this.output = new ContainerOutput(this.command.body(), false);
-		this.end = builder.beginBuild();
+		this.end = builder.beginBuild(settings.buildTime());
 		this.isLate = new CompletableFuture<Boolean>().completeOnTimeout(true, settings.buildTime().toMillis(),
 				TimeUnit.MILLISECONDS);
 	}

@@ -46,6 +46,14 @@ final class Mirror implements AutoCloseable {
 
 	private static final int MOST_IMAGES = 200;
 
+	static {
+		// build steps can connect, too. The server reads these once, and has no limits
+		// without them
+		System.setProperty("jdk.httpserver.maxConnections", "64");
+		System.setProperty("sun.net.httpserver.maxReqHeaderSize", "8192");
+		System.setProperty("sun.net.httpserver.maxReqTime", "10");
+	}
+
 	private final BaseImages images;
 
 	private final String secret = UUID.randomUUID().toString();

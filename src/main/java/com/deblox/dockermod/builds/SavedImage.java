@@ -30,7 +30,9 @@ final class SavedImage {
 
 	static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
 
-	private static final String LAYER = "application/vnd.oci.image.layer.v1.tar";
+	static final String CONFIG = "application/vnd.oci.image.config.v1+json";
+
+	static final String LAYER = "application/vnd.oci.image.layer.v1.tar";
 
 	private static final int GZIP = 0x1f8b;
 
@@ -65,8 +67,7 @@ final class SavedImage {
 		Path list = fileOf(find("manifest.json", files, links).path("digest").asString(), folder);
 		JsonNode image = JsonMapper.shared().readTree(list).path(0);
 		ObjectNode manifest = JsonNodeFactory.instance.objectNode().put("schemaVersion", 2).put("mediaType", MANIFEST);
-		manifest.set("config", find(image.path("Config").asString(""), files, links).put("mediaType",
-				"application/vnd.oci.image.config.v1+json"));
+		manifest.set("config", find(image.path("Config").asString(""), files, links).put("mediaType", CONFIG));
 		ArrayNode layers = manifest.putArray("layers");
 		for (JsonNode layer : image.path("Layers")) {
 			layers.add(find(layer.asString(""), files, links));
@@ -111,6 +112,10 @@ final class SavedImage {
 		return manifest.path("layers").valueStream().map((layer) -> layer.path("digest").asString("")).toList();
 	}
 
+	static String digestOf(MessageDigest sha) {
+		return "sha256:" + HexFormat.of().formatHex(sha.digest());
+	}
+
 	static Path fileOf(String digest, Path folder) {
 		return folder.resolve(digest.replace(':', '-'));
 	}
@@ -125,7 +130,7 @@ final class SavedImage {
 	private static ObjectNode describe(String type, MessageDigest sha, long size) {
 		return JsonNodeFactory.instance.objectNode()
 			.put("mediaType", type)
-			.put("digest", "sha256:" + HexFormat.of().formatHex(sha.digest()))
+			.put("digest", digestOf(sha))
 			.put("size", size);
 	}
 

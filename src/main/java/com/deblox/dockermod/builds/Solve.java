@@ -44,6 +44,9 @@ final class Solve {
 
 	private static final int EXPORTERS = 13;
 
+	/** With it, the builder would ask the client for further exporters. */
+	private static final int SESSION_EXPORTER = 14;
+
 	/** The field of {@code CacheOptions} for each place that gets the cache. */
 	private static final int CACHE_EXPORTS = 4;
 
@@ -87,7 +90,7 @@ final class Solve {
 			exporters
 				.add(new Proto().add(1, request.text(OLD_EXPORTER)).set(2, request.map(OLD_EXPORTER_OPTIONS)).write());
 		}
-		request.remove(OLD_EXPORTER).remove(OLD_EXPORTER_OPTIONS).remove(EXPORTERS);
+		request.remove(OLD_EXPORTER).remove(OLD_EXPORTER_OPTIONS).remove(EXPORTERS).remove(SESSION_EXPORTER);
 		for (byte[] exporter : exporters) {
 			request.add(EXPORTERS, exporter(Proto.read(exporter)).write());
 		}
@@ -140,7 +143,9 @@ final class Solve {
 			options.putAll(UNCOMPRESSED);
 			options.remove(NAME);
 		}
-		if (!isTrue(options.get("push-by-digest"))) {
+		// the node cannot check a layer in zstd, so such an image goes only to the
+		// registry
+		if (!isTrue(options.get("push-by-digest")) && !"zstd".equals(options.get("compression"))) {
 			name(sent);
 		}
 		return new Proto().add(1, "image").set(2, options);

@@ -22,6 +22,7 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Sha256;
 import com.deblox.dockermod.rights.ImageNames;
 import com.deblox.dockermod.routing.Cluster;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the builds of a user to the host of the user's builder. Every node tries the
@@ -32,6 +33,10 @@ public final class UserBuilds {
 
 	/** The first builder of a host can have to pull its image. */
 	private static final Duration START = Duration.ofMinutes(5);
+
+	private static final Duration QUESTION = Duration.ofSeconds(3);
+
+	private static final int MOST_ASKED = 10;
 
 	private static final Duration TRIAL = Duration.ofSeconds(8);
 
@@ -75,8 +80,27 @@ public final class UserBuilds {
 			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(), older.getFirst()
 					+ " has an older DockerMod, which would show your images to all users: ask an administrator to upgrade it");
 		}
+		List<NodeName> candidates = candidates(request.caller().name());
+		NodeName running = findRunning(candidates, request);
+		return (running != null) ? running : start(candidates, request);
+	}
+
+	/**
+	 * A build must stay on its host, also if an earlier one of the order has room by now.
+	 */
+	private @Nullable NodeName findRunning(List<NodeName> candidates, EngineRequest request) {
+		EngineRequest question = EngineRequest.of("POST", BuildsFilter.PREPARE.with(BuildsFilter.IF_RUNNING, "1"),
+				request.context(), Deadline.in(QUESTION));
+		return candidates.stream()
+			.limit(MOST_ASKED)
+			.filter((node) -> !this.cluster.executeOn(List.of(node), question).getFirst().isError())
+			.findFirst()
+			.orElse(null);
+	}
+
+	private NodeName start(List<NodeName> candidates, EngineRequest request) {
 		List<String> reasons = new ArrayList<>();
-		for (NodeName node : candidates(request.caller().name())) {
+		for (NodeName node : candidates) {
 			NodeResponse prepared = this.cluster
 				.executeOn(List.of(node),
 						EngineRequest.of("POST", BuildsFilter.PREPARE, request.context(), Deadline.in(START)))

@@ -42,9 +42,14 @@ public final class Call implements AutoCloseable {
 
 	private static final int LARGEST_MESSAGE = 4 * 1024 * 1024;
 
+	/** Reading and changing a message copies it. */
+	private static final int COPIES = 4;
+
 	private final Http2Stream stream;
 
 	private ByteBuffer rest = ByteBuffer.allocate(0);
+
+	private long ofLastMessage;
 
 	private volatile boolean hasAnswered;
 
@@ -136,6 +141,8 @@ public final class Call implements AutoCloseable {
 	 * @throws IOException if the call was cancelled, or the message is not usable
 	 */
 	public @Nullable Proto read() throws IOException {
+		this.stream.release(this.ofLastMessage);
+		this.ofLastMessage = 0;
 		ByteBuffer prefix = ByteBuffer.allocate(PREFIX);
 		if (!fill(prefix)) {
 			return null;
@@ -150,6 +157,8 @@ public final class Call implements AutoCloseable {
 			if (!fill(part)) {
 				throw new EOFException("A message of gRPC is cut off");
 			}
+			this.stream.hold((long) COPIES * part.capacity());
+			this.ofLastMessage += (long) COPIES * part.capacity();
 			message.writeBytes(part.array());
 		}
 		return Proto.read(message.toByteArray());

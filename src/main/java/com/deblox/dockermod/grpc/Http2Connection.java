@@ -44,7 +44,7 @@ public final class Http2Connection implements AutoCloseable {
 
 	private static final int MOST_STREAMS = 250;
 
-	private static final int MOST_UNREAD = 8 * 1024 * 1024;
+	private static final int CONNECTION_WINDOW = 8 * 1024 * 1024;
 
 	private static final int LONGEST_REQUEST_HEADERS = 32 * 1024;
 
@@ -65,8 +65,7 @@ public final class Http2Connection implements AutoCloseable {
 	/** The bytes that this side may still send. */
 	long window = DEFAULT_WINDOW;
 
-	/** The bytes that wait for the readers of all streams. */
-	long unread;
+	final Budget budget;
 
 	private final InputStream in;
 
@@ -99,10 +98,11 @@ public final class Http2Connection implements AutoCloseable {
 
 	private int unconfirmed;
 
-	private Http2Connection(InputStream in, OutputStream out, Runnable onClose,
+	private Http2Connection(InputStream in, OutputStream out, Budget budget, Runnable onClose,
 			@Nullable Consumer<Http2Stream> server) {
 		this.in = new BufferedInputStream(in, 4 * Frame.LARGEST);
 		this.out = out;
+		this.budget = budget;
 		this.onClose = onClose;
 		this.server = server;
 		this.headers = new HeaderBlocks((server != null) ? LONGEST_REQUEST_HEADERS : LONGEST_RESPONSE_HEADERS);
@@ -112,12 +112,14 @@ public final class Http2Connection implements AutoCloseable {
 	 * Begins a connection as its client.
 	 * @param in the bytes from the server
 	 * @param out the bytes to it
+	 * @param budget limits the memory
 	 * @param onClose closes both
 	 * @return the connection
 	 * @throws IOException if the server has left
 	 */
-	public static Http2Connection connect(InputStream in, OutputStream out, Runnable onClose) throws IOException {
-		Http2Connection connection = new Http2Connection(in, out, onClose, null);
+	public static Http2Connection connect(InputStream in, OutputStream out, Budget budget, Runnable onClose)
+			throws IOException {
+		Http2Connection connection = new Http2Connection(in, out, budget, onClose, null);
 		out.write(PREFACE);
 		connection.greet();
 		Thread.ofVirtual().name("http2").start(connection::read);
@@ -128,13 +130,14 @@ public final class Http2Connection implements AutoCloseable {
 	 * Serves a connection, in the background.
 	 * @param in the bytes from the client
 	 * @param out the bytes to it
+	 * @param budget limits the memory
 	 * @param onClose closes both
 	 * @param server answers each stream, on a thread of its own
 	 * @return the connection
 	 */
-	public static Http2Connection serve(InputStream in, OutputStream out, Runnable onClose,
+	public static Http2Connection serve(InputStream in, OutputStream out, Budget budget, Runnable onClose,
 			Consumer<Http2Stream> server) {
-		Http2Connection connection = new Http2Connection(in, out, onClose, server);
+		Http2Connection connection = new Http2Connection(in, out, budget, onClose, server);
 		Thread.ofVirtual().name("http2").start(connection::read);
 		return connection;
 	}
@@ -147,7 +150,7 @@ public final class Http2Connection implements AutoCloseable {
 					.putShort(INITIAL_WINDOW_SIZE)
 					.putInt(STREAM_WINDOW)
 					.flip()));
-		write(Frame.ofNumber(Frame.WINDOW_UPDATE, 0, MOST_UNREAD));
+		write(Frame.ofNumber(Frame.WINDOW_UPDATE, 0, CONNECTION_WINDOW));
 	}
 
 	/**
@@ -243,8 +246,8 @@ public final class Http2Connection implements AutoCloseable {
 
 	/** The window of the connection stays open, so one slow reader holds up no other. */
 	private void receiveData(Frame frame, @Nullable Http2Stream stream) throws IOException {
-		if (stream != null && stream.receive(frame.content(), frame.has(Frame.END_STREAM)) > MOST_UNREAD) {
-			throw new IOException("The other side sends more than this one reads");
+		if (stream != null) {
+			stream.receive(frame.content(), frame.has(Frame.END_STREAM));
 		}
 		this.unconfirmed += frame.payload().limit();
 		if (this.unconfirmed > STREAM_WINDOW) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 
 import org.apache.hc.core5.http.Header;
@@ -25,7 +24,10 @@ public final class Http2Stream implements AutoCloseable {
 	private static final int CANCEL = 8;
 
 	/** The memory of a piece besides its bytes. */
-	private static final int OVERHEAD = 32;
+	private static final long OVERHEAD = 32;
+
+	/** About the memory of the threads of a call. */
+	private static final long OF_A_CALL = 8 * 1024;
 
 	/** The bytes that this side may still send. The lock of the connection guards it. */
 	long window;
@@ -46,6 +48,10 @@ public final class Http2Stream implements AutoCloseable {
 
 	private boolean isReceived;
 
+	private boolean isClosed;
+
+	private long held;
+
 	private volatile boolean isSent;
 
 	private int unconfirmed;
@@ -57,10 +63,14 @@ public final class Http2Stream implements AutoCloseable {
 		this.arrived = connection.state.newCondition();
 	}
 
-	void receive(List<Header> block, boolean isLast) {
+	void receive(List<Header> block, boolean isLast) throws IOException {
+		hold(OF_A_CALL + block.stream()
+			.mapToLong(
+					(header) -> header.getName().length() + String.valueOf(header.getValue()).length() + 4 * OVERHEAD)
+			.sum());
 		change(() -> {
 			if (this.headers == null) {
-				this.headers = isLast && isResponse(block) ? List.of() : block;
+				this.headers = (isLast && isResponse(block)) ? List.of() : block;
 			}
 			if (isLast) {
 				this.trailers = block;
@@ -73,18 +83,35 @@ public final class Http2Stream implements AutoCloseable {
 		return !block.isEmpty() && block.getFirst().getName().equals(":status");
 	}
 
-	/** Returns the unread bytes of the whole connection. */
-	long receive(byte[] piece, boolean isLast) {
-		AtomicLong unread = new AtomicLong();
+	void receive(byte[] piece, boolean isLast) throws IOException {
+		hold((piece.length > 0) ? piece.length + OVERHEAD : 0);
 		change(() -> {
 			if (piece.length > 0 && !this.cancelled.isDone()) {
 				this.pieces.add(piece);
-				this.connection.unread += piece.length + OVERHEAD;
 			}
 			this.isReceived |= isLast;
-			unread.set(this.connection.unread);
 		});
-		return unread.get();
+	}
+
+	/** Counts memory against the budget, until it is released or the stream is closed. */
+	void hold(long bytes) throws IOException {
+		this.connection.state.lock();
+		try {
+			if (!this.isClosed) {
+				this.connection.budget.take(bytes);
+				this.held += bytes;
+			}
+		}
+		finally {
+			this.connection.state.unlock();
+		}
+	}
+
+	void release(long bytes) {
+		change(() -> {
+			this.connection.budget.giveBack(Math.min(bytes, this.held));
+			this.held -= Math.min(bytes, this.held);
+		});
 	}
 
 	/** The other side wants no more. If it has sent all, that can still be read. */
@@ -146,7 +173,7 @@ public final class Http2Stream implements AutoCloseable {
 			if (piece == null) {
 				return null;
 			}
-			this.connection.unread -= piece.length + OVERHEAD;
+			release(piece.length + OVERHEAD);
 		}
 		finally {
 			this.connection.state.unlock();
@@ -233,7 +260,8 @@ public final class Http2Stream implements AutoCloseable {
 		boolean isOpen = this.cancelled.complete(true);
 		AtomicBoolean isComplete = new AtomicBoolean();
 		change(() -> {
-			this.pieces.forEach((piece) -> this.connection.unread -= piece.length + OVERHEAD);
+			release(this.held);
+			this.isClosed = true;
 			isComplete.set(this.isReceived && this.isSent);
 			this.isReceived &= this.pieces.isEmpty();
 			this.pieces.clear();

@@ -26,7 +26,7 @@ public final class Proto {
 	private static final int FIXED_32 = 5;
 
 	/** Each field costs memory, also an empty one. */
-	private static final int MOST_FIELDS = 50_000;
+	private static final int MOST_FIELDS = 5000;
 
 	private final List<Field> fields = new ArrayList<>();
 

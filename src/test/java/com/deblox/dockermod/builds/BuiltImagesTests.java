@@ -115,13 +115,22 @@ class BuiltImagesTests {
 	}
 
 	@Test
-	void builderCannotAddFilesToTheArchive() {
+	void builderCannotAddFilesOrClaimTheLayersOfOthers() {
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> load(image(blob("base"), blob("a layer, and then a header").put("size", 7))))
 			.withMessageContaining("another size");
 		assertThatExceptionOfType(EngineException.class)
 			.isThrownBy(() -> load(image(blob("base"), blob("top").put("digest", "../../manifest.json"))))
 			.withMessageContaining("no digest");
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> {
+			ObjectNode foreign = blob("the layer of bob");
+			this.content.put(foreign.path("digest").asString(), Requests.bytes("a guess of alice"));
+			load(image(blob("base"), foreign));
+		}).withMessageContaining("another digest");
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> load(blob("{\"layers\":[" + blob("own") + "],\"config\":"
+					+ blob("{\"rootfs\":{\"diff_ids\":[" + blob("of bob").path("digest") + "]}}") + "}")))
+			.withMessageContaining("GZIP");
 		assertThat(this.archives).isEmpty();
 	}
 

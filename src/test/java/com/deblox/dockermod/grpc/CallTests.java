@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -49,12 +51,35 @@ class CallTests {
 				Http2Connection relay = Wire.to((call, stream) -> call.relayTo(echo));
 				Call unread = Call.open(relay, "/echo", Map.of())) {
 			unread.write(new Proto().add(1, new byte[3_000_000]), true);
-			new Random(seed).ints(8, 0, 22).parallel().forEach((bits) -> {
+			new Random(seed).ints(8, 0, 21).parallel().forEach((bits) -> {
 				byte[] bytes = new byte[(1 << bits) - 1];
 				new Random(bits).nextBytes(bytes);
 				assertThatCode(() -> assertThat(Arrays.mismatch(ask(relay, new Proto().add(1, bytes)).bytes(1), bytes))
 					.isEqualTo(-1)).doesNotThrowAnyException();
 			});
+		}
+	}
+
+	@Test
+	void clientThatNeedsMoreThanTheBudgetGetsNoMoreCalls() throws IOException {
+		AtomicInteger held = new AtomicInteger();
+		CompletableFuture<IOException> refused = new CompletableFuture<>();
+		try (Http2Connection server = Wire.to((call, stream) -> {
+			try {
+				call.read();
+				held.incrementAndGet();
+				refused.join();
+			}
+			catch (IOException ex) {
+				refused.complete(ex);
+			}
+		})) {
+			assertThatIOException().isThrownBy(() -> {
+				for (int i = 0; i < 100; i++) {
+					Call.open(server, "/large", Map.of()).write(new Proto().add(1, new byte[3_000_000]), false);
+				}
+			});
+			assertThat(held).hasValueBetween(1, Wire.BUDGET / 3_000_000 / 4);
 		}
 	}
 
@@ -107,7 +132,7 @@ class CallTests {
 			}
 			CountDownLatch ended = new CountDownLatch(2);
 			Http2Connection.serve(new ByteArrayInputStream(bytes.toByteArray()), OutputStream.nullOutputStream(),
-					ended::countDown, (stream) -> {
+					new Budget(Wire.BUDGET), ended::countDown, (stream) -> {
 						var _ = catchThrowable(new Call(stream)::read);
 						ended.countDown();
 					});

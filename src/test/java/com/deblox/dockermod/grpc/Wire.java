@@ -14,6 +14,8 @@ import org.apache.hc.core5.http.message.BasicHeader;
  */
 public final class Wire {
 
+	static final int BUDGET = 64 * 1024 * 1024;
+
 	private Wire() {
 	}
 
@@ -27,7 +29,7 @@ public final class Wire {
 		Pipe up = Pipe.open();
 		Pipe down = Pipe.open();
 		Http2Connection.serve(Channels.newInputStream(up.source()), Channels.newOutputStream(down.sink()),
-				() -> close(up.source(), down.sink()), (stream) -> {
+				new Budget(BUDGET), () -> close(up.source(), down.sink()), (stream) -> {
 					try {
 						server.answer(new Call(stream), stream);
 					}
@@ -36,7 +38,7 @@ public final class Wire {
 					}
 				});
 		return Http2Connection.connect(Channels.newInputStream(down.source()), Channels.newOutputStream(up.sink()),
-				() -> close(up.sink(), down.source()));
+				new Budget(BUDGET), () -> close(up.sink(), down.source()));
 	}
 
 	/**

@@ -25,13 +25,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * The builds of users, with unchanged clients. Debian has no BuildKit, so all tests but
- * the first need {@code DOCKERMOD_BUILDER_IMAGE}: a file from
+ * the first need {@code DOCKERMOD_LAB_BUILDER}: a file from
  * {@code docker save moby/buildkit:rootless}.
  */
 @Tag("long")
 class UserBuildsLabTests extends LabTests {
 
-	private static final String IMAGE = System.getenv().getOrDefault("DOCKERMOD_BUILDER_IMAGE", "");
+	private static final String IMAGE = System.getenv().getOrDefault("DOCKERMOD_LAB_BUILDER", "");
 
 	private static final String BUILDER = "moby/buildkit:rootless";
 
@@ -113,6 +113,7 @@ class UserBuildsLabTests extends LabTests {
 						printf 'FROM busybox\\nARG WORD\\nRUN echo $WORD >/word\\n' >Dockerfile
 						echo '{"target": {"default": {"tags": ["baked"], "args": {"WORD": "by-bake"}}}}' >docker-bake.json
 						docker buildx bake
+						mkdir fixed; touch fixed/file; chmod 555 fixed
 						DOCKER_BUILDKIT=0 docker build -t classic --build-arg WORD=by-classic .
 						docker run --rm baked cat /word
 						docker run --rm classic cat /word
@@ -212,7 +213,7 @@ class UserBuildsLabTests extends LabTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "--containerd-store", "--old" })
 	void otherEnginesRunBuilders(String kind) throws IOException {
-		assumeTrue(!IMAGE.isEmpty(), "needs DOCKERMOD_BUILDER_IMAGE");
+		assumeTrue(!IMAGE.isEmpty(), "needs DOCKERMOD_LAB_BUILDER");
 		breaks("kill-host", "node3");
 		try {
 			lab.run("start-host", "node3", kind);
@@ -234,7 +235,7 @@ class UserBuildsLabTests extends LabTests {
 	}
 
 	private static void loadBuilder(String... nodes) {
-		assumeTrue(!IMAGE.isEmpty(), "needs DOCKERMOD_BUILDER_IMAGE");
+		assumeTrue(!IMAGE.isEmpty(), "needs DOCKERMOD_LAB_BUILDER");
 		for (String node : (nodes.length > 0) ? List.of(nodes) : Lab.NODES) {
 			assertThat(Docker.run(lab.engineSocket(node), null, "load", "-i", IMAGE).output()).contains(BUILDER);
 		}
