@@ -70,7 +70,7 @@ class LookupsOfUsersTests {
 		assertThat(taken.node()).isNull();
 		assertThat(taken)
 			.hasMessage("Conflict. The container name \"/web\" is already in use by container of another user: "
-					+ "choose another name");
+					+ EngineException.CHOOSE_ANOTHER);
 		assertThat(this.cluster.nodeB.engine.asked).as("a user would not see the container")
 			.isNotEmpty()
 			.allMatch((request) -> request.caller().isAdmin());

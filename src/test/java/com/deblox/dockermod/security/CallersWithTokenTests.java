@@ -3,10 +3,12 @@ package com.deblox.dockermod.security;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -30,6 +32,13 @@ class CallersWithTokenTests {
 
 	@LocalServerPort
 	private int port;
+
+	/** The level would stay for the later tests, which look for secrets in the log. */
+	@AfterAll
+	static void logLess() {
+		LoggingSystem.get(CallersWithTokenTests.class.getClassLoader())
+			.setLogLevel("org.springframework.security", null);
+	}
 
 	@Test
 	void postWhenBearerTokenServesCaller() {
