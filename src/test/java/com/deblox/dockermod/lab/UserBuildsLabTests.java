@@ -94,8 +94,7 @@ class UserBuildsLabTests extends LabTests {
 			int first = round;
 			atOnce(2, (i) -> does(users.get(i), lab.nodes().get((first + i) % 3), "ROUND=" + first + "\n" + JOB));
 		}
-		assertThat(Http.send("GET", "http://" + lab.registry() + "/v2/bob/direct/tags/list", null).text())
-			.contains("\"2\"");
+		does(users.getLast(), node1, "docker pull $REGISTRY/bob/direct:2; docker pull $REGISTRY/bob/web:2");
 		assertThat(does(users.getFirst(), node1,
 				"echo 'FROM web\nRUN cat /www/index.html' | docker build --progress plain -"))
 			.contains("alice-2");
