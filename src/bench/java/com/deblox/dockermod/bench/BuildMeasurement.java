@@ -24,7 +24,7 @@ final class BuildMeasurement {
 			rm -rf target/bench-build; mkdir -p target/bench-build/context; cd target/bench-build
 			docker load -i "$DOCKERMOD_LAB_BUILDER"
 			../../script/dockermod --node "$DOCKER_HOST" token create bench --days 1 >token
-			../../script/dockermod --node "$NODE" --token-file token context --docker-config user cluster
+			../../script/dockermod --node "$NODE" --token-file ./token context --docker-config user cluster
 			ln -s "$DOCKER_CONFIG/cli-plugins" user/cli-plugins
 			printf 'FROM busybox\\nRUN head -c 300000000 /dev/urandom >/large\\nCOPY line /\\n' >context/Dockerfile
 			docker builder prune -af""";
