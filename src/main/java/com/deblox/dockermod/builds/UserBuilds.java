@@ -20,6 +20,7 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Sha256;
+import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.rights.ImageNames;
 import com.deblox.dockermod.routing.Cluster;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +64,17 @@ public final class UserBuilds {
 			return this.cluster.execute(request.withNode(choose(request)));
 		}
 		catch (EngineException ex) {
-			if (request.path().segments().getFirst().equals("grpc") && !ex.isCallerLeft()) {
+			if (isGrpc(request) && !ex.isCallerLeft()) {
 				return BuildKitRelay.refuse(this.cluster.self(), ex.getMessage());
 			}
 			throw ex;
 		}
+	}
+
+	private static boolean isGrpc(EngineRequest request) {
+		Streaming streaming = request.streaming();
+		return request.path().segments().getFirst().equals("grpc") && streaming != null
+				&& "h2c".equals(streaming.upgrade());
 	}
 
 	private NodeName choose(EngineRequest request) {
