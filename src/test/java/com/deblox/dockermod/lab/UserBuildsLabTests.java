@@ -80,7 +80,7 @@ class UserBuildsLabTests extends LabTests {
 
 	@Test
 	void withoutABuilderTheClientAndTheDoctorSayWhy() throws IOException {
-		Docker build = run(user("alice"), node2, "echo FROM busybox | docker build -");
+		Docker build = run(user("carol"), node2, "echo FROM busybox | docker build -");
 		assertThat(build.output().strip().lines().toList().getLast()).contains("No host can run your builder",
 				"it lacks the image " + BUILDER);
 		assertThat(node1.send("GET", "/cluster/doctor").text()).contains("node3 cannot run the builder of a user");
