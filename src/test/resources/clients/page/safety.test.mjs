@@ -46,7 +46,7 @@ test('a page on another port of the host gets nothing', async () => {
 
 test('a reader sees one project with its logs, and is offered nothing that the node would refuse', async () => {
   const run = ['run', '-d', '--stop-signal', 'KILL', '--name', 'shown', '--label', 'com.docker.compose.project=shop'];
-  await docker('node1', ...run, 'busybox', 'sh', '-c', 'echo first words; sleep 100000');
+  await docker('node1', ...run, '--label', 'com.docker.compose.config-hash=1', 'busybox', 'sh', '-c', 'echo first words; sleep 100000');
   await sleeper('node2', 'secret');
   const { token, id } = await (await ask('/cluster/shares', { method: 'POST', body: '{"project": "shop"}' })).json();
   const page = await open('/ui/', { token });
