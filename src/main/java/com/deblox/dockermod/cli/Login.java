@@ -13,7 +13,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What {@code dockermod login} remembers.
+ * The data that {@code dockermod login} remembers.
  *
  * @param target the node, and how the commands reach it
  * @param token the signed token

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What each owner uses on all hosts. Answers from memory, on any thread.
+ * The usage of each owner on all hosts. Any thread may read it from memory.
  */
 public final class ClusterUsage {
 

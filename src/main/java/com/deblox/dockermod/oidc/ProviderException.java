@@ -15,7 +15,7 @@ final class ProviderException extends RuntimeException {
 		this.remedy = remedy;
 	}
 
-	/** What an administrator can do. */
+	/** The remedy for an administrator. */
 	String remedy() {
 		return this.remedy;
 	}

@@ -26,7 +26,7 @@ public final class SharedProjects {
 	/** The name in the shares of administrators without a name. No person has it. */
 	private static final String ADMINISTRATORS = "_admin";
 
-	/** What the text of a caller, and a line of the file of revocations, can carry. */
+	/** The names that fit into the text of a caller and the file of revocations. */
 	private static final Pattern PLAIN = Pattern.compile("[\\w.@+-]{0,129}");
 
 	private final IssuedTokens tokens;

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What a builder gets of the request of a client.
+ * The request of a client as the node passes it to the builder.
  */
 class SolveTests {
 
