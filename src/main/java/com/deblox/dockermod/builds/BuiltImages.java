@@ -116,7 +116,6 @@ final class BuiltImages {
 				: root.path(MANIFESTS)
 					.valueStream()
 					.filter((manifest) -> !manifest.path("platform").path("os").asString("").equals("unknown"))
-					.limit(MOST_PLATFORMS)
 					.toList();
 		if (manifests.size() > 1 && !hasContainerdStore()) {
 			if (!isPushed) {
@@ -127,6 +126,9 @@ final class BuiltImages {
 				.filter((manifest) -> manifest.path("platform").path("architecture").asString("").equals(own))
 				.findFirst()
 				.orElse(manifests.getFirst()));
+		}
+		if (manifests.size() > MOST_PLATFORMS) {
+			throw new IOException("it has " + manifests.size() + " platforms. Build at most " + MOST_PLATFORMS);
 		}
 		List<BuiltPlatform> platforms = new ArrayList<>();
 		for (JsonNode manifest : manifests) {

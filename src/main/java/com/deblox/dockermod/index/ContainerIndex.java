@@ -82,6 +82,17 @@ public final class ContainerIndex {
 	}
 
 	/**
+	 * Whether a container is in a network, also for {@link #nodesOfNetwork}.
+	 * @param id the id of the container
+	 * @param network the name of the network
+	 * @return whether it is
+	 */
+	public boolean isInNetwork(String id, String network) {
+		ContainerEntry entry = this.map.announced(id);
+		return entry != null && entry.networks().contains(network);
+	}
+
+	/**
 	 * Finds the homes of a compose project.
 	 * @param project the name of the project
 	 * @return the {@link ContainerEntry#home() home} of each of its containers; several
@@ -213,20 +224,23 @@ public final class ContainerIndex {
 		this.map.putIfAbsent(entry.id(), entry);
 	}
 
-	/** The map calls this under its lock, so one change at a time. */
+	/**
+	 * The map calls this under its lock, so one change at a time. It adds before it
+	 * removes, so that a reader never misses a name or a network that stays.
+	 */
 	private void changed(String id, @Nullable ContainerEntry before, @Nullable ContainerEntry now) {
-		if (before != null) {
-			before.names().forEach((name) -> this.idsByName.remove(name, id));
-			count(before, -1);
-			for (String name : before.names()) {
-				if (now == null || !now.names().contains(name)) {
-					this.formerNames.remember(name, before, byName(name).stream().anyMatch(this::isSettled));
-				}
-			}
-		}
 		if (now != null) {
 			now.names().forEach((name) -> this.idsByName.add(name, id));
 			count(now, 1);
+		}
+		if (before != null) {
+			count(before, -1);
+			for (String name : before.names()) {
+				if (now == null || !now.names().contains(name)) {
+					this.idsByName.remove(name, id);
+					this.formerNames.remember(name, before, byName(name).stream().anyMatch(this::isSettled));
+				}
+			}
 		}
 		if (before != null && !before.project().isEmpty()) {
 			rememberHome(before.project(), before.home());

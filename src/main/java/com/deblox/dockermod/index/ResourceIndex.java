@@ -219,8 +219,9 @@ public final class ResourceIndex {
 
 	/** The map calls this under its lock, so one change at a time. */
 	private void changed(String key, @Nullable ResourceEntry before, @Nullable ResourceEntry now) {
-		count(before, -1);
+		// in this order, a reader never misses a node that stays
 		count(now, 1);
+		count(before, -1);
 		if (before != null && before.kind() == ResourceEntry.Kind.VOLUME && !before.project().isEmpty()) {
 			Set<NodeName> nodes = nodesOfVolumes(before.project());
 			if (!nodes.isEmpty() && !nodes.contains(before.node())) {

@@ -41,6 +41,16 @@ public final class ShardedMap<V> {
 	}
 
 	/**
+	 * Gets an entry after all listeners have heard of it, so that their counts agree with
+	 * it. It takes a lock.
+	 * @param key the key
+	 * @return the value, or {@code null}
+	 */
+	public @Nullable V announced(String key) {
+		return this.shards.copy.announced(key);
+	}
+
+	/**
 	 * Gets the entries of all nodes, sorted by key.
 	 * @return a live, read-only view
 	 */

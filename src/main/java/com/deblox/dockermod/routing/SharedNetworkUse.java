@@ -139,7 +139,7 @@ record SharedNetworkUse(IMap<String, Claim> names, ContainerIndex containers, Re
 			return;
 		}
 		Deadline deadline = Deadline.in(LONGEST_DELAY);
-		while (isIn(container, network) != isConnected && !deadline.isExpired()) {
+		while (this.containers.isInNetwork(container, network) != isConnected && !deadline.isExpired()) {
 			try {
 				Thread.sleep(PAUSE);
 			}
@@ -148,11 +148,6 @@ record SharedNetworkUse(IMap<String, Claim> names, ContainerIndex containers, Re
 				return;
 			}
 		}
-	}
-
-	private boolean isIn(String container, String network) {
-		ContainerEntry entry = this.containers.byId(container);
-		return entry != null && entry.networks().contains(network);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,6 +113,16 @@ class BuiltImagesTests {
 		String archive = new String(this.archives.getFirst(), StandardCharsets.UTF_8);
 		assertThat(archive).contains("top layer");
 		assertThat(archive.contains("base layer")).isEqualTo(isSent);
+	}
+
+	@Test
+	void imageWithTooManyPlatformsIsRefused() {
+		this.earlier = "{\"DriverStatus\":[[\"driver-type\",\"io.containerd.snapshotter.v1\"]]}";
+		String platform = image(blob("base"), blob("top")).toString();
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> load(blob("{\"manifests\":" + Collections.nCopies(13, platform) + "}")))
+			.withMessageContaining("it has 13 platforms. Build at most 12");
+		assertThat(this.archives).isEmpty();
 	}
 
 	@Test

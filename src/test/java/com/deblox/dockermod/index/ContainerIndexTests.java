@@ -2,6 +2,8 @@ package com.deblox.dockermod.index;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
@@ -46,6 +48,25 @@ class ContainerIndexTests {
 		assertThat(this.index.byPrefix("abc", 10, Caller.TOKEN)).containsExactly(web);
 		assertThat(this.index.byPrefix("abd", 10, Caller.TOKEN)).isEmpty();
 		assertThat(this.index.byPrefix("abc1234", 10, Caller.TOKEN)).isEmpty();
+	}
+
+	@Test
+	void readerNeverMissesANameOrANetworkThatStays() {
+		Function<String, ContainerEntry> web = (state) -> new ContainerEntry("a", NODE1, List.of("web"), "alpine",
+				state, Map.of(), 1, List.of("net"));
+		CompletableFuture<Void> changes = CompletableFuture.runAsync(() -> {
+			for (int change = 0; change < 50_000; change++) {
+				this.map.put("a", web.apply((change % 2 == 0) ? "running" : "paused"));
+			}
+		});
+		do {
+			if (this.index.isInNetwork("a", "net")) {
+				assertThat(this.index.nodesOfNetwork("net")).containsExactly(NODE1);
+				assertThat(this.index.byName("web")).hasSize(1);
+			}
+		}
+		while (!changes.isDone());
+		assertThat(changes).isCompleted();
 	}
 
 	@Test
