@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A whole host: its link, its engine and its node.
+# A whole host: its link, its guard, its engine and its node.
 
 # Starts or repairs each missing part of the host. With $2 = engine, starts no node.
 host_on() {
@@ -23,6 +23,28 @@ power_on() {
   mkdir -p "$(folder_of "$host")"
   has_netns "$host" || forget_running_engine "$host"
   plug_in "$host"
+  ! is_frozen "$host" || resume_host "$host"
+  start_guard "$host"
+}
+
+# A frozen machine. Its kernel would still answer, so the link goes down.
+hang_host() {
+  local host=$1
+  touch "$(folder_of "$host")/run/frozen"
+  cut_link "$host"
+  await 15 all_stopped_of "$host" || die "Processes of $host did not stop on SIGSTOP."
+}
+
+resume_host() {
+  local host=$1 pids
+  heal_link "$host"
+  mapfile -t pids < <(pids_of "$host")
+  kill -CONT "${pids[@]}" 2>/dev/null || true
+  rm -f "$(folder_of "$host")/run/frozen"
+}
+
+is_frozen() {
+  [[ -e $(folder_of "$1")/run/frozen ]]
 }
 
 # A power failure: the link goes down first, then everything ends at once, containers included. The disk remains.
@@ -30,7 +52,7 @@ host_off() {
   local host=$1 file
   cut_link "$host" 2>/dev/null || true
   kill_all_of "$host"
-  for file in dockerd containerd node; do
+  for file in guard dockerd containerd node; do
     rm -f "$(folder_of "$host")/$file.pid"
   done
   forget_running_engine "$host"
@@ -67,7 +89,7 @@ start_host() {
 all_hosts_are_whole() {
   local host
   for host in $(host_names); do
-    [[ $(link_state "$host") == up ]] && engine_answers "$host" >/dev/null 2>&1 || return 1
+    [[ $(link_state "$host") == up ]] && guard_is_whole "$host" && engine_answers "$host" >/dev/null 2>&1 || return 1
   done
 }
 

@@ -41,6 +41,8 @@ launch_node() {
       local -x "DOCKERMOD_LIMITS_USERS_${user}_$limit"
     done
   done
+  local -x DOCKERMOD_RESTART_GUARDFOLDER=$folder/run/guard
+  [[ -z ${DOCKERMOD_LAB_LEASE-} ]] || local -x DOCKERMOD_RESTART_LEASE=$DOCKERMOD_LAB_LEASE
   local names=(host-{a..t})
   local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}
   DOCKERMOD_USERS_BUILDS=true DOCKERMOD_USERS_PUSHREGISTRIES=$REGISTRY DOCKERMOD_AUDIT_LOGREADS=$([[ $host == node2 ]] && echo true || echo false) \

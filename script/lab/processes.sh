@@ -104,6 +104,14 @@ none_left_of() {
   ((${#pids[@]} == 0)) || { kill -KILL "${pids[@]}" && false; }
 }
 
+# Stops all processes of a part of the lab. Fails if one of them has started another one meanwhile.
+all_stopped_of() {
+  local pids
+  mapfile -t pids < <(pids_of "$1")
+  kill -STOP "${pids[@]}" || true
+  [[ $(pids_of "$1" | xargs) == "${pids[*]}" ]]
+}
+
 none_known() {
   local pid
   for pid; do

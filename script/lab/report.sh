@@ -32,8 +32,8 @@ print_status() {
     if is_off "$host"; then
       printf '%-8s off\n' "$host"
     else
-      printf '%-8s %s  link %-5s engine %-14s node %s\n' "$host" "$(address_of "$host")" "$(link_state "$host")" \
-        "$(process_state "$(folder_of "$host")/dockerd.pid")" "$(node_state "$host")"
+      printf '%-8s %s  link %-5s guard %-14s engine %-14s node %s\n' "$host" "$(address_of "$host")" "$(link_state "$host")" \
+        "$(process_state "$(folder_of "$host")/guard.pid")" "$(process_state "$(folder_of "$host")/dockerd.pid")" "$(node_state "$host")"
     fi
   done
   ! registry_pid >/dev/null || say "registry $REGISTRY"
