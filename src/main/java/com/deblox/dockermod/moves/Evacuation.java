@@ -77,25 +77,26 @@ public final class Evacuation {
 	private static @Nullable MoveOrder next(Host host, Set<MoveOrder> tried) {
 		List<JsonNode> rows = host.listContainers().stream().filter((row) -> !Helper.isOfNode(row)).toList().reversed();
 		Set<String> used = rows.stream().flatMap(Volumes::of).collect(Collectors.toSet());
-		Stream<MoveOrder> ofContainers = rows.stream().map((row) -> order(row, MoveOrder.CONTAINER, host));
+		Stream<MoveOrder> ofContainers = rows.stream().map((row) -> order(row, MoveOrder.CONTAINER, host.name()));
 		Stream<MoveOrder> ofVolumes = host.listVolumes()
 			.stream()
 			.filter((volume) -> !Volumes.isShared(volume) && !Volumes.isOfMove(volume)
 					&& !DockerFormat.isId(Containers.nameOf(volume)) && !used.contains(Containers.nameOf(volume)))
-			.map((volume) -> order(volume, MoveOrder.VOLUME, host));
+			.map((volume) -> order(volume, MoveOrder.VOLUME, host.name()));
 		return Stream.concat(ofContainers, ofVolumes)
 			.filter((order) -> !tried.contains(order))
 			.min(Comparator.comparing((order) -> !order.kind().equals(MoveOrder.PROJECT)))
 			.orElse(null);
 	}
 
-	private static MoveOrder order(JsonNode object, String kind, Host host) {
+	static MoveOrder order(JsonNode object, String kind, NodeName node) {
 		String project = Host.label(object, Labels.PROJECT);
 		return new MoveOrder(project.isEmpty() ? kind : MoveOrder.PROJECT,
-				project.isEmpty() ? Containers.nameOf(object) : project, null, host.name().value(), List.of());
+				project.isEmpty() ? Containers.nameOf(object) : project, null, node.value(), List.of());
 	}
 
-	private boolean move(MoveOrder order, Host host, Lines lines) throws IOException {
+	/** Reports one move until its end, and returns whether its subject has arrived. */
+	boolean move(MoveOrder order, Host host, Lines lines) throws IOException {
 		RequestContext context = host.containers().context();
 		JsonNode status;
 		try {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -80,6 +81,10 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 
 	MoveOrder of(String kind, String name) {
 		return new MoveOrder(kind, name, this.to, this.from, this.leave);
+	}
+
+	MoveOrder towards(NodeName target) {
+		return new MoveOrder(this.kind, this.name, target.value(), this.from, this.leave);
 	}
 
 	ObjectNode toJson() {

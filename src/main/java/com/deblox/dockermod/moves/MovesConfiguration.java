@@ -15,7 +15,6 @@ import com.deblox.dockermod.provisioning.NetworkSupply;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.PlaceClaims;
 import com.deblox.dockermod.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -69,6 +68,11 @@ class MovesConfiguration {
 	@Bean
 	Evacuation evacuation(Moves moves, Hosts hosts) {
 		return new Evacuation(moves, hosts);
+	}
+
+	@Bean
+	Rebalancing rebalancing(Evacuation evacuation, Hosts hosts, Placement placement, RoleRights rights) {
+		return new Rebalancing(evacuation, hosts, placement, rights);
 	}
 
 }

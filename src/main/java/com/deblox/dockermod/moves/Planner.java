@@ -20,9 +20,8 @@ import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.placement.PortFilter;
 import com.deblox.dockermod.recreation.Containers;
-import tools.jackson.databind.JsonNode;
-
 import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks a move from this host, and changes nothing.
@@ -39,7 +38,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 	Plan plan(MoveOrder order, Caller caller) {
 		RequestContext context = RequestContext.ofNode();
 		Host source = this.hosts.self(context);
-		Selection selection = Selection.of(source, order);
+		Selection selection = Selection.of(source, order, Bridges.of(source));
 		selection.checkMovable();
 		TargetChoice choice = new TargetChoice(this.placement, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();

@@ -37,6 +37,11 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 	private static final int MOST = 200;
 
 	static Selection of(Host source, MoveOrder order) {
+		return of(source, order, Bridges.NONE);
+	}
+
+	/** Also takes the containers along that one of these networks ties to the subject. */
+	static Selection of(Host source, MoveOrder order, Bridges bridges) {
 		List<JsonNode> others = new ArrayList<>(source.listContainers());
 		others.removeIf(Helper::isOfNode);
 		Map<String, JsonNode> all = source.listVolumes()
@@ -44,7 +49,7 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 			.collect(Collectors.toMap(Containers::nameOf, Function.identity(), (one, other) -> one));
 		Selection selection = new Selection(order, new ArrayList<>(), new ArrayList<>(), others);
 		all.values().stream().filter((volume) -> selection.isNamed(volume, MoveOrder.VOLUME)).forEach(selection::add);
-		for (List<JsonNode> next = selection.next(); !next.isEmpty(); next = selection.next()) {
+		for (List<JsonNode> next = selection.next(bridges); !next.isEmpty(); next = selection.next(bridges)) {
 			for (JsonNode row : next) {
 				selection.checkPlain(row);
 				others.remove(row);
@@ -72,9 +77,10 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 		}
 	}
 
-	private List<JsonNode> next() {
+	private List<JsonNode> next(Bridges bridges) {
 		List<JsonNode> next = this.others.stream()
-			.filter((row) -> isNamed(row, MoveOrder.CONTAINER) || isTied(row))
+			.filter((row) -> isNamed(row, MoveOrder.CONTAINER) || isTied(row)
+					|| this.containers.stream().anyMatch((container) -> bridges.ties(container, row)))
 			.toList();
 		if (this.containers.size() + next.size() > MOST) {
 			throw Host.refusal(this.order.name() + " has more than " + MOST

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.placement.Assignments;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.placement.Placement;
@@ -31,10 +32,24 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 
 	private static final List<String> RULES = List.of("com.docker.swarm.constraints", "com.docker.swarm.whitelists");
 
+	private static final String AFFINITIES = "com.docker.swarm.affinities";
+
+	/** These count also if the caller names the target: the promise can need a guard. */
+	private static final List<String> PROMISE = List.of(Bridges.RESTART, ReschedulePolicy.LABEL);
+
 	/** Returns the least loaded node that can take all containers. */
 	NodeName choose() {
+		return common(RULES).getFirst();
+	}
+
+	/** Returns the nodes for a move that no person has asked for: it breaks no rule. */
+	List<NodeName> findAll() {
+		return common(Stream.concat(RULES.stream(), Stream.of(AFFINITIES)).toList());
+	}
+
+	private List<NodeName> common(List<String> rules) {
 		List<NodeName> common = null;
-		for (Needs needs : needs(true)) {
+		for (Needs needs : needs(rules)) {
 			List<NodeName> nodes = candidates(needs, null);
 			common = (common != null) ? common.stream().filter(nodes::contains).toList() : nodes;
 		}
@@ -42,15 +57,15 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 			throw Host.refusal("No single node can take all containers of " + this.selection.order().name()
 					+ ": name a node to see its reason");
 		}
-		return common.getFirst();
+		return common;
 	}
 
 	/** Refuses a node that cannot take the containers, and returns warnings. */
 	List<String> check(NodeName target) {
-		Set<Needs> plain = needs(false);
+		Set<Needs> plain = needs(List.of());
 		plain.forEach((needs) -> candidates(needs, target));
 		try {
-			needs(true).stream()
+			needs(RULES).stream()
 				.filter((needs) -> !plain.contains(needs))
 				.forEach((needs) -> candidates(needs, target));
 			return List.of();
@@ -61,19 +76,25 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 		}
 	}
 
-	private Set<Needs> needs(boolean withRules) {
+	private Set<Needs> needs(List<String> rules) {
 		Set<Needs> all = new LinkedHashSet<>();
 		for (JsonNode container : this.selection.containers()) {
-			ObjectNode spec = JsonNodeFactory.instance.objectNode();
-			spec.set("HostConfig", ((ObjectNode) container.path("HostConfig")).deepCopy().remove(COME_ALONG));
-			RULES.stream()
-				.filter((rule) -> withRules && !Host.label(container, rule).isEmpty())
-				.forEach((rule) -> spec.withObjectProperty("Labels").put(rule, Host.label(container, rule)));
+			ObjectNode spec = spec(container, rules);
 			JsonNode image = this.source.containers().image(container.path("Image").asString(""));
 			String processor = image.path("Architecture").asString("");
 			all.add(new Needs(spec, processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor));
 		}
 		return all.isEmpty() ? Set.of(new Needs(JsonNodeFactory.instance.objectNode(), null)) : all;
+	}
+
+	/** Returns the parts of an inspected container that the placement must see. */
+	static ObjectNode spec(JsonNode container, List<String> rules) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode();
+		spec.set("HostConfig", ((ObjectNode) container.path("HostConfig")).deepCopy().remove(COME_ALONG));
+		Stream.concat(rules.stream(), PROMISE.stream())
+			.filter((label) -> !Host.label(container, label).isEmpty())
+			.forEach((label) -> spec.withObjectProperty("Labels").put(label, Host.label(container, label)));
+		return spec;
 	}
 
 	private List<NodeName> candidates(Needs needs, @Nullable NodeName target) {
