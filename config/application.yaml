@@ -101,6 +101,10 @@
 #  compose:                        # see docs/compose.md
 #    folder: /srv/compose          # ./data of a new project from the web page is /srv/compose/NAME/data
 #    program: /usr/libexec/docker/cli-plugins/docker-compose
+#  restart:                        # for containers with reschedule:on-node-failure, see docs/restart.md
+#    witnesses: [node1, node2, node3]
+#    lease: 20s                    # longer than a start of the node
+#    guard-folder: /run/dockermod-guard
 #  placement:
 #    new-projects: asked-node      # least-loaded: for compose projects that mount no files of a host; spread: over all hosts
 #    shared-folders: [/mnt/shared] # folders that are the same on all hosts

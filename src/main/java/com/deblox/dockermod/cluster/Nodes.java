@@ -5,8 +5,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +47,9 @@ public final class Nodes {
 
 	/** The time at which this node saw a member leave, until the record has a time. */
 	private final Map<UUID, Instant> departures = new ConcurrentHashMap<>();
+
+	/** The addresses of all nodes that were members during this process, by name. */
+	private final Map<String, InetSocketAddress> streamAddresses = new ConcurrentHashMap<>();
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -165,6 +171,14 @@ public final class Nodes {
 	}
 
 	/**
+	 * Gets the members that run an {@linkplain Members#isOlder older} version.
+	 * @return their names, sorted
+	 */
+	public List<NodeName> older() {
+		return this.members.values().stream().filter(Members::isOlder).map(Members::nameOf).sorted().toList();
+	}
+
+	/**
 	 * Gets the address at which a member accepts streams from other nodes.
 	 * @param member the member
 	 * @return the address
@@ -185,7 +199,34 @@ public final class Nodes {
 				? member.getAddress().getHost() + ":" + member.getAttribute(HazelcastSettings.STREAM_PORT) : "";
 	}
 
+	/**
+	 * Gets the address at which this node accepts streams from other nodes.
+	 * @return the address
+	 */
+	public InetSocketAddress ownStreamAddress() {
+		return Objects.requireNonNull(this.streamAddresses.get(this.self.value()));
+	}
+
+	/**
+	 * Gets the address at which a node accepts streams, or did so before it was lost.
+	 * @param name the node's name
+	 * @return the address, or {@code null} if the cluster does not know the node
+	 */
+	public @Nullable InetSocketAddress lastStreamAddress(NodeName name) {
+		InetSocketAddress known = this.streamAddresses.get(name.value());
+		Node node = (known == null) ? find(name) : null;
+		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : known;
+	}
+
 	synchronized void setMembers(Iterable<Member> current) {
+		// of two members with one name, the first one serves
+		Set<String> named = new HashSet<>();
+		for (Member member : current) {
+			String name = member.getAttribute(HazelcastSettings.NODE_NAME);
+			if (name != null && named.add(name) && member.getAttribute(HazelcastSettings.STREAM_PORT) != null) {
+				this.streamAddresses.put(name, streamAddress(member));
+			}
+		}
 		Map<UUID, Member> members = new ConcurrentHashMap<>();
 		current.forEach((member) -> members.put(member.getUuid(), member));
 		for (UUID before : this.members.keySet()) {

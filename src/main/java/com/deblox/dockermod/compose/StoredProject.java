@@ -2,7 +2,7 @@ package com.deblox.dockermod.compose;
 
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
+import com.deblox.dockermod.replication.DurableMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -15,18 +15,16 @@ import tools.jackson.databind.json.JsonMapper;
  * @param changed the time of the change, in milliseconds since 1970
  * @param by the name of the caller who made it
  */
-record StoredProject(Project project, Layout layout, Map<String, String> files, long changed, String by) {
+record StoredProject(Project project, Layout layout, Map<String, String> files, long changed,
+		String by) implements DurableMap.Value {
 
-	static StoredProject parse(String json) {
-		return JsonMapper.shared().readValue(json, StoredProject.class);
+	@Override
+	public String key() {
+		return this.project.key();
 	}
 
 	String toJson() {
 		return JsonMapper.shared().writeValueAsString(this);
-	}
-
-	boolean supersedes(@Nullable StoredProject other) {
-		return other == null || this.changed > other.changed;
 	}
 
 	/** Never shows the files. */

@@ -42,6 +42,17 @@ public final class CacheFile {
 	}
 
 	/**
+	 * Finds the place of a file that no cleaner of caches may remove.
+	 * @param name the name of the file
+	 * @param members the settings with the file of the members
+	 * @return the file where systemd wants state, or else beside the other files
+	 */
+	public static CacheFile ofState(String name, MemberProperties members) {
+		String state = System.getenv("STATE_DIRECTORY");
+		return (state != null) ? new CacheFile(Path.of(state, name)) : named(name, members);
+	}
+
+	/**
 	 * Returns the place of the file.
 	 * @return the path, or {@code null} if this node stores nothing
 	 */

@@ -57,6 +57,15 @@ public final class Labels {
 	/** The user of a builder and of its cache. Empty for the network of all builders. */
 	public static final String BUILDER = "dockermod.builder";
 
+	/**
+	 * Shows that a container has asked for a restart on another host, and describes this
+	 * copy of it, as JSON.
+	 */
+	public static final String RESTART = "dockermod.restart";
+
+	/** The id that all copies of a container with {@link #RESTART} share. */
+	public static final String LINEAGE = "dockermod.restart.id";
+
 	private Labels() {
 	}
 

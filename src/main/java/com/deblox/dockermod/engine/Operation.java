@@ -19,6 +19,9 @@ import java.util.Set;
 public record Operation(String method, List<String> template, Set<String> traits, String rule, Caller.Role leastRole,
 		Set<String> parameters, String name) {
 
+	/** The trait of the messages about leases, which a stopping node still answers. */
+	public static final String LEASE = "lease";
+
 	private static final String ANY = "*";
 
 	private static final String SEVERAL = "**";

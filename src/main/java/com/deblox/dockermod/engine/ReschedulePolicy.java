@@ -1,9 +1,14 @@
 package com.deblox.dockermod.engine;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The promises with which a container asks for a restart on another host, in the words of
@@ -20,6 +25,13 @@ public enum ReschedulePolicy {
 	/** The label with the words, as a JSON array. */
 	public static final String LABEL = "com.docker.swarm.reschedule-policies";
 
+	/** The reason why a host cannot keep the promise {@link #EXCLUSIVE}. */
+	public static final String NO_GUARD = "its guard does not run: run 'sudo systemctl enable --now dockermod-guard' there";
+
+	private static final String VARIABLE = "reschedule:";
+
+	private static final String OFF = "off";
+
 	private final String words;
 
 	ReschedulePolicy(String words) {
@@ -32,12 +44,75 @@ public enum ReschedulePolicy {
 	}
 
 	/**
-	 * Finds a policy.
-	 * @param words its words
-	 * @return the policy, or {@code null} if there is none
+	 * Reads the policy of a container. Its words alone do not count, because containers
+	 * could have them before they had a meaning.
+	 * @param labels the labels of the container
+	 * @return the policy, or {@code null} if it has none
 	 */
-	public static @Nullable ReschedulePolicy of(String words) {
-		return Stream.of(values()).filter((policy) -> policy.words.equals(words)).findFirst().orElse(null);
+	public static @Nullable ReschedulePolicy of(JsonNode labels) {
+		return labels.path(Labels.RESTART).asString("").isEmpty() ? null : choose(inLabel(labels));
+	}
+
+	/**
+	 * Reads the policy that a client asks for, in the environment or in the label.
+	 * @param spec the client's create spec
+	 * @return the policy, or {@code null} if it asks for none
+	 * @throws EngineException if the words are wrong
+	 */
+	public static @Nullable ReschedulePolicy askedIn(JsonNode spec) {
+		Stream<String> variables = spec.path("Env")
+			.valueStream()
+			.filter(ReschedulePolicy::isVariable)
+			.map((variable) -> variable.asString().substring(VARIABLE.length()));
+		return choose(Stream.concat(inLabel(spec.path("Labels")), variables));
+	}
+
+	/**
+	 * Writes the wish of a client as {@link #of} reads it. The container does not see the
+	 * variable, and takes over nothing from a container whose labels the client has
+	 * copied.
+	 * @param spec the client's create spec, which is changed
+	 */
+	public static void moveToLabels(ObjectNode spec) {
+		ReschedulePolicy policy = askedIn(spec);
+		if (spec.get("Env") instanceof ArrayNode env) {
+			env.removeIf(ReschedulePolicy::isVariable);
+		}
+		if (spec.get("Labels") instanceof ObjectNode labels) {
+			labels.remove(List.of(Labels.RESTART, Labels.LINEAGE));
+		}
+		if (policy != null) {
+			spec.withObjectProperty("Labels").put(LABEL, "[\"" + policy.words + "\"]").put(Labels.RESTART, "{}");
+		}
+	}
+
+	private static boolean isVariable(JsonNode variable) {
+		return variable.asString("").startsWith(VARIABLE);
+	}
+
+	/** People also write the words without the array, or with other quotes. */
+	private static Stream<String> inLabel(JsonNode labels) {
+		return Stream.of(labels.path(LABEL).asString("").replaceAll("[\\[\\]]", "").split(",", -1));
+	}
+
+	private static @Nullable ReschedulePolicy choose(Stream<String> texts) {
+		List<String> asked = texts.map((text) -> text.replaceAll("[\"'\\s\\u2018-\\u201f\\ufeff]|=$", ""))
+			.map((text) -> text.toLowerCase(Locale.ROOT).replace('_', '-'))
+			.filter((text) -> !text.isEmpty())
+			.distinct()
+			.toList();
+		if (asked.isEmpty() || asked.equals(List.of(OFF))) {
+			return null;
+		}
+		String shown = String.join(", ", asked);
+		return Stream.of(values())
+			.filter((policy) -> asked.equals(List.of(policy.words)))
+			.findFirst()
+			.orElseThrow(() -> new EngineException(ErrorCode.BAD_REQUEST, null,
+					"The reschedule policy \"" + shown.substring(0, Math.min(shown.length(), 100))
+							+ "\" is unknown. Write one of reschedule:" + AVAILABLE.words
+							+ " (rather two copies than none), reschedule:" + EXCLUSIVE.words
+							+ " (never two copies) and reschedule:" + OFF));
 	}
 
 }

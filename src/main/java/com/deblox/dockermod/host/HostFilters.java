@@ -11,6 +11,7 @@ import com.deblox.dockermod.files.FilesFilter;
 import com.deblox.dockermod.images.ImageIdFilter;
 import com.deblox.dockermod.images.ImageTagFilter;
 import com.deblox.dockermod.index.IndexFilter;
+import com.deblox.dockermod.leases.LeaseFilter;
 import com.deblox.dockermod.limits.LimitsFilter;
 import com.deblox.dockermod.measures.MeasuresFilter;
 import com.deblox.dockermod.measures.TakenPorts;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.networks.SubnetFilter;
 import com.deblox.dockermod.overlay.OverlayFilter;
 import com.deblox.dockermod.problems.FailedStarts;
 import com.deblox.dockermod.recreation.RecreationFilter;
+import com.deblox.dockermod.restarts.RestartFilter;
 import com.deblox.dockermod.rights.RightsFilter;
 
 /**
@@ -29,12 +31,13 @@ import com.deblox.dockermod.rights.RightsFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code overlays},
  * {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first one needs no daemon, and the next four turn one
+ * The reasons for the order: the first two need no daemon, and the next four turn one
  * request into several, which must all pass {@code rights}. {@code rights} comes before
  * the filters that ask the daemon or change a request, so that none of them works for a
  * caller who may not ask. The ids come late, because all filters before them work with
  * the ids of the cluster, and only the daemon with its own.
  *
+ * @param leases answers the questions of other nodes about leases
  * @param audit searches in the audit records of this node, for administrators
  * @param moves runs moves and backups for administrators, and freezes the containers that
  * move
@@ -47,6 +50,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param rights lets each caller see and change only what the caller's role and ownership
  * allow. The filters after it check nobody
  * @param limits holds users to the limits of the owner
+ * @param restarts keeps the promises of containers that restart on another host
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
  * @param ports names the program that has a port
@@ -59,16 +63,16 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if
  * {@code subnets} or the daemon chose it
  */
-record HostFilters(AuditFilter audit, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation,
-		FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights, LimitsFilter limits,
-		MeasuresFilter measures, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
-		ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets,
-		NetworkGuardFilter networkGuard) {
+record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
+		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
+		LimitsFilter limits, RestartFilter restarts, MeasuresFilter measures, FailedStarts starts, TakenPorts ports,
+		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
+		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.audit, this.moves, this.compose, this.recreation, this.files, this.builds, this.index,
-				this.rights, this.limits, this.measures, this.starts, this.ports, this.overlays, this.imageTags,
-				this.imageIds, this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
+				this.index, this.rights, this.limits, this.restarts, this.measures, this.starts, this.ports,
+				this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

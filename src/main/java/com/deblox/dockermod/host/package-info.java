@@ -1,8 +1,9 @@
 /**
  * The filters of a host, which each request passes before it reaches the daemon.
  */
-@ApplicationModule(allowedDependencies = { "audit", "moves", "compose", "recreation", "files", "builds", "problems",
-		"index", "rights", "limits", "measures", "overlay", "images", "networks", "docker", "engine" })
+@ApplicationModule(allowedDependencies = { "audit", "moves", "restarts", "leases", "compose", "recreation", "files",
+		"builds", "problems", "index", "rights", "limits", "measures", "overlay", "images", "networks", "docker",
+		"engine" })
 @NullMarked
 package com.deblox.dockermod.host;
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
@@ -40,6 +41,8 @@ public final class ContainerIndex {
 
 	private final RecentRemovals removals;
 
+	private volatile Predicate<String> isSuperseded = (id) -> false;
+
 	ContainerIndex(ShardedMap<ContainerEntry> map, Clock clock) {
 		this.map = map;
 		this.clock = clock;
@@ -61,7 +64,36 @@ public final class ContainerIndex {
 				found.add(entry);
 			}
 		}
+		if (found.size() > 1) {
+			found.removeIf((entry) -> isSuperseded(entry.id()));
+		}
 		return found;
+	}
+
+	/**
+	 * Sets the test for containers that have restarted on another host. Their names mean
+	 * the newer copies.
+	 * @param isSuperseded gets a whole or a short id, and must not block
+	 */
+	public void setSuperseded(Predicate<String> isSuperseded) {
+		this.isSuperseded = isSuperseded;
+	}
+
+	/**
+	 * Whether a container has restarted on another host.
+	 * @param id its whole or short id
+	 * @return whether it has
+	 */
+	public boolean isSuperseded(String id) {
+		return this.isSuperseded.test(id);
+	}
+
+	/**
+	 * Removes a container of a lost node, which cannot do that itself.
+	 * @param id the id of the container
+	 */
+	public void remove(String id) {
+		this.map.remove(id);
 	}
 
 	/**

@@ -5,14 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.networks.Overlay;
-import com.hazelcast.cluster.Member;
-import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +22,12 @@ final class Directory {
 
 	private final ResourceIndex resources;
 
-	private final HazelcastInstance hazelcast;
+	private final ContainerIndex containers;
 
-	Directory(Nodes nodes, ResourceIndex resources, HazelcastInstance hazelcast) {
+	Directory(Nodes nodes, ResourceIndex resources, ContainerIndex containers) {
 		this.nodes = nodes;
 		this.resources = resources;
-		this.hazelcast = hazelcast;
+		this.containers = containers;
 	}
 
 	NodeName self() {
@@ -38,7 +36,7 @@ final class Directory {
 
 	/** Returns the address at which other hosts reach this one. */
 	InetSocketAddress ownAddress() {
-		return Nodes.streamAddress(this.hazelcast.getCluster().getLocalMember());
+		return this.nodes.ownStreamAddress();
 	}
 
 	/** Returns the other nodes that have a network, also lost ones. */
@@ -75,12 +73,15 @@ final class Directory {
 	 * @return the address, or {@code null} if the cluster does not know the node
 	 */
 	@Nullable InetSocketAddress address(NodeName name, @Nullable InetSocketAddress known) {
-		Member member = this.nodes.member(name);
-		if (member != null) {
-			return Nodes.streamAddress(member);
-		}
-		Node node = (known == null) ? this.nodes.find(name) : null;
-		return (node != null) ? new InetSocketAddress(node.host(), ownAddress().getPort()) : known;
+		return (known == null || isMember(name)) ? this.nodes.lastStreamAddress(name) : known;
+	}
+
+	/**
+	 * Whether a container has restarted on another host. Its short id is one of its
+	 * names.
+	 */
+	boolean isSuperseded(Segment.Endpoint endpoint) {
+		return endpoint.names().stream().anyMatch(this.containers::isSuperseded);
 	}
 
 	boolean isMember(NodeName name) {

@@ -72,6 +72,7 @@ record Names(LocalNetwork network, LocalSegments local, Neighbours neighbours,
 		String plain = name.endsWith(domain) ? name.substring(0, name.length() - domain.length()) : name;
 		List<Segment.Endpoint> found = endpoints(network)
 			.filter((endpoint) -> endpoint.names().contains(name) || endpoint.names().contains(plain))
+			.filter((endpoint) -> !this.neighbours.isSuperseded(endpoint))
 			.collect(Collectors.toCollection(ArrayList::new));
 		Collections.shuffle(found);
 		return found.isEmpty() ? null : found.stream().map((endpoint) -> switch (question.type()) {

@@ -61,6 +61,11 @@ final class Neighbours implements AutoCloseable {
 			.toList();
 	}
 
+	/** A host without its node cannot take back the names of such a container. */
+	boolean isSuperseded(Segment.Endpoint endpoint) {
+		return this.directory.isSuperseded(endpoint);
+	}
+
 	/** Follows the hosts of these networks, and no others. */
 	void update(List<LocalNetwork> networks) {
 		List<String> ids = networks.stream().map(LocalNetwork::id).toList();

@@ -7,12 +7,11 @@ import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
+import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.networks.FreeSubnets;
 import com.deblox.dockermod.networks.OverlayProperties;
 import com.deblox.dockermod.peer.PeerStreams;
-import com.hazelcast.core.HazelcastInstance;
-
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -31,8 +30,8 @@ class OverlayConfiguration {
 	}
 
 	@Bean
-	Directory overlayDirectory(Nodes nodes, ResourceIndex resources, HazelcastInstance hazelcast) {
-		return new Directory(nodes, resources, hazelcast);
+	Directory overlayDirectory(Nodes nodes, ResourceIndex resources, ContainerIndex containers) {
+		return new Directory(nodes, resources, containers);
 	}
 
 	@Bean

@@ -15,6 +15,7 @@ import com.deblox.dockermod.engine.EngineTracing;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.LogContext;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.shutdown.ShutdownParticipant;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.Gauge;
@@ -135,7 +136,7 @@ public final class PeerRequestHandler implements MeterBinder, ShutdownParticipan
 					+ this.self + ", which has the former address of " + target + " now: try again");
 		}
 		try (LogContext _ = LogContext.of(request.id())) {
-			if (this.stopping) {
+			if (this.stopping && !request.operation().traits().contains(Operation.LEASE)) {
 				throw PeerCalls.stopping(this.self);
 			}
 			this.identity.check();

@@ -15,6 +15,7 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
@@ -239,6 +240,7 @@ public final class Placement implements MeterBinder {
 			// throws if there is no such node
 			this.nodes.get(order.node());
 		}
+		checkVersions(order);
 		RemainingNodes remaining = new RemainingNodes(this.nodes.allKnown(), this.metrics);
 		PlacementRules rules = PlacementRules.of(order.spec());
 		DaemonQueries daemons = new DaemonQueries(this.fanOut, this.deadlines, order, this.index.containers());
@@ -275,7 +277,7 @@ public final class Placement implements MeterBinder {
 		// the state comes last: a container must not leave its files because their node
 		// is full
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
-				new PlatformFilter(order), overlays, new PortFilter(order, daemons),
+				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
 				new ReservationFilter(order, daemons, this.reservations));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();
@@ -291,6 +293,16 @@ public final class Placement implements MeterBinder {
 		this.metrics.placed();
 		return new Candidates(preferred, others, remaining.refusals(), remaining.filters(), home,
 				unclaimed(volumes, locality), List.of(), ties.service());
+	}
+
+	/** An older node would neither keep the promise, nor tell the copies apart. */
+	private void checkVersions(ContainerOrder order) {
+		List<NodeName> older = (ReschedulePolicy.askedIn(order.spec()) != null) ? this.nodes.older() : List.of();
+		if (!older.isEmpty()) {
+			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(), older.getFirst()
+					+ " has an older version of DockerMod, which restarts no container on another host: upgrade "
+					+ older.getFirst() + " first, or leave out the reschedule policy");
+		}
 	}
 
 	private static List<Candidates.NewThing> unclaimed(VolumeFilter volumes, LocalityFilter locality) {

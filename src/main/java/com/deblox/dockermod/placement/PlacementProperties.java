@@ -6,10 +6,9 @@ import java.util.Map;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The settings of placement. They apply to requests of Docker's own API, and must be
@@ -70,8 +69,12 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 			.anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
 	}
 
-	/** Whether each host can have a volume, with the same data. */
-	boolean isShared(VolumeStorage storage) {
+	/**
+	 * Tells whether each host can have a volume, with the same data.
+	 * @param storage the storage of the volume
+	 * @return {@code true} if it is shared
+	 */
+	public boolean isShared(VolumeStorage storage) {
 		return switch (storage.kind()) {
 			case HOST -> false;
 			case FOLDER -> isShared(storage.folder());

@@ -13,6 +13,7 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.placement.ContainerOrder;
@@ -263,6 +264,7 @@ public final class SingleCreate {
 			}
 			ObjectNode labelled = (labels instanceof ObjectNode object) ? object : copy.putObject("Labels");
 			PlacementRules.moveToLabels(copy);
+			ReschedulePolicy.moveToLabels(copy);
 			labelled.put(RequestId.LABEL, this.order.context().id().value());
 			if (this.home != null) {
 				labelled.put(Labels.HOME, this.home.value());

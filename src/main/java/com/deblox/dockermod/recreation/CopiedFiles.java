@@ -7,8 +7,10 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineResponse;
@@ -151,17 +153,47 @@ public final class CopiedFiles {
 	 * @param to the new container
 	 */
 	public void copy(String id, List<String> paths, Containers target, String to) {
-		Instant created = paths.isEmpty() ? Instant.EPOCH : createdOf(target.inspect(to));
-		for (String path : paths) {
-			byte[] archive;
-			try (EngineResponse response = this.containers.open("GET", archive(id, path))) {
-				if (response.isError()) {
-					throw new DaemonError(NodeResponse.Answered.of(response));
-				}
-				archive = response.takeBody();
+		new CopiedFiles(target).write(to, paths, (path) -> read(id, path));
+	}
+
+	/**
+	 * Measures a file.
+	 * @param id the container
+	 * @param path the path
+	 * @return its bytes, or -1 for a folder or a missing file
+	 */
+	public long size(String id, String path) {
+		JsonNode file = statOfFile(id, path);
+		return (file != null) ? file.path("size").asLong() : -1;
+	}
+
+	/**
+	 * Reads a file.
+	 * @param id the container
+	 * @param path the path
+	 * @return a tar archive with the file
+	 */
+	public byte[] read(String id, String path) {
+		try (EngineResponse response = this.containers.open("GET", archive(id, path))) {
+			if (response.isError()) {
+				throw new DaemonError(NodeResponse.Answered.of(response));
 			}
+			return response.takeBody();
+		}
+	}
+
+	/**
+	 * Writes files into a new container, as {@link #copy} does.
+	 * @param id the container
+	 * @param paths the paths
+	 * @param archives gets the archive of a path, as {@link #read} returned it
+	 */
+	public void write(String id, Collection<String> paths, Function<String, byte[]> archives) {
+		Instant created = paths.isEmpty() ? Instant.EPOCH : createdOf(this.containers.inspect(id));
+		for (String path : paths) {
+			byte[] archive = archives.apply(path);
 			boolean hasPath = rename(archive, path.substring(1), created);
-			target.upload(to, hasPath ? "/" : path.substring(0, path.lastIndexOf('/') + 1), archive);
+			this.containers.upload(id, hasPath ? "/" : path.substring(0, path.lastIndexOf('/') + 1), archive);
 		}
 	}
 

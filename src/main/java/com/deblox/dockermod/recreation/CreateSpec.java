@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.engine.TemporaryName;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -71,6 +72,10 @@ public final class CreateSpec {
 		}
 		writeLinks(hostConfig);
 		writeMounts(hostConfig);
+		if (ReschedulePolicy.of(this.container.path("Config").path("Labels")) == ReschedulePolicy.EXCLUSIVE) {
+			// each host names the control group of its own guard
+			hostConfig.remove("CgroupParent");
+		}
 		spec.set("HostConfig", hostConfig);
 		if (!isOfContainer(mode)) {
 			spec.putObject("NetworkingConfig").set("EndpointsConfig", endpoints());

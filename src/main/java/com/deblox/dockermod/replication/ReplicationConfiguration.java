@@ -2,8 +2,9 @@ package com.deblox.dockermod.replication;
 
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.security.ClusterSecret;
 import com.hazelcast.core.HazelcastInstance;
-
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -21,6 +22,12 @@ class ReplicationConfiguration {
 			.getCompactSerializationConfig()
 			.addSerializer(new Message.Serializer())
 			.addSerializer(new WireDelta.Serializer());
+	}
+
+	@Bean
+	DurableMaps durableMaps(HazelcastInstance hazelcast, Membership membership, MemberProperties members,
+			ClusterSecret secret) {
+		return new DurableMaps(hazelcast, membership, members, secret);
 	}
 
 	@Bean

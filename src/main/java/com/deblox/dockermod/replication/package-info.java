@@ -1,8 +1,8 @@
 /**
- * The maps of which each node writes its own part and has a copy of all others, and how
- * the changes travel.
+ * The maps of which each node has a copy: large ones in shards, and those that the nodes
+ * also keep on their disks.
  */
-@ApplicationModule(allowedDependencies = { "cluster", "engine" })
+@ApplicationModule(allowedDependencies = { "cluster", "discovery", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.replication;
 

@@ -2,10 +2,10 @@
  * Restarts the containers of a lost host on other hosts, if they ask for it.
  */
 @ApplicationModule(allowedDependencies = { "leases", "recreation", "provisioning", "placement", "routing", "index",
-		"peer", "images", "networks", "replication", "cluster", "discovery", "security", "docker", "shutdown", "engine" })
+		"peer", "rights", "networks", "replication", "cluster", "discovery", "security", "docker", "shutdown",
+		"engine" })
 @NullMarked
 package com.deblox.dockermod.restarts;
 
 import org.jspecify.annotations.NullMarked;
-
 import org.springframework.modulith.ApplicationModule;

@@ -3,6 +3,7 @@ package com.deblox.dockermod.compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,11 +13,14 @@ import java.util.stream.IntStream;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.replication.DurableMap;
+import com.deblox.dockermod.replication.SealedFile;
 import com.deblox.dockermod.security.ClusterSecret;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,6 +42,9 @@ class ProjectStoreTests {
 	private Path folder;
 
 	private String map = UUID.randomUUID().toString();
+
+	@SuppressWarnings("NullAway.Init")
+	private DurableMap<StoredProject> durable;
 
 	@AfterAll
 	static void stop() {
@@ -65,7 +72,8 @@ class ProjectStoreTests {
 	void filesWhenSingleNodeGetsASecretAreSealedWithIt() throws IOException {
 		put(start("a", null), SHOP, FILES);
 		assertThat(filesIn(restart("a", null))).containsExactly(FILES);
-		restart("a", SECRET).reseal();
+		restart("a", SECRET);
+		this.durable.reseal();
 		Files.delete(this.folder.resolve("a.key"));
 		assertThat(filesIn(restart("a", SECRET))).containsExactly(FILES);
 	}
@@ -77,7 +85,7 @@ class ProjectStoreTests {
 		Object older = Objects.requireNonNull(node.hazelcast.getMap(this.map).get(SHOP.key()));
 		put(store, SHOP, Map.of());
 		node.hazelcast.getMap(this.map).set(SHOP.key(), older);
-		store.restore();
+		this.durable.restore();
 		assertThat(filesIn(store)).isEmpty();
 		assertThat(filesIn(start(null, SECRET))).isEmpty();
 	}
@@ -95,10 +103,12 @@ class ProjectStoreTests {
 
 	@Test
 	void parseReadsTheFirstFormatWithFieldsOfLaterVersions() {
-		assertThat(StoredProject
-			.parse("""
-					{"project": {"name": "shop", "owner": "", "node": "node1"}, "files": {"c.yaml": "x"}, "changed": 5, "by": "ann",
-					 "layout": {"folder": "/srv", "composeFiles": ["c.yaml"], "envFiles": []}, "later": 1}"""))
+		assertThat(JsonMapper.shared()
+			.readValue(
+					"""
+							{"project": {"name": "shop", "owner": "", "node": "node1"}, "files": {"c.yaml": "x"}, "changed": 5, "by": "ann",
+							 "layout": {"folder": "/srv", "composeFiles": ["c.yaml"], "envFiles": []}, "later": 1}""",
+					StoredProject.class))
 			.isEqualTo(new StoredProject(SHOP, new Layout("/srv", List.of("c.yaml"), List.of()), Map.of("c.yaml", "x"),
 					5, "ann"));
 	}
@@ -109,10 +119,12 @@ class ProjectStoreTests {
 	}
 
 	private ProjectStore start(@Nullable String disk, @Nullable String secret) {
-		ProjectStore store = ComposeFixtures.store(node.hazelcast, this.map, new SealedFile(
-				new CacheFile((disk != null) ? this.folder.resolve(disk) : null), new ClusterSecret(secret)));
-		store.restore();
-		return store;
+		this.durable = new DurableMap<>(node.hazelcast, this.map,
+				new SealedFile(new CacheFile((disk != null) ? this.folder.resolve(disk) : null),
+						new ClusterSecret(secret)),
+				StoredProject.class);
+		this.durable.restore();
+		return new ProjectStore(this.durable, Clock.systemUTC());
 	}
 
 	private static void put(ProjectStore store, Project project, Map<String, String> files) {

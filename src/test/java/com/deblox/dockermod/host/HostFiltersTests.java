@@ -27,15 +27,16 @@ class HostFiltersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "GET, containers/x/json, RightsFilter OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter RestartFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter RestartFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, networks/create, IndexFilter RightsFilter LimitsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
 			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter MeasuresFilter",
-			"GET, invented, RightsFilter", "GET, audit/records, AuditFilter RightsFilter",
+			"POST, host/lease/renew, LeaseFilter RightsFilter", "GET, invented, RightsFilter",
+			"GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

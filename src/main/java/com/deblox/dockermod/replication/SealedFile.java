@@ -1,4 +1,4 @@
-package com.deblox.dockermod.compose;
+package com.deblox.dockermod.replication;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,9 +9,11 @@ import java.security.SecureRandom;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.Sha256;
@@ -32,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * (AES-256-GCM). The key comes from the secret of the cluster. A node without a secret
  * keeps a key of its own beside the file. Thread-safe.
  */
-final class SealedFile {
+public final class SealedFile {
 
 	private static final Logger logger = LoggerFactory.getLogger(SealedFile.class);
 
@@ -47,11 +49,17 @@ final class SealedFile {
 	/** These lines stay in the file, because a former secret may open them. */
 	private final List<String> unopened = new ArrayList<>();
 
+	/**
+	 * The lines of the last write by their texts, so that a write seals only the new
+	 * ones.
+	 */
+	private Map<String, String> sealed = Map.of();
+
 	private boolean isUnreadable;
 
 	private byte[] secretOfFile = {};
 
-	SealedFile(CacheFile file, ClusterSecret secret) {
+	public SealedFile(CacheFile file, ClusterSecret secret) {
 		this.file = file;
 		this.ownKey = Path.of(file + ".key");
 		this.secret = secret;
@@ -72,12 +80,12 @@ final class SealedFile {
 		catch (IOException ex) {
 			this.isUnreadable = true;
 			logger.warn(
-					"This node cannot read {} ({}), and stores no compose files: repair or delete it, and restart the node",
+					"This node cannot read {} ({}), and stores nothing in it: repair or delete it, and restart the node",
 					this.file, ex.toString());
 		}
 		if (!this.unopened.isEmpty()) {
 			logger.warn(
-					"The secret does not open {} compose projects in {}. If no other node has them, add the former secret as the second line "
+					"The secret does not open {} entries in {}. If no other node has them, add the former secret as the second line "
 							+ "of the secret's file, and restart this node",
 					this.unopened.size(), this.file);
 		}
@@ -111,26 +119,30 @@ final class SealedFile {
 		byte[] key = this.secret.fileKeys().getFirst();
 		try {
 			DirectEncrypter encrypter = new DirectEncrypter(this.secret.isSet() ? key : ownKey());
-			List<String> lines = new ArrayList<>();
+			Map<String, String> known = Arrays.equals(this.secretOfFile, key) ? this.sealed : Map.of();
+			Map<String, String> lines = new LinkedHashMap<>();
 			for (Map.Entry<String, String> text : texts.entrySet()) {
-				String name = Sha256.hex(text.getKey());
-				JWEObject sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
-						new Payload(text.getValue()));
-				sealed.encrypt(encrypter);
-				lines.add(name + " " + sealed.serialize());
-				this.unopened.removeIf((line) -> line.startsWith(name));
+				String line = known.get(text.getValue());
+				lines.put(text.getValue(), (line != null) ? line : seal(text.getKey(), text.getValue(), encrypter));
 			}
-			lines.addAll(this.unopened);
-			this.file.writeToDisk(lines);
+			this.file.writeToDisk(Stream.concat(lines.values().stream(), this.unopened.stream()).toList());
+			this.sealed = lines;
 			this.secretOfFile = key;
 			return true;
 		}
 		catch (IOException | JOSEException ex) {
 			this.secretOfFile = new byte[0];
-			logger.warn("This node cannot store the compose files in {} ({}): make its folder writable", this.file,
-					ex.toString());
+			logger.warn("This node cannot write {} ({}): make its folder writable", this.file, ex.toString());
 			return false;
 		}
+	}
+
+	private String seal(String name, String text, DirectEncrypter encrypter) throws JOSEException {
+		String hash = Sha256.hex(name);
+		JWEObject sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM), new Payload(text));
+		sealed.encrypt(encrypter);
+		this.unopened.removeIf((line) -> line.startsWith(hash));
+		return hash + " " + sealed.serialize();
 	}
 
 	private byte[] ownKey() throws IOException {

@@ -1,0 +1,74 @@
+package com.deblox.dockermod.leases;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineFilter;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Operation;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers the messages of other nodes about leases, without the daemon.
+ */
+public final class LeaseFilter implements EngineFilter {
+
+	static final String RENEW = "renew";
+
+	static final String HOLDERS = "holders";
+
+	static final String HAS = "has";
+
+	private final NodeName self;
+
+	private final Witness witness;
+
+	private final Lease lease;
+
+	LeaseFilter(NodeName self, Witness witness, Lease lease) {
+		this.self = self;
+		this.witness = witness;
+		this.lease = lease;
+	}
+
+	@Override
+	public boolean concerns(Operation operation) {
+		return operation.traits().contains(Operation.LEASE);
+	}
+
+	@Override
+	public EngineResponse execute(EngineRequest request, Engine next) {
+		return answer(request);
+	}
+
+	EngineResponse answer(EngineRequest request) {
+		if (!request.caller().isAdmin()) {
+			throw new EngineException(ErrorCode.FORBIDDEN, this.self, "Only nodes ask about leases");
+		}
+		byte[] body = Objects.requireNonNullElse(request.body(), new byte[0]);
+		JsonMapper json = JsonMapper.shared();
+		try {
+			Object answer = switch (request.path().segments().getLast()) {
+				case RENEW -> this.witness.renew(json.readValue(body, Renewal.class));
+				case HOLDERS -> this.witness.holders();
+				case HAS -> this.lease.has(Set.of(json.readValue(body, String[].class)));
+				case "guard" -> this.lease.guard().status() != null;
+				default -> null;
+			};
+			return (answer != null) ? EngineResponse.of(this.self, 200, Map.of(), json.writeValueAsBytes(answer))
+					: EngineResponse.error(this.self, ErrorCode.BUSY.status(), this.self + " cannot answer this yet");
+		}
+		catch (IOException ex) {
+			throw new EngineException(ErrorCode.INTERNAL, this.self,
+					this.self + " cannot store a lease: " + ex.getMessage(), ex);
+		}
+	}
+
+}

@@ -1,0 +1,56 @@
+package com.deblox.dockermod.leases;
+
+import org.springframework.context.annotation.DependsOn;
+import java.lang.management.ManagementFactory;
+
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.peer.PeerStreams;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * The beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(LeaseProperties.class)
+class LeasesConfiguration {
+
+	@Bean
+	Witness witness(MemberProperties members, LeaseProperties properties) {
+		return new Witness(CacheFile.ofState("leases", members), ManagementFactory.getRuntimeMXBean()::getUptime,
+				properties.lease());
+	}
+
+	@Bean
+	PeerWire leaseWire(Nodes nodes, PeerStreams streams) {
+		return new PeerWire(nodes, streams);
+	}
+
+	@Bean
+	Lease lease(NodeName self, PeerWire wire, LeaseProperties properties) {
+		return new Lease(self, new Guard(properties.guardFolder(), Guard::uptime), wire, properties.lease());
+	}
+
+	@Bean
+	Claims leaseClaims(Lease lease, PeerWire wire, NodeName self) {
+		return new Claims(lease, wire, self);
+	}
+
+	@Bean
+	LeaseFilter leaseFilter(NodeName self, Witness witness, Lease lease, PeerWire wire) {
+		LeaseFilter filter = new LeaseFilter(self, witness, lease);
+		wire.answerWith(filter::answer);
+		return filter;
+	}
+
+	@Bean(initMethod = "start")
+	@DependsOn("leaseFilter")
+	Renewer leaseRenewer(Lease lease, Witness witness, LeaseProperties properties) {
+		return new Renewer(lease, witness, properties.lease());
+	}
+
+}

@@ -1,0 +1,14 @@
+package com.deblox.dockermod.leases;
+
+/**
+ * The request of a host for more time. Other versions read the names of the components.
+ *
+ * @param host the name of the host's node
+ * @param address the {@code host:port} at which that node answers other nodes
+ * @param term the id of the host's term
+ * @param isNew whether the witness may accept the term although it does not have it
+ * @param sent the time by the host's clock, which orders the renewals of a term
+ * @param millis the length of the lease
+ */
+record Renewal(String host, String address, String term, boolean isNew, long sent, long millis) {
+}

@@ -1,0 +1,170 @@
+package com.deblox.dockermod.restarts;
+
+import java.util.Objects;
+
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.provisioning.VolumeSupply;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.recreation.Endpoints;
+import com.deblox.dockermod.routing.PlaceClaims;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Creates and starts the next copy of a container on this host. Its record comes last, so
+ * the old copy stays current if a step fails.
+ *
+ * @param local the containers of this host
+ * @param guarded gets the right to run a container
+ * @param witnesses chooses new witnesses
+ * @param images brings images
+ * @param networks creates networks
+ * @param index the containers of all hosts
+ * @param claims tells the nodes the home of a project
+ */
+record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesses, Images images,
+		NetworkSupply networks, ContainerIndex index, PlaceClaims claims) {
+
+	private static final Logger logger = LoggerFactory.getLogger(Adoption.class);
+
+	/**
+	 * Adopts a container. The caller has its lock.
+	 * @param old its current copy
+	 * @param reason the reason, a part of a sentence
+	 * @param isForced whether a person vouches that a lost host is off
+	 * @return the new copy
+	 */
+	Copy adopt(Copy old, String reason, boolean isForced) {
+		check(old);
+		Blueprint blueprint = Blueprint.of(old);
+		ObjectNode spec = blueprint.spec().put("Image", this.images.bring(old, this.local.self()));
+		provide(blueprint);
+		Mark mark = next(old, reason, isForced);
+		mark.write(spec);
+		if (movesProject(old)) {
+			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
+		}
+		if (mark.needsLease()) {
+			this.guarded.confine(spec);
+		}
+		this.guarded.takeOver(old, mark);
+		this.local.vacate(old.lineage());
+		Copy copy = this.local.record(run(old, spec), mark, Copy.State.RUNNING);
+		settleProject(old);
+		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), reason);
+		return copy;
+	}
+
+	/** The slow steps take time, in which the old host can come back. */
+	private void check(Copy old) {
+		Copy current = this.local.copies().current(old.lineage());
+		if (current == null || current.isEnded() || Copy.AGE.compare(current, old) != 0) {
+			throw conflict("Another host has taken " + old.name() + " meanwhile, or somebody has removed it");
+		}
+		Nodes nodes = this.witnesses.nodes();
+		if (!old.host().equals(nodes.self()) && nodes.member(old.host()) != null) {
+			throw conflict(old.node() + " is back, and keeps " + old.name());
+		}
+		for (ContainerEntry other : this.index.byName(old.name())) {
+			if (!other.node().equals(old.host()) && nodes.member(other.node()) != null
+					&& !other.node().equals(nodes.self()) && !this.index.isSuperseded(other.id())) {
+				throw conflict("Another container has the name " + old.name() + " on " + other.node()
+						+ ": remove or rename that one");
+			}
+		}
+	}
+
+	private EngineException conflict(String message) {
+		return new EngineException(ErrorCode.CONFLICT, this.local.self(), message);
+	}
+
+	private Mark next(Copy old, String reason, boolean isForced) {
+		Mark mark = old.mark();
+		String self = this.local.self().value();
+		return new Mark(mark.lineage(), mark.generation() + 1, mark.policy(),
+				(isForced && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(), this.local.engineId(),
+				Blueprint.of(old).spec().path("Labels").path(RequestId.LABEL).asString(""), null,
+				old.node().equals(self) ? null
+						: new Relocation(old.node(), self, this.local.copies().now(), reason, false));
+	}
+
+	/** A network or a volume of the same name can belong to somebody else here. */
+	private void provide(Blueprint blueprint) {
+		Containers containers = this.local.containers();
+		for (JsonNode network : blueprint.networks()) {
+			String name = Containers.nameOf(network);
+			this.networks.ensure(name, this.local.self(), network, RequestContext.ofNode());
+			checkOwner("network", network, containers.execute("GET", DockerPath.of("networks", name), null));
+		}
+		for (JsonNode volume : blueprint.volumes()) {
+			// the daemon leaves an existing volume as it is
+			containers.execute("POST", DockerPath.of("volumes", "create"), volume);
+			JsonNode own = containers.execute("GET", DockerPath.of("volumes", Containers.nameOf(volume)), null);
+			checkOwner("volume", volume, own);
+			if (!VolumeSupply.spec(own).path("DriverOpts").equals(volume.path("DriverOpts"))) {
+				throw conflict(this.local.self() + " has a volume " + Containers.nameOf(volume)
+						+ " with other options: remove that one");
+			}
+		}
+	}
+
+	private void checkOwner(String kind, JsonNode wanted, JsonNode own) {
+		if (!wanted.path("Labels").path(Caller.OWNER).equals(own.path("Labels").path(Caller.OWNER))) {
+			throw conflict(this.local.self() + " has a " + kind + " " + Containers.nameOf(wanted)
+					+ " of another owner: remove that one");
+		}
+	}
+
+	private LocalCopies.Local run(Copy old, ObjectNode spec) {
+		Containers containers = this.local.containers();
+		Endpoints endpoints = Endpoints.takeFrom(spec);
+		String id = containers.create(old.name(), spec);
+		try {
+			endpoints.connectOthers(id, containers);
+			InitialFiles.write(old.files(), id, containers);
+			check(old);
+			containers.start(id);
+			LocalCopies.Local container = Objects.requireNonNull(this.local.find(id));
+			this.guarded.verify(container);
+			return container;
+		}
+		catch (RuntimeException ex) {
+			containers.remove(id, false);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Whether the whole compose project leaves its home. A project that spans hosts keeps
+	 * it, because its containers go to different hosts.
+	 */
+	private boolean movesProject(Copy old) {
+		String project = old.summary().project();
+		return !project.isEmpty() && !old.summary().spansHosts()
+				&& this.index.all()
+					.stream()
+					.filter((entry) -> entry.project().equals(project) && entry.home().equals(old.host()))
+					.allMatch((entry) -> this.local.copies().find(entry.id()) != null);
+	}
+
+	/** Keeps the nodes from taking the old host for the home of a second project. */
+	void settleProject(Copy old) {
+		Copy current = this.local.copies().current(old.lineage());
+		if (current != null && !old.summary().project().isEmpty()) {
+			this.claims.moved(old.summary().project(), current.host(), RequestContext.ofNode());
+		}
+	}
+
+}

@@ -1,0 +1,98 @@
+package com.deblox.dockermod.restarts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.TemporaryName;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.networks.Overlay;
+import com.deblox.dockermod.provisioning.VolumeSupply;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.recreation.CreateSpec;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Everything that another host needs to create a container again, without its old host.
+ * Other versions read the names of the components.
+ *
+ * @param spec the create spec
+ * @param digests the names by which a registry knows the very image
+ * @param platform the platform of the image, or {@code null}
+ * @param networks its networks, as inspected
+ * @param volumes the specs of its volumes, which hosts share
+ */
+record Blueprint(ObjectNode spec, List<String> digests, @Nullable String platform, List<JsonNode> networks,
+		List<JsonNode> volumes) {
+
+	/** These fields of a network change with each container. */
+	private static final List<String> USE = List.of("Containers", "Status", "Peers", "Services");
+
+	/** Describes an inspected container. */
+	static Blueprint of(JsonNode container, Containers containers) {
+		JsonNode image = Objects.requireNonNullElse(
+				containers.executeIfFound("GET", DockerPath.of("images", container.path("Image").asString(""), "json")),
+				MissingNode.getInstance());
+		ObjectNode spec = CreateSpec.of(container, image);
+		spec.withObjectProperty("Labels").remove(Labels.REPLACES);
+		List<JsonNode> networks = container.path("NetworkSettings")
+			.path("Networks")
+			.propertyNames()
+			.stream()
+			.filter((name) -> !ContainerEntry.PREDEFINED_NETWORKS.contains(name))
+			.map((name) -> containers.executeIfFound("GET", DockerPath.of("networks", name)))
+			.filter(Objects::nonNull)
+			.<JsonNode>map((network) -> ((ObjectNode) network).remove(USE))
+			.toList();
+		List<JsonNode> volumes = container.path("Mounts")
+			.valueStream()
+			.filter((mount) -> mount.path("Type").asString("").equals("volume"))
+			.map((mount) -> mount.path("Name").asString(""))
+			.sorted()
+			.<JsonNode>map((name) -> VolumeSupply.spec(containers.execute("GET", DockerPath.of("volumes", name), null)))
+			.toList();
+		String processor = image.path("Architecture").asString("");
+		return new Blueprint(spec, image.path("RepoDigests").valueStream().map(JsonNode::asString).sorted().toList(),
+				processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor, networks, volumes);
+	}
+
+	static Blueprint of(Copy copy) {
+		return Packing.unpack(copy.blueprint(), Blueprint.class);
+	}
+
+	/**
+	 * Sums up the container of this blueprint.
+	 * @param owner its verified owner, or {@code null}
+	 */
+	Copy.Summary summary(JsonNode container, @Nullable String owner) {
+		Map<String, String> labels = new TreeMap<>();
+		for (String name : ContainerEntry.LABELS) {
+			String value = name.equals(Caller.OWNER) ? owner
+					: container.path("Config").path("Labels").path(name).stringValue(null);
+			if (value != null) {
+				labels.put(name, ContainerEntry.indexed(value));
+			}
+		}
+		List<String> bridges = this.networks.stream()
+			.filter((network) -> Overlay.of(network) == null)
+			.map(Containers::nameOf)
+			.toList();
+		return new Copy.Summary(TemporaryName.original(Containers.nameOf(container)),
+				this.spec.path("Image").asString(""), container.path("Image").asString(""), labels, bridges,
+				bridges.size() < this.networks.size());
+	}
+
+	/** Never shows the spec. */
+	@Override
+	public String toString() {
+		return "Blueprint";
+	}
+
+}

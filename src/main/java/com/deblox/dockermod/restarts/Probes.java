@@ -1,0 +1,83 @@
+package com.deblox.dockermod.restarts;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Streaming;
+import com.deblox.dockermod.peer.PeerStreams;
+
+/**
+ * Finds out whether a lost node or its host still answers, and whether this node is the
+ * one that is cut off.
+ *
+ * @param nodes the nodes
+ * @param streams reaches nodes that are no members
+ */
+record Probes(Nodes nodes, PeerStreams streams) {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+	Absence.Answer ask(NodeName node) {
+		InetSocketAddress address = this.nodes.lastStreamAddress(node);
+		if (address == null) {
+			return Absence.Answer.NONE;
+		}
+		try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+			socket.connect(address, (int) TIMEOUT.toMillis());
+		}
+		catch (IOException ex) {
+			// a missing route or host has another exception
+			return (ex instanceof ConnectException) ? Absence.Answer.HOST : Absence.Answer.NONE;
+		}
+		EngineRequest request = RestartFilter.request(RestartFilter.WAITS, Map.of(), TIMEOUT)
+			.withStreaming(Streaming.ANSWER);
+		try {
+			this.streams.executeAt(node, address, request, TIMEOUT, TIMEOUT).close();
+			return Absence.Answer.NODE;
+		}
+		catch (IOException | EngineException ex) {
+			return Absence.Answer.HOST;
+		}
+	}
+
+	Absence.Loss loss(NodeName name) {
+		Node node = this.nodes.find(name);
+		if (node == null) {
+			return this.nodes.isForgotten(name) ? Absence.Loss.UNREGISTERED : Absence.Loss.PLANNED;
+		}
+		return node.leaving() ? Absence.Loss.PLANNED : Absence.Loss.SUDDEN;
+	}
+
+	/** Nodes that were stopped are no other side. */
+	boolean isMinority() {
+		List<Node> all = this.nodes.all();
+		return all.stream().filter((node) -> !node.isLost()).count() < all.stream()
+			.filter((node) -> node.isLost() && !node.leaving())
+			.count();
+	}
+
+	/** No client could reach a copy on a host without a link. */
+	boolean hasLink() {
+		try {
+			NetworkInterface link = NetworkInterface.getByInetAddress(this.nodes.ownStreamAddress().getAddress());
+			return link != null && link.isUp();
+		}
+		catch (SocketException ex) {
+			return true;
+		}
+	}
+
+}

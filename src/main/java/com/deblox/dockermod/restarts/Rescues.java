@@ -1,0 +1,101 @@
+package com.deblox.dockermod.restarts;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import com.deblox.dockermod.cluster.Members;
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.leases.Claims;
+import com.deblox.dockermod.shutdown.ShutdownParticipant;
+import com.hazelcast.core.HazelcastInstance;
+
+/**
+ * Runs a {@link Rescue} for each lost node whose containers should run, while this node
+ * is the first member. If two nodes do so for a moment, the newer copy stays.
+ */
+final class Rescues implements ShutdownParticipant, AutoCloseable {
+
+	private final HazelcastInstance hazelcast;
+
+	private final Dispatch dispatch;
+
+	private final Probes probes;
+
+	private final Claims claims;
+
+	private final ContainerIndex index;
+
+	private final Map<NodeName, Rescue> rescues = new ConcurrentHashMap<>();
+
+	private final Chore chore = new Chore("rescues", Duration.ofSeconds(1), this::run);
+
+	private boolean isStopping;
+
+	Rescues(HazelcastInstance hazelcast, Dispatch dispatch, Probes probes, Claims claims, ContainerIndex index) {
+		this.hazelcast = hazelcast;
+		this.dispatch = dispatch;
+		this.probes = probes;
+		this.claims = claims;
+		this.index = index;
+	}
+
+	void start() {
+		Copies copies = this.dispatch.copies();
+		copies.addListener((key, before, now) -> this.chore.wake());
+		this.probes.nodes().addListener(() -> {
+			if (!copies.all().isEmpty()) {
+				this.chore.wake();
+			}
+		});
+		this.chore.start();
+	}
+
+	private synchronized boolean run() {
+		Copies copies = this.dispatch.copies();
+		Nodes nodes = this.probes.nodes();
+		Set<NodeName> lost = new HashSet<>();
+		if (!this.isStopping && Members.of(this.hazelcast).isFirst()) {
+			for (Copy copy : copies.all()) {
+				if (copy.isEnded() || copy.host().equals(nodes.self()) || nodes.member(copy.host()) != null) {
+					continue;
+				}
+				if (!copies.isCurrent(copy)) {
+					this.index.remove(copy.id());
+				}
+				else if (copy.runs()) {
+					lost.add(copy.host());
+				}
+			}
+		}
+		this.rescues.forEach((node, rescue) -> {
+			if (!lost.contains(node) && this.rescues.remove(node, rescue)) {
+				rescue.close();
+			}
+		});
+		lost.forEach((node) -> this.rescues.computeIfAbsent(node,
+				(name) -> new Rescue(name, this.dispatch, this.probes, this.claims, this::hearsOtherSide).start()));
+		return true;
+	}
+
+	private boolean hearsOtherSide() {
+		return this.rescues.values().stream().anyMatch(Rescue::isHeard);
+	}
+
+	@Override
+	public synchronized void refuseRequests() {
+		this.isStopping = true;
+		this.rescues.values().forEach(Rescue::close);
+	}
+
+	@Override
+	public void close() {
+		refuseRequests();
+		this.chore.close();
+	}
+
+}

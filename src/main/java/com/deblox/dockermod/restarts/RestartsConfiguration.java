@@ -1,0 +1,118 @@
+package com.deblox.dockermod.restarts;
+
+import java.time.Clock;
+import java.util.concurrent.atomic.AtomicReference;
+
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.docker.DaemonSubscription;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.leases.Claims;
+import com.deblox.dockermod.leases.Lease;
+import com.deblox.dockermod.leases.LeaseProperties;
+import com.deblox.dockermod.peer.Engines;
+import com.deblox.dockermod.peer.PeerStreams;
+import com.deblox.dockermod.placement.Placement;
+import com.deblox.dockermod.placement.PlacementProperties;
+import com.deblox.dockermod.provisioning.ImageSupply;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.replication.DurableMaps;
+import com.deblox.dockermod.rights.ContainerOwners;
+import com.deblox.dockermod.routing.FanOut;
+import com.deblox.dockermod.routing.PlaceClaims;
+import com.deblox.dockermod.security.RoleRights;
+import com.hazelcast.core.HazelcastInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The beans of this package.
+ */
+@Configuration(proxyBeanMethods = false)
+class RestartsConfiguration {
+
+	@Bean
+	Copies copies(DurableMaps maps, NodeName self, Clock clock, ContainerIndex index) {
+		Copies copies = new Copies(maps.open("restarts", Copy.class), self, clock);
+		index.setSuperseded(copies::isSuperseded);
+		return copies;
+	}
+
+	@Bean
+	RestartFilter restartFilter(Copies copies, ObjectProvider<RestartFilter.Services> services) {
+		return new RestartFilter(copies, SingletonSupplier.of(services::getObject));
+	}
+
+	@Bean
+	LocalCopies localCopies(NodeName self, @Qualifier("hostEngine") Engine engine, ContainerOwners owners,
+			Copies copies) {
+		return new LocalCopies(self, new Containers(engine, new RequestContext(LocalCopies.KEEPER, RequestId.random())),
+				new AtomicReference<>(""), owners, copies);
+	}
+
+	@Bean
+	LineageLocks lineageLocks() {
+		return new LineageLocks();
+	}
+
+	@Bean
+	GuardedCopies guardedCopies(Lease lease, Claims claims, LocalCopies local, LineageLocks locks) {
+		return new GuardedCopies(lease, claims, local, locks);
+	}
+
+	@Bean
+	Dispatch restartDispatch(Copies copies, Placement placement, ImageSupply.Sources images, Engines engines) {
+		return new Dispatch(copies, new Targets(placement), new Images(images), engines, new Waits());
+	}
+
+	@Bean
+	Adoption adoption(LocalCopies local, GuardedCopies guarded, LeaseProperties properties, ImageSupply.Sources images,
+			NetworkSupply networks, ContainerIndex index, PlaceClaims claims) {
+		return new Adoption(local, guarded, new WitnessChoice(properties.witnesses(), images.nodes(), local.copies()),
+				new Images(images), networks, index, claims);
+	}
+
+	/** Its start can wait for the daemon, and the lease must go on meanwhile. */
+	@Bean(initMethod = "start")
+	@DependsOn("leaseRenewer")
+	KeeperTrigger keeperTrigger(Adoption adoption, LineageLocks locks, Dispatch dispatch, DaemonSubscription events) {
+		Keeper keeper = new Keeper(adoption.local(), adoption.guarded(), adoption, dispatch.waits());
+		KeeperTrigger trigger = new KeeperTrigger(keeper, adoption.local(), adoption.guarded(), locks,
+				dispatch.waits());
+		events.addListener(trigger);
+		return trigger;
+	}
+
+	@Bean
+	RestartFilter.Services restartServices(Adoption adoption, KeeperTrigger trigger, LineageLocks locks,
+			Dispatch dispatch, PlacementProperties placement) {
+		Admission admission = new Admission(adoption.local(), adoption.guarded(), adoption.witnesses(), placement);
+		return new RestartFilter.Services(adoption.local(), admission, adoption.guarded(), adoption, trigger, locks,
+				dispatch.waits());
+	}
+
+	@Bean(initMethod = "start")
+	SpareImages spareImages(Dispatch dispatch, Nodes nodes) {
+		return new SpareImages(dispatch.copies(), nodes, dispatch.images(), dispatch.targets());
+	}
+
+	@Bean(initMethod = "start")
+	Rescues rescues(HazelcastInstance hazelcast, Dispatch dispatch, Nodes nodes, PeerStreams streams, Claims claims,
+			ContainerIndex index) {
+		return new Rescues(hazelcast, dispatch, new Probes(nodes, streams), claims, index);
+	}
+
+	@Bean
+	Restarts restarts(Dispatch dispatch, Nodes nodes, FanOut fanOut, RoleRights rights) {
+		return new ClusterRestarts(dispatch, nodes, fanOut, rights);
+	}
+
+}
