@@ -2,7 +2,7 @@
  * Restarts the containers of a lost host on other hosts, if they ask for it.
  */
 @ApplicationModule(allowedDependencies = { "leases", "recreation", "provisioning", "placement", "routing", "index",
-		"peer", "rights", "networks", "replication", "cluster", "discovery", "security", "docker", "shutdown",
+		"peer", "rights", "networks", "replication", "cluster", "security", "docker", "shutdown",
 		"engine" })
 @NullMarked
 package com.deblox.dockermod.restarts;
