@@ -73,7 +73,7 @@ debian_on() {
   echo force-unsafe-io >"$folder/root/etc/dpkg/dpkg.cfg.d/lab"
   [[ ! -e $PACKAGE_CACHE ]] || cp -a "$PACKAGE_CACHE" "$folder/root/var/cache/dockermod"
   spawn "$host" "$folder" init "$CLONE/script/lab/debian-boot.sh" "$folder/root" "$LAB-$host"
-  await 60 debian_is_up "$host" || die_with_log "$folder/init.log" "$host does not come up."
+  await 180 debian_is_up "$host" || die_with_log "$folder/init.log" "$host does not come up."
   on_debian "$host" docker load --quiet <"$IMAGES" >/dev/null || die "The engine of $host cannot load the images."
   progress "$host: Debian and its engine are up" >&2
 }

@@ -123,6 +123,19 @@ class PackageLabTests {
 
 	@Test
 	@Order(7)
+	void guardWhenEnabledIsClosedAndNodeMayWriteItsLease() {
+		assertThat(this.host.tried("systemctl is-enabled dockermod-guard; systemctl is-active dockermod-guard"))
+			.startsWith("disabled\ninactive");
+		this.host.run("systemctl enable --now dockermod-guard");
+		String asNode = "nsenter --mount --target " + this.host.pid() + " setpriv --reuid dockermod ";
+		assertThat(this.host.run(asNode + "cat /run/dockermod-guard/status"))
+			.endsWith(" /dockermod.slice/dockermod-guarded.slice")
+			.contains(" closed - ");
+		this.host.run(asNode + "touch /run/dockermod-guard/node/trial");
+	}
+
+	@Test
+	@Order(8)
 	void purgeLeavesOnlyPowerlessUser() {
 		this.host.run("install -o root -g dockermod -m 640 /dev/null /etc/dockermod/secret");
 		this.host.run("cp /etc/dockermod/secret /etc/dockermod/token");
@@ -131,7 +144,8 @@ class PackageLabTests {
 		left.removeAll(this.before);
 		assertThat(left).filteredOn((file) -> !isOfDpkg(file)).isEmpty();
 		assertThat(this.host.tried("dpkg -s dockermod")).contains("is not installed");
-		assertThat(this.host.tried("pgrep java")).isEqualTo("status 1");
+		assertThat(this.host.run("ls /sys/fs/cgroup")).doesNotContain("dockermod");
+		assertThat(this.host.tried("pgrep -x 'java|guard'")).isEqualTo("status 1");
 		assertThat(this.host.run("id -Gn dockermod")).isEqualTo("dockermod");
 	}
 
