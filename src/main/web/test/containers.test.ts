@@ -105,3 +105,12 @@ test('a slow list does not replace what is newer', async () => {
   await loaded;
   expect([...containers.all()].map(({ name, state }) => `${name} ${state}`)).toEqual(['web exited']);
 });
+
+test('a row gets its move when the record arrives after the container', async () => {
+  const containers = await open([container('web')]);
+  const reschedule = { policy: 'on-node-failure' as const, moved: { from: 'node2', to: 'node1', time: '', reason: 'node2 was lost', planned: false } };
+  cluster.rows = [{ ...container('web'), reschedule }];
+  tell('container-rescheduled', 'web');
+  await vi.advanceTimersByTimeAsync(1_500);
+  expect(containers.get('web')?.reschedule).toEqual(reschedule);
+});

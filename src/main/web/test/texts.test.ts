@@ -3,6 +3,7 @@ import type { Container } from '../src/api/types';
 import { type Inspected, needsReason, reasonOf } from '../src/container/inspect';
 import { readJson } from '../src/logs/json';
 import { age, bytes, count, percent, tally } from '../src/shared/format';
+import { lastMoveOf, promiseOf } from '../src/shared/reschedule';
 import { describe as describeState } from '../src/shared/state';
 
 test('numbers are short', () => {
@@ -10,6 +11,14 @@ test('numbers are short', () => {
   expect([percent(0), percent(3.14), percent(97.6)]).toEqual(['0 %', '3.1 %', '98 %']);
   expect([age(0, 5_000), age(0, 200_000), age(0, 9e8)]).toEqual(['now', '3 min', '10 d']);
   expect([count(1, 'container'), count(5000, 'container')]).toEqual(['1 container', '5,000 containers']);
+});
+
+test('a container tells its promise and its last move', () => {
+  const moved = { from: 'node2', to: 'node1', time: '1970-01-01T00:00:00Z', reason: 'node2 was lost', planned: false };
+  expect(promiseOf({ policy: 'on-node-failure' })).toContain('never twice');
+  expect(promiseOf({ policy: 'on-node-failure-or-split' })).toContain('rather twice');
+  expect(lastMoveOf({ policy: 'on-node-failure' }, 0)).toBe('');
+  expect(lastMoveOf({ policy: 'on-node-failure', moved }, 200_000)).toBe('moved from node2 3 min ago: node2 was lost');
 });
 
 test('the same failure is told once', () => {

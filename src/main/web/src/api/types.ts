@@ -14,6 +14,13 @@ export interface Container {
   health?: 'starting' | 'healthy' | 'unhealthy';
   exitCode?: number;
   owner?: string;
+  reschedule?: Reschedule;
+}
+
+/** The promise of a container that restarts on another host, and its last change of host. */
+export interface Reschedule {
+  policy: 'on-node-failure' | 'on-node-failure-or-split';
+  moved?: { from: string; to: string; time: string; reason: string; planned: boolean };
 }
 
 /** A node in the list: the number of its matching containers, and the age of its data. */
@@ -90,5 +97,7 @@ export interface ClusterEvent {
   labels?: Record<string, string>;
   exitCode?: number;
   health?: Container['health'];
+  from?: string;
+  reason?: string;
   missed?: boolean;
 }

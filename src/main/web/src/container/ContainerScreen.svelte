@@ -8,6 +8,7 @@
   import { editorOf } from '../list/links';
   import { clock } from '../shared/clock.svelte';
   import { ago, exact } from '../shared/format';
+  import { lastMoveOf, promiseOf } from '../shared/reschedule';
   import { route } from '../shared/route.svelte';
   import State from '../shared/State.svelte';
   import Changes from './Changes.svelte';
@@ -103,6 +104,8 @@
       {#if inspected}<PortLinks {inspected} node={container.dockerInstance} />{/if}
       <span title={exact(container.created * 1000)}>created {ago(container.created * 1000, clock.now)}</span>
       {#if container.owner}<span>belongs to {container.owner}</span>{/if}
+      {#if container.reschedule}<span title="reschedule:{container.reschedule.policy}">{promiseOf(container.reschedule)}</span>{/if}
+      {#if container.reschedule?.moved}<span title={exact(container.reschedule.moved.time)}>{lastMoveOf(container.reschedule, clock.now)}</span>{/if}
     </p>
     {#if !isBusy}<Reason {container} {inspected} />{/if}
     {#if error}<p class="bad" role="alert">{error}</p>{/if}

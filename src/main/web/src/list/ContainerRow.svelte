@@ -6,6 +6,7 @@
   import { stats } from '../data/stats.svelte';
   import { clock } from '../shared/clock.svelte';
   import { age, bytes, exact, percent } from '../shared/format';
+  import { lastMoveOf, promiseOf } from '../shared/reschedule';
   import State from '../shared/State.svelte';
   import { actions } from './actions.svelte';
   import ContainerMenu from './ContainerMenu.svelte';
@@ -36,6 +37,8 @@
   });
   const main = $derived(actions.isPossible('start', container) ? 'start' : 'restart');
   const screen = $derived(screenOf(container));
+  const reschedule = $derived(container.reschedule);
+  const promise = $derived(reschedule && [promiseOf(reschedule), lastMoveOf(reschedule, clock.now)].filter(Boolean).join('; '));
 </script>
 
 <div role="gridcell" class="check">
@@ -49,7 +52,9 @@
   />
 </div>
 <div role="gridcell" class="name cut"><a href={screen} tabindex="-1" title={container.name}>{container.name || container.containerId.slice(0, 12)}</a></div>
-<div role="gridcell" class="node cut">{container.dockerInstance}</div>
+<div role="gridcell" class="node cut" title={promise}>
+  {container.dockerInstance}{#if reschedule}<span class="promise" role="img" aria-label={promise}>{reschedule.moved ? `← ${reschedule.moved.from}` : '⇢'}</span>{/if}
+</div>
 <div role="gridcell" class="image cut" title={container.image}>{container.image}</div>
 <div role="gridcell" class="state">
   {#if isBusy}<span class="soft">working …</span>{:else}<State {container} />{/if}
@@ -106,6 +111,12 @@
   .image,
   .age {
     color: var(--soft);
+  }
+
+  .promise {
+    margin-left: 0.4em;
+    font-size: 0.85em;
+    color: var(--accent);
   }
 
   .number,

@@ -81,6 +81,7 @@
           <td>{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
           <td class="soft">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}
+            {event.from ? `from ${event.from}: ${event.reason}` : ''}
           </td>
         </tr>
       {/each}

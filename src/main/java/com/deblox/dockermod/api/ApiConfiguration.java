@@ -14,8 +14,10 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
+import com.deblox.dockermod.moves.Rebalancing;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.problems.Problems;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
@@ -49,9 +51,9 @@ class ApiConfiguration {
 	}
 
 	@Bean
-	ContainersController containersController(Cluster cluster, ContainerIndex index, RoleRights rights,
-			OperationDeadlines deadlines, Clock clock, HttpServletRequest request) {
-		return new ContainersController(cluster, index, rights, deadlines, clock, request);
+	ContainersController containersController(Cluster cluster, ContainerIndex index, Restarts restarts,
+			RoleRights rights, OperationDeadlines deadlines, Clock clock, HttpServletRequest request) {
+		return new ContainersController(cluster, index, restarts, rights, deadlines, clock, request);
 	}
 
 	@Bean
@@ -69,6 +71,11 @@ class ApiConfiguration {
 	@Bean
 	MovesController movesController(Moves moves) {
 		return new MovesController(moves);
+	}
+
+	@Bean
+	RestartsController restartsController(Restarts restarts, Rebalancing rebalancing, ContainerIndex index) {
+		return new RestartsController(restarts, rebalancing, index);
 	}
 
 	@Bean

@@ -13,6 +13,8 @@ import java.util.function.Predicate;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.restarts.RestartStatus;
+import com.deblox.dockermod.restarts.Restarts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -89,11 +91,13 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 	 * @param limit the limit in the request
 	 * @param nodes the nodes that the page covers
 	 * @param now the current time
+	 * @param restarts knows the containers that restart on another host
 	 */
-	ObjectNode toJson(int offset, int limit, Collection<Node> nodes, Instant now) {
+	ObjectNode toJson(int offset, int limit, Collection<Node> nodes, Instant now, Restarts restarts) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		ArrayNode containers = body.putArray("containers");
-		this.containers.forEach((container) -> describe(container, containers.addObject()));
+		this.containers
+			.forEach((container) -> describe(container, restarts.find(container.id()), containers.addObject()));
 		body.put("total", this.total).put("offset", offset).put("limit", limit);
 		body.put("complete", nodes.stream().allMatch(Node::isTracked));
 		ArrayNode list = body.putArray("nodes");
@@ -101,7 +105,7 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 		return body;
 	}
 
-	private static void describe(ContainerEntry container, ObjectNode out) {
+	private static void describe(ContainerEntry container, @Nullable RestartStatus restart, ObjectNode out) {
 		out.put("containerId", container.id());
 		out.put("dockerInstance", container.node().value());
 		out.put("name", container.names().isEmpty() ? "" : container.names().getFirst());
@@ -120,9 +124,12 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 		ObjectNode labels = out.putObject("labels");
 		container.labels().forEach(labels::put);
 		out.put("created", container.created());
+		if (restart != null) {
+			out.set("reschedule", RestartsController.summarize(restart));
+		}
 	}
 
-	private static void putIfKnown(ObjectNode out, String field, @Nullable String text) {
+	static void putIfKnown(ObjectNode out, String field, @Nullable String text) {
 		if (text != null) {
 			out.put(field, text);
 		}

@@ -24,6 +24,7 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
@@ -57,6 +58,8 @@ class ContainersController {
 
 	private final ContainerIndex index;
 
+	private final Restarts restarts;
+
 	private final RoleRights rights;
 
 	private final OperationDeadlines deadlines;
@@ -68,10 +71,11 @@ class ContainersController {
 
 	private final Semaphore permits = new Semaphore(MAX_CONCURRENT, true);
 
-	ContainersController(Cluster cluster, ContainerIndex index, RoleRights rights, OperationDeadlines deadlines,
-			Clock clock, HttpServletRequest request) {
+	ContainersController(Cluster cluster, ContainerIndex index, Restarts restarts, RoleRights rights,
+			OperationDeadlines deadlines, Clock clock, HttpServletRequest request) {
 		this.cluster = cluster;
 		this.index = index;
+		this.restarts = restarts;
 		this.rights = rights;
 		this.deadlines = deadlines;
 		this.clock = clock;
@@ -97,7 +101,7 @@ class ContainersController {
 		Collection<ContainerEntry> containers = (selected.id() != null) ? byIds(new LinkedHashSet<>(selected.id()))
 				: this.index.all();
 		ContainerPage page = find(containers, nodes, query, context.caller(), sort, offset, limit);
-		return page.toJson(offset, limit, nodes.values(), this.clock.instant());
+		return page.toJson(offset, limit, nodes.values(), this.clock.instant(), this.restarts);
 	}
 
 	private Collection<ContainerEntry> byIds(Set<String> ids) {

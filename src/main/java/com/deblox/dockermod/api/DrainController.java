@@ -1,9 +1,7 @@
 package com.deblox.dockermod.api;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.cluster.Node;
@@ -127,14 +125,8 @@ class DrainController {
 
 	private void moveAll(NodeName node, HttpServletRequest request, HttpServletResponse response) {
 		RequestContext context = ObservedRequests.context(request);
-		Set<String> begun = new HashSet<>();
 		try {
-			this.evacuation.run(node, context, (line) -> {
-				if (line.has("id") && begun.add(line.path("id").asString(""))) {
-					MovesController.about(request, line.path("kind").asString(""), line.path("name").asString(""));
-				}
-				Drain.write(line, response);
-			});
+			this.evacuation.run(node, context, MovesController.lines(request, response));
 		}
 		catch (IOException ex) {
 			logger.info(

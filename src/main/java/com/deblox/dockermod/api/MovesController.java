@@ -1,6 +1,8 @@
 package com.deblox.dockermod.api;
 
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -8,6 +10,7 @@ import com.deblox.dockermod.actions.JsonBodies;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.MoveOrder;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.observability.Subject;
@@ -122,8 +125,19 @@ class MovesController {
 		return order;
 	}
 
+	/** Sends the lines of a series of moves, and names each subject in the audit. */
+	static Evacuation.Lines lines(HttpServletRequest request, HttpServletResponse response) {
+		Set<String> begun = new HashSet<>();
+		return (line) -> {
+			if (line.has("id") && begun.add(line.path("id").asString(""))) {
+				about(request, line.path("kind").asString(""), line.path("name").asString(""));
+			}
+			Drain.write(line, response);
+		};
+	}
+
 	/** An order can leave open whether its name is that of a project or a container. */
-	static void about(HttpServletRequest request, String kind, String name) {
+	private static void about(HttpServletRequest request, String kind, String name) {
 		ObservedRequests.about(request, (subjects) -> {
 			switch (kind) {
 				case "project" -> subjects.add(Subject.Kind.PROJECT, name);

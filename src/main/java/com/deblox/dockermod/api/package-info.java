@@ -3,9 +3,9 @@
  * templates, tokens, files, draining a node, moves and backups, and the preview of a
  * placement.
  */
-@ApplicationModule(allowedDependencies = { "audit", "compose", "actions", "moves", "updates", "doctor", "events",
-		"streams", "routing", "templates", "tokens", "limits", "problems", "index", "cluster", "web", "observability",
-		"security", "engine" })
+@ApplicationModule(allowedDependencies = { "audit", "compose", "actions", "moves", "restarts", "updates", "doctor",
+		"events", "streams", "routing", "templates", "tokens", "limits", "problems", "index", "cluster", "web",
+		"observability", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.api;
 

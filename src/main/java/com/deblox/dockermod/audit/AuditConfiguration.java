@@ -10,9 +10,12 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.observability.AuditProperties;
 import com.deblox.dockermod.observability.AuditSink;
+import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.observability.SubjectIndex;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -60,6 +63,13 @@ class AuditConfiguration {
 	@Bean
 	ClusterAudit clusterAudit(Cluster cluster, RoleRights rights) {
 		return new ClusterAudit(cluster, rights);
+	}
+
+	@Bean
+	Arrivals auditedArrivals(Restarts restarts, NodeName self, Observations observations, MeterRegistry registry) {
+		Arrivals arrivals = new Arrivals(self, observations, registry);
+		restarts.onArrival(arrivals);
+		return arrivals;
 	}
 
 }

@@ -1,8 +1,8 @@
 /**
  * The audit records of this node in its files, and the search in those of all nodes.
  */
-@ApplicationModule(allowedDependencies = { "routing", "index", "cluster", "discovery", "observability", "web",
-		"security", "engine" })
+@ApplicationModule(allowedDependencies = { "restarts", "routing", "index", "cluster", "discovery", "observability",
+		"web", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.audit;
 

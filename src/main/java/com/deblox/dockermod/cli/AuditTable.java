@@ -68,6 +68,10 @@ final class AuditTable {
 		if (text(record, "surface").equals("http")) {
 			return "request";
 		}
+		if (action.equals("reschedule-container")) {
+			// the text also has the old node and the reason
+			return text(record, "what");
+		}
 		if (SPECIAL.containsKey(action)) {
 			action = SPECIAL.get(action);
 		}

@@ -85,6 +85,8 @@ public final class DockerModCommand implements Runnable {
 			.addSubcommand(new MoveCommand())
 			.addSubcommand(new BackupCommand())
 			.addSubcommand(new RestoreCommand())
+			.addSubcommand(new RestartsCommand())
+			.addSubcommand(new RebalanceCommand())
 			.addSubcommand(new DrainCommand());
 		NodeStateCommand.addTo(line);
 		line.addSubcommand(new DoctorCommand())

@@ -1,27 +1,15 @@
 package com.deblox.dockermod.cli;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
-import com.deblox.dockermod.engine.EngineResponse;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-
-import static com.deblox.dockermod.cli.Json.text;
 
 /**
  * {@code dockermod drain}.
@@ -57,12 +45,6 @@ final class DrainCommand implements Callable<Integer> {
 	@Option(names = "--json", description = "With --stop or --move: print the progress as lines of JSON")
 	private boolean json;
 
-	/** The progress of each move, by its id. */
-	private final Map<String, MoveProgress> moves = new HashMap<>();
-
-	/** The last line of the response, which has the result. */
-	private @Nullable JsonNode last;
-
 	@Override
 	public Integer call() {
 		DockerPath path = DockerPath.of("cluster", "nodes", this.node, "drain");
@@ -75,21 +57,10 @@ final class DrainCommand implements Callable<Integer> {
 		path = path.with(this.move ? "move" : "stop", true).with("timeout", this.timeout);
 		Duration silence = this.move ? MoveCommand.PLANNING_TIME : TIMEOUT;
 		if (this.move && !this.json) {
-			this.parent.err().printNow("Ctrl-C leaves the current move running, and no further move begins.");
+			this.parent.err().printNow(MoveSeries.ON_INTERRUPT);
 		}
-		try (EngineResponse response = this.parent.node().open("POST", path, Map.of(), Deadline.in(silence));
-				InputStream body = this.parent.node().withIdleTimeout(response, silence)) {
-			BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
-			for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-				if (!line.isBlank()) {
-					printProgress(line);
-				}
-			}
-		}
-		catch (IOException ex) {
-			this.last = null;
-		}
-		return printResult(this.last);
+		MoveSeries moves = new MoveSeries(this.parent);
+		return printResult(moves.read(path, silence, this.json, this.move ? moves::show : this::printStop));
 	}
 
 	private void checkUsage() {
@@ -102,47 +73,14 @@ final class DrainCommand implements Callable<Integer> {
 		}
 	}
 
-	private void printProgress(String line) {
-		if (this.json) {
-			this.parent.out().printNow(line);
-		}
-		try {
-			JsonNode step = Json.read(line);
-			this.last = step;
-			if (!this.json && step.has("state")) {
-				printMove(step);
-			}
-			String status = step.path("status").asString("");
-			if (!this.json && (status.equals("stopped") || status.equals("failed"))) {
-				this.parent.out()
-					.printNow("[" + step.path("done").asInt() + "/" + step.path("total").asInt() + "] "
-							+ step.path("name").asString("") + " ("
-							+ TextFormat.shortId(step.path("containerId").asString("")) + ") " + status
-							+ (status.equals("failed") ? ": " + step.path("error").asString("") : ""));
-			}
-		}
-		catch (JacksonException ex) {
-			// the response broke off inside a line
-			this.last = null;
-		}
-	}
-
-	private void printMove(JsonNode status) {
-		if (text(status, "state").equals("refused")) {
+	private void printStop(JsonNode step) {
+		String status = step.path("status").asString("");
+		if (status.equals("stopped") || status.equals("failed")) {
 			this.parent.out()
-				.printNow("The " + text(status, "kind") + " " + text(status, "name") + " stays on " + this.node + ": "
-						+ text(status, "error"));
-			return;
-		}
-		MoveProgress progress = this.moves.get(text(status, "id"));
-		if (progress == null) {
-			progress = new MoveProgress(this.parent, false);
-			this.moves.put(text(status, "id"), progress);
-			this.parent.out().printNow(MovePreview.heading(status, "moves") + ".");
-		}
-		progress.show(status);
-		if (text(status, "state").equals("undone")) {
-			this.parent.out().printNow(MoveProgress.whyUndone(status));
+				.printNow("[" + step.path("done").asInt() + "/" + step.path("total").asInt() + "] "
+						+ step.path("name").asString("") + " ("
+						+ TextFormat.shortId(step.path("containerId").asString("")) + ") " + status
+						+ (status.equals("failed") ? ": " + step.path("error").asString("") : ""));
 		}
 	}
 

@@ -146,6 +146,8 @@ final class EventsCommand implements Callable<Integer> {
 		append(line, "  exit code ", event.path("exitCode").asString(""));
 		append(line, "  is ", event.path("health").asString(""));
 		append(line, "  was ", event.path("oldName").asString(""));
+		append(line, "  from ", event.path("from").asString(""));
+		append(line, ": ", event.path("reason").asString(""));
 		this.parent.out().printNow(line.toString().stripTrailing());
 	}
 

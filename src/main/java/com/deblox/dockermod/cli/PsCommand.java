@@ -102,14 +102,17 @@ final class PsCommand implements Callable<Integer> {
 	}
 
 	private void print(JsonNode containers) {
-		Table table = new Table("CONTAINER ID", "NAME", "NODE", "IMAGE", "STATE", "CREATED");
+		boolean hasMoves = containers.valueStream().anyMatch((container) -> container.path("reschedule").has("moved"));
+		// a table drops an empty last column
+		Table table = new Table("CONTAINER ID", "NAME", "NODE", "IMAGE", "STATE", "CREATED", hasMoves ? "MOVED" : "");
 		Instant now = this.parent.environment().clock().instant();
 		for (JsonNode container : containers) {
 			Instant created = TextFormat.instant(container.path("created"));
 			table.row(TextFormat.shortId(container.path("containerId").asString("")),
 					container.path("name").asString(""), container.path("dockerInstance").asString(""),
 					container.path("image").asString(""), state(container),
-					(created != null) ? TextFormat.duration(Duration.between(created, now)) + " ago" : "-");
+					(created != null) ? TextFormat.duration(Duration.between(created, now)) + " ago" : "-",
+					hasMoves ? RestartsCommand.moved(container.path("reschedule").path("moved"), now) : "");
 		}
 		table.print(this.parent.out());
 	}

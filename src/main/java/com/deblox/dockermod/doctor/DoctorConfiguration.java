@@ -12,11 +12,13 @@ import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.docker.DockerUsers;
 import com.deblox.dockermod.engine.ProgramVersion;
+import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.images.ImageIndex;
 import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.linux.ControlGroups;
 import com.deblox.dockermod.oidc.ProviderCheck;
 import com.deblox.dockermod.overlay.OverlayCheck;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.security.LocalCallers;
 import com.deblox.dockermod.security.TlsPort;
 import com.deblox.dockermod.templates.Templates;
@@ -66,10 +68,11 @@ class DoctorConfiguration {
 
 	@Bean
 	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, HasUsers hasUsers, ClusterUsage usage, UserBuilds builds,
-			HazelcastInstance hazelcast, Clock clock) {
-		List<Supplier<List<Finding>>> ofUsers = List.of(new LimitsCheck(hasUsers, usage, hazelcast),
-				new BuildersCheck(hasUsers, builds));
-		return new ClusterCheck(nodes, images, () -> ofUsers.stream().flatMap((check) -> check.get().stream()).toList(),
+			Restarts restarts, HazelcastInstance hazelcast, Clock clock) {
+		List<Supplier<List<Finding>>> others = List.of(new LimitsCheck(hasUsers, usage, hazelcast),
+				new BuildersCheck(hasUsers, builds),
+				new RestartsCheck(() -> restarts.list(RequestContext.ofNode()), nodes::find));
+		return new ClusterCheck(nodes, images, () -> others.stream().flatMap((check) -> check.get().stream()).toList(),
 				hazelcast, clock);
 	}
 

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.restarts.Relocation;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,6 +48,11 @@ public record ClusterEvent(String id, NodeName node, EventData data, boolean mis
 		}
 		put(fields, "exitCode", this.data.exitCode());
 		put(fields, "health", this.data.health());
+		Relocation relocation = this.data.relocation();
+		if (relocation != null) {
+			fields.put("from", relocation.from());
+			fields.put("reason", relocation.reason());
+		}
 		put(fields, "missed", this.missed ? true : null);
 		return JSON.writeValueAsString(fields);
 	}

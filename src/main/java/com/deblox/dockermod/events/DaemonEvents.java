@@ -104,7 +104,7 @@ final class DaemonEvents implements EventListener, DaemonListener {
 		}
 	}
 
-	private static Map<String, String> labels(Map<String, String> attributes) {
+	static Map<String, String> labels(Map<String, String> attributes) {
 		Map<String, String> labels = new LinkedHashMap<>();
 		int room = MAX_LABELS;
 		for (Map.Entry<String, String> label : attributes.entrySet()) {

@@ -5,6 +5,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.restarts.Relocation;
+import com.deblox.dockermod.restarts.RestartStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +24,25 @@ import org.jspecify.annotations.Nullable;
  * @param oldName the former name of a renamed container
  * @param owner the verified owner of the container, or {@code null} if it belongs to the
  * administrators
+ * @param relocation the way of a rescheduled container
  */
 public record EventData(EventKind kind, Instant time, @Nullable String containerId, @Nullable String name,
 		@Nullable String image, Map<String, String> labels, @Nullable Integer exitCode, @Nullable String health,
-		@Nullable String oldName, @Nullable String owner) {
+		@Nullable String oldName, @Nullable String owner, @Nullable Relocation relocation) {
+
+	/** Creates an event without a relocation. */
+	public EventData(EventKind kind, Instant time, @Nullable String containerId, @Nullable String name,
+			@Nullable String image, Map<String, String> labels, @Nullable Integer exitCode, @Nullable String health,
+			@Nullable String oldName, @Nullable String owner) {
+		this(kind, time, containerId, name, image, labels, exitCode, health, oldName, owner, null);
+	}
+
+	static EventData ofArrival(RestartStatus container) {
+		Relocation last = container.relocations().getLast();
+		return new EventData(EventKind.CONTAINER_RESCHEDULED, Instant.ofEpochMilli(last.time()), container.id(),
+				container.name(), container.image(), DaemonEvents.labels(container.labels()), null, null, null,
+				container.owner(), last);
+	}
 
 	static EventData of(EventKind kind, Instant time) {
 		return new EventData(kind, time, null, null, null, Map.of(), null, null, null, null);
@@ -33,7 +50,7 @@ public record EventData(EventKind kind, Instant time, @Nullable String container
 
 	EventData withOwner(@Nullable String owner) {
 		return new EventData(this.kind, this.time, this.containerId, this.name, this.image, this.labels, this.exitCode,
-				this.health, this.oldName, owner);
+				this.health, this.oldName, owner, this.relocation);
 	}
 
 	/** Changes of nodes are visible to everybody. */

@@ -22,6 +22,12 @@ public enum EventKind {
 	/** The result of a container's health check is another one. */
 	CONTAINER_HEALTH,
 
+	/**
+	 * A container with a reschedule policy has arrived from another host. Each node finds
+	 * this itself, so no node sends it.
+	 */
+	CONTAINER_RESCHEDULED,
+
 	/** The node was not known before. */
 	NODE_JOINED,
 

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.restarts.RestartStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,14 @@ final class EventLoop implements AutoCloseable {
 
 	void receive(EventMessage message) {
 		this.queue.offer(() -> send(message));
+	}
+
+	/** A node can learn of an arrival long after it, so this event counts for no lag. */
+	void receiveArrival(RestartStatus container) {
+		EventData data = EventData.ofArrival(container);
+		String id = container.node() + "-" + container.id() + "-" + data.time().toEpochMilli();
+		this.queue.offer(() -> this.events.send(id, container.node(), data, this.gapDetector.takeGap(container.node()),
+				this.clusterTime.getAsLong()));
 	}
 
 	private void checkNodesSoon() {

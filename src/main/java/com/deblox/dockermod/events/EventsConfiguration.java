@@ -6,6 +6,7 @@ import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.docker.DaemonSubscription;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.rights.ContainerOwners;
 import com.hazelcast.core.HazelcastInstance;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -25,8 +26,10 @@ class EventsConfiguration {
 
 	@Bean
 	EventsLifecycle eventsLifecycle(Nodes nodes, Identity identity, HazelcastInstance hazelcast, Clock clock,
-			ContainerOwners owners) {
-		return new EventsLifecycle(nodes, identity, hazelcast, clock, owners);
+			ContainerOwners owners, Restarts restarts) {
+		EventsLifecycle lifecycle = new EventsLifecycle(nodes, identity, hazelcast, clock, owners);
+		restarts.onArrival(lifecycle::receiveArrival);
+		return lifecycle;
 	}
 
 	@Bean

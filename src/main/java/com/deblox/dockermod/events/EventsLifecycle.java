@@ -9,12 +9,12 @@ import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.Pace;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.restarts.RestartStatus;
 import com.deblox.dockermod.rights.ContainerOwners;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TopicConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
-
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -81,6 +81,10 @@ final class EventsLifecycle implements SmartLifecycle {
 		if (message.epoch() != this.epoch || !message.node().equals(this.self)) {
 			this.loop.receive(message);
 		}
+	}
+
+	void receiveArrival(RestartStatus container) {
+		this.loop.receiveArrival(container);
 	}
 
 	ClusterEvents events() {

@@ -1,7 +1,7 @@
 /**
  * The events of the cluster, and the clients that subscribe to them.
  */
-@ApplicationModule(allowedDependencies = { "cluster", "rights", "docker", "engine" })
+@ApplicationModule(allowedDependencies = { "restarts", "cluster", "rights", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.events;
 

@@ -18,9 +18,6 @@ import tools.jackson.databind.JsonNode;
  */
 record Bridges(Set<String> names) {
 
-	/** The nodes give this label to each container that restarts on another host. */
-	static final String RESTART = "dockermod.restart";
-
 	static final Bridges NONE = new Bridges(Set.of());
 
 	static Bridges of(Host host) {
@@ -33,7 +30,7 @@ record Bridges(Set<String> names) {
 	}
 
 	static boolean hasPolicy(JsonNode container) {
-		return !Host.label(container, RESTART).isEmpty();
+		return !Host.label(container, Labels.RESTART).isEmpty();
 	}
 
 	Stream<String> joinedBy(JsonNode container) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.placement.Assignments;
@@ -35,7 +36,7 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 	private static final String AFFINITIES = "com.docker.swarm.affinities";
 
 	/** These count also if the caller names the target: the promise can need a guard. */
-	private static final List<String> PROMISE = List.of(Bridges.RESTART, ReschedulePolicy.LABEL);
+	private static final List<String> PROMISE = List.of(Labels.RESTART, ReschedulePolicy.LABEL);
 
 	/** Returns the least loaded node that can take all containers. */
 	NodeName choose() {

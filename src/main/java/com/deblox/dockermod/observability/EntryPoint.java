@@ -19,7 +19,7 @@ public enum EntryPoint {
 	/** The message bus. */
 	BUS,
 
-	/** The node itself, at the time of automatic updates. */
+	/** The node itself: an automatic update, or a restart on another host. */
 	SCHEDULE;
 
 	private final String label = name().toLowerCase(Locale.ROOT);

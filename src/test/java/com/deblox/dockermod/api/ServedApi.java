@@ -33,11 +33,13 @@ import com.deblox.dockermod.index.IndexFixtures;
 import com.deblox.dockermod.limits.ClusterUsage;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
+import com.deblox.dockermod.moves.Rebalancing;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.problems.ProblemFixtures;
 import com.deblox.dockermod.problems.Problems;
 import com.deblox.dockermod.provisioning.CreatePreview;
 import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.restarts.Restarts;
 import com.deblox.dockermod.routing.ClusterEngine;
 import com.deblox.dockermod.routing.NodeAdministration;
 import com.deblox.dockermod.routing.OperationDeadlines;
@@ -99,6 +101,12 @@ abstract class ServedApi {
 
 	@MockitoBean
 	Evacuation evacuation;
+
+	@MockitoBean
+	Rebalancing rebalancing;
+
+	@MockitoBean
+	Restarts restarts;
 
 	@BeforeEach
 	void begin() {

@@ -3,7 +3,10 @@ package com.deblox.dockermod.events;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
+import com.deblox.dockermod.api.RestartStatuses;
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
@@ -46,6 +49,26 @@ class EventsLifecycleTests {
 					&& node.recorded.texts().contains("b container-started mark"));
 			node.recorded.events.clear();
 		}
+	}
+
+	@Test
+	void arrivalHasOneIdOnAllNodesAndReachesOnlyItsOwner() {
+		for (EventsNode node : List.of(a, b)) {
+			node.lifecycle.receiveArrival(RestartStatuses.web(null, RestartStatuses.LOST));
+			await().until(() -> node.recorded.texts().contains("node1 container-rescheduled web"));
+		}
+		ClusterEvent event = arrival(a);
+		assertThat(event.json()).isEqualTo(arrival(b).json())
+			.contains("\"from\":\"node2\",\"reason\":\"node2 was lost\"");
+		assertThat(event.data().isVisibleTo(new Caller("alice", Caller.Role.USER, Set.of()))).isTrue();
+		assertThat(event.data().isVisibleTo(new Caller("bob", Caller.Role.USER, Set.of()))).isFalse();
+	}
+
+	private static ClusterEvent arrival(EventsNode node) {
+		return node.recorded.events.stream()
+			.filter((event) -> event.kind() == EventKind.CONTAINER_RESCHEDULED)
+			.findFirst()
+			.orElseThrow();
 	}
 
 	@Test

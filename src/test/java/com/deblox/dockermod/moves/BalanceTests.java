@@ -125,7 +125,7 @@ class BalanceTests {
 	private static ObjectNode row(String name, boolean hasPolicy, String project, String... networks) {
 		ObjectNode row = JsonNodeFactory.instance.objectNode().put("State", "running");
 		row.putArray("Names").add("/" + name);
-		row.putObject("Labels").put(Bridges.RESTART, hasPolicy ? "{}" : "").put(Labels.PROJECT, project);
+		row.putObject("Labels").put(Labels.RESTART, hasPolicy ? "{}" : "").put(Labels.PROJECT, project);
 		Stream.of(networks).forEach(row.putObject("NetworkSettings").putObject("Networks")::putObject);
 		return row;
 	}
@@ -169,7 +169,7 @@ class BalanceTests {
 		ObjectNode web = row("web", true, "shop");
 		web.putObject("HostConfig");
 		web.withObjectProperty("Labels").put(ReschedulePolicy.LABEL, "[]");
-		assertThat(TargetChoice.spec(web, List.of()).path("Labels").propertyNames()).containsExactly(Bridges.RESTART,
+		assertThat(TargetChoice.spec(web, List.of()).path("Labels").propertyNames()).containsExactly(Labels.RESTART,
 				ReschedulePolicy.LABEL);
 	}
 

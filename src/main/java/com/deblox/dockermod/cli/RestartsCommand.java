@@ -1,0 +1,142 @@
+package com.deblox.dockermod.cli;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.engine.DockerPath;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.cli.Json.text;
+
+/**
+ * {@code dockermod restarts}.
+ */
+@Command(name = "restarts", description = "Lists the containers that restart on another host when their host is lost. "
+		+ "With a name, it also shows the last moves of that container.")
+final class RestartsCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(arity = "0..1", paramLabel = "CONTAINER", description = "The name of a container, or NODE/NAME")
+	private @Nullable String name;
+
+	@Option(names = "--force",
+			description = "Create CONTAINER again at once, with today's witnesses: on its own host if that is up, or else on "
+					+ "another one. It loses the files that it wrote outside its volumes. You vouch that its lost host is "
+					+ "off: if that host still runs it, two copies run")
+	private boolean force;
+
+	@Option(names = "--forget", description = "Give up CONTAINER of a lost host, so that no other host starts it. "
+			+ "You vouch that nobody needs it any more")
+	private boolean forget;
+
+	@Option(names = "--json", description = "Print the response of the node")
+	private boolean json;
+
+	@Override
+	public Integer call() {
+		if (this.force && this.forget) {
+			throw new CommandException(ExitStatus.USAGE, "--force and --forget exclude each other: use one of them");
+		}
+		if (!this.force && !this.forget) {
+			list();
+		}
+		else if (this.name == null) {
+			throw new CommandException(ExitStatus.USAGE,
+					"The name of a container is missing: 'dockermod restarts' lists the names");
+		}
+		else {
+			change(this.name);
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	private void change(String reference) {
+		int slash = reference.indexOf('/');
+		String name = reference.substring(slash + 1);
+		DockerPath path = this.force ? DockerPath.of("cluster", "restarts", name, "force")
+				: DockerPath.of("cluster", "restarts", name);
+		JsonNode result = this.parent.node()
+			.exchange(this.force ? "POST" : "DELETE",
+					path.with("node", (slash > 0) ? reference.substring(0, slash) : null), null,
+					MoveCommand.PLANNING_TIME);
+		if (this.json) {
+			this.parent.out().printNow(Json.pretty(result));
+		}
+		else {
+			this.parent.out()
+				.printNow(this.force
+						? name + " is on " + text(result, "dockerInstance") + ", and has the id "
+								+ TextFormat.shortId(text(result, "containerId")) + "."
+						: "No other host starts " + name + " any more.");
+		}
+	}
+
+	private void list() {
+		ObjectNode response = JsonNodeFactory.instance.objectNode();
+		ArrayNode containers = response.putArray("containers");
+		this.parent.node()
+			.get(DockerPath.of("cluster", "restarts"))
+			.path("containers")
+			.valueStream()
+			.filter((container) -> this.name == null || this.name.equals(text(container, "name"))
+					|| this.name.equals(text(container, "dockerInstance") + "/" + text(container, "name")))
+			.forEach(containers::add);
+		if (this.name != null && containers.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					"No container " + this.name + " has a reschedule policy: 'dockermod restarts' lists the names");
+		}
+		if (this.json) {
+			this.parent.out().printNow(Json.pretty(response));
+			return;
+		}
+		print(containers);
+		if (this.name != null) {
+			containers.forEach((container) -> printHistory(container.path("moves")));
+		}
+	}
+
+	private void print(JsonNode containers) {
+		Table table = new Table("NAME", "NODE", "PROMISE", "STATE", "WITNESSES", "MOVED");
+		Instant now = this.parent.environment().clock().instant();
+		for (JsonNode container : containers) {
+			List<String> witnesses = Json.texts(container, "witnesses");
+			JsonNode moves = container.path("moves");
+			table.row(text(container, "name"), text(container, "dockerInstance"), text(container, "policy"),
+					container.has("waiting") ? "waits: " + text(container, "waiting")
+							: container.path("state").asString("-"),
+					witnesses.isEmpty() ? "-" : String.join(",", witnesses), moved(moves.path(moves.size() - 1), now));
+		}
+		table.print(this.parent.out());
+	}
+
+	private void printHistory(JsonNode moves) {
+		if (!moves.isEmpty()) {
+			Table table = new Table("TIME", "FROM", "TO", "REASON");
+			moves.forEach((move) -> table.row(text(move, "time").replaceFirst("\\.\\d+", ""), text(move, "from"),
+					text(move, "to"), text(move, "reason")));
+			this.parent.out().print("");
+			table.print(this.parent.out());
+		}
+	}
+
+	/** Words a move for a table. A missing one becomes a dash. */
+	static String moved(JsonNode move, Instant now) {
+		Instant time = TextFormat.instant(move.path("time"));
+		return (time == null) ? "-" : "from " + text(move, "from") + ", "
+				+ TextFormat.duration(Duration.between(time, now)) + " ago: " + text(move, "reason");
+	}
+
+}
