@@ -67,7 +67,8 @@ final class RebalanceCommand implements Callable<Integer> {
 	private void printResult(JsonNode result) {
 		IntSummaryStatistics loads = result.path("spread").valueStream().mapToInt(JsonNode::asInt).summaryStatistics();
 		if (loads.getMax() - loads.getMin() > 1) {
-			result.path("staying").forEach((reason) -> this.parent.out().print(Json.printable(reason.asString(""))));
+			result.path("staying")
+				.forEach((reason) -> this.parent.out().print(Json.printable(reason.asString("").replace("\n", ""))));
 		}
 		String counts = this.dryRun ? "Moves: " + result.path("planned").asInt()
 				: "Moved: " + result.path("moved").asInt() + ", failed: " + result.path("failed").asInt();

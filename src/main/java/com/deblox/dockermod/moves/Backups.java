@@ -44,7 +44,7 @@ record Backups(Hosts hosts, Workshop workshop, ResourceIndex resources, Predicat
 
 	EngineResponse backup(MoveOrder order, boolean isLive) {
 		Host self = this.hosts.self(RequestContext.ofNode());
-		Selection selection = Selection.of(self, order);
+		Selection selection = Selection.ofBackup(self, order);
 		for (JsonNode container : selection.containers()) {
 			if (!isLive && Selection.runs(container)) {
 				throw Host

@@ -18,8 +18,6 @@ import tools.jackson.databind.JsonNode;
  */
 record Bridges(Set<String> names) {
 
-	static final Bridges NONE = new Bridges(Set.of());
-
 	static Bridges of(Host host) {
 		return new Bridges(host.get("networks")
 			.valueStream()

@@ -38,7 +38,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 	Plan plan(MoveOrder order, Caller caller) {
 		RequestContext context = RequestContext.ofNode();
 		Host source = this.hosts.self(context);
-		Selection selection = Selection.of(source, order, Bridges.of(source));
+		Selection selection = Selection.of(source, order);
 		selection.checkMovable();
 		TargetChoice choice = new TargetChoice(this.placement, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();

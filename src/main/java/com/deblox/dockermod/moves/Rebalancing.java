@@ -95,7 +95,10 @@ public final class Rebalancing {
 		return JsonNodeFactory.instance.objectNode().put("moved", 0).put("failed", 0);
 	}
 
-	/** A failed move ends its round, because the rest of the plan relied on it. */
+	/**
+	 * A failed move ends its round, because the rest of the plan relied on it. Its unit
+	 * gets no second attempt, which could stop it again.
+	 */
 	private void moveAll(RequestContext context, Evacuation.Lines lines, ObjectNode end) throws IOException {
 		Set<MoveOrder> tried = new HashSet<>();
 		Round round = new Round(context, tried);
@@ -112,6 +115,7 @@ public final class Rebalancing {
 				String count = hasArrived ? "moved" : "failed";
 				end.put(count, end.path(count).asInt() + 1);
 				if (!hasArrived) {
+					tried.add(unit.order());
 					break;
 				}
 			}
@@ -140,8 +144,9 @@ public final class Rebalancing {
 				.toList();
 			List<Unit> units = nodes.stream().flatMap((node) -> units(open(node)).stream()).toList();
 			Map<Unit, List<NodeName>> targets = new HashMap<>();
-			this.plan = Balance.plan(nodes, units, (unit, node) -> !tried.contains(unit.order().towards(node))
-					&& targets.computeIfAbsent(unit, this::findTargets).contains(node));
+			this.plan = Balance.plan(nodes, units,
+					(unit, node) -> !tried.contains(unit.order()) && !tried.contains(unit.order().towards(node))
+							&& targets.computeIfAbsent(unit, this::findTargets).contains(node));
 		}
 
 		private Host open(NodeName node) {
@@ -156,7 +161,7 @@ public final class Rebalancing {
 		List<NodeName> findTargets(Unit unit) {
 			Host source = open(unit.node());
 			try {
-				Selection selection = Selection.of(source, unit.order(), Bridges.of(source));
+				Selection selection = Selection.of(source, unit.order());
 				unit.checkMovesAs(selection);
 				selection.checkMovable();
 				return new TargetChoice(Rebalancing.this.placement, source, selection).findAll();

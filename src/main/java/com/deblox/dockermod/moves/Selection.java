@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The objects of the source that move together: those that the caller named, and the
- * plain containers that share a volume or a namespace with them.
+ * plain containers that share a volume or a namespace with them, or one of the
+ * {@link Bridges}.
  *
  * @param order the order, with the kind that the subject has
  * @param containers the inspected containers
@@ -37,11 +38,15 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 	private static final int MOST = 200;
 
 	static Selection of(Host source, MoveOrder order) {
-		return of(source, order, Bridges.NONE);
+		return of(source, order, Bridges.of(source));
 	}
 
-	/** Also takes the containers along that one of these networks ties to the subject. */
-	static Selection of(Host source, MoveOrder order, Bridges bridges) {
+	/** A backup needs no containers that only share a network with its subject. */
+	static Selection ofBackup(Host source, MoveOrder order) {
+		return of(source, order, new Bridges(Set.of()));
+	}
+
+	private static Selection of(Host source, MoveOrder order, Bridges bridges) {
 		List<JsonNode> others = new ArrayList<>(source.listContainers());
 		others.removeIf(Helper::isOfNode);
 		Map<String, JsonNode> all = source.listVolumes()
