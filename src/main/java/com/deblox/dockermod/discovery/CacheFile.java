@@ -1,6 +1,7 @@
 package com.deblox.dockermod.discovery;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -93,6 +94,24 @@ public final class CacheFile {
 	 */
 	public void writeToDisk(List<String> lines) throws IOException {
 		write(lines, StandardOpenOption.SYNC);
+		if (this.path != null) {
+			// without its folder, a power failure can bring the former content back
+			try (FileChannel folder = FileChannel.open(this.path.toAbsolutePath().getParent())) {
+				folder.force(true);
+			}
+		}
+	}
+
+	/**
+	 * Adds lines to the file. They are on the disk when this returns.
+	 * @param lines the lines
+	 * @throws IOException if the file is missing, or cannot be written: it can then end
+	 * with a part of a line
+	 */
+	public synchronized void appendToDisk(List<String> lines) throws IOException {
+		if (this.path != null) {
+			Files.write(this.path, lines, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
+		}
 	}
 
 	private synchronized void write(List<String> lines, OpenOption option) throws IOException {

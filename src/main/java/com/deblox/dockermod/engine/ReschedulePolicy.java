@@ -60,10 +60,7 @@ public enum ReschedulePolicy {
 	 * @throws EngineException if the words are wrong
 	 */
 	public static @Nullable ReschedulePolicy askedIn(JsonNode spec) {
-		Stream<String> variables = spec.path("Env")
-			.valueStream()
-			.filter(ReschedulePolicy::isVariable)
-			.map((variable) -> variable.asString().substring(VARIABLE.length()));
+		Stream<String> variables = variables(spec).map((variable) -> variable.asString().substring(VARIABLE.length()));
 		return choose(Stream.concat(inLabel(spec.path("Labels")), variables));
 	}
 
@@ -84,6 +81,32 @@ public enum ReschedulePolicy {
 		if (policy != null) {
 			spec.withObjectProperty("Labels").put(LABEL, "[\"" + policy.words + "\"]").put(Labels.RESTART, "{}");
 		}
+	}
+
+	/**
+	 * Takes the words that an update has added or changed for a new wish. A variable
+	 * replaces the label.
+	 * @param before the spec of the old container
+	 * @param spec the spec of the new one, which is changed
+	 */
+	public static void followChange(JsonNode before, ObjectNode spec) {
+		List<JsonNode> variables = variables(spec).toList();
+		if (variables.equals(variables(before).toList())
+				&& before.path("Labels").path(LABEL).equals(spec.path("Labels").path(LABEL))) {
+			return;
+		}
+		ObjectNode labels = spec.withObjectProperty("Labels");
+		if (!variables.isEmpty()) {
+			labels.remove(LABEL);
+		}
+		moveToLabels(spec);
+		if (labels.has(Labels.RESTART) && before.path("Labels").has(Labels.LINEAGE)) {
+			labels.set(Labels.LINEAGE, before.path("Labels").path(Labels.LINEAGE));
+		}
+	}
+
+	private static Stream<JsonNode> variables(JsonNode spec) {
+		return spec.path("Env").valueStream().filter(ReschedulePolicy::isVariable);
 	}
 
 	private static boolean isVariable(JsonNode variable) {

@@ -297,7 +297,10 @@ public final class Placement implements MeterBinder {
 
 	/** An older node would neither keep the promise, nor tell the copies apart. */
 	private void checkVersions(ContainerOrder order) {
-		List<NodeName> older = (ReschedulePolicy.askedIn(order.spec()) != null) ? this.nodes.older() : List.of();
+		// a restart goes on: an older node refuses the container, and the next one takes
+		// it
+		boolean isNew = ReschedulePolicy.askedIn(order.spec()) != null && !order.caller().equals(Caller.NODE);
+		List<NodeName> older = isNew ? this.nodes.older() : List.of();
 		if (!older.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(), older.getFirst()
 					+ " has an older version of DockerMod, which restarts no container on another host: upgrade "

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.engine.TemporaryName;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -96,6 +97,7 @@ final class Recreation {
 		ObjectNode spec = CreateSpec.of(old, ImageDefaults.of(old, this.containers));
 		String reference = spec.path(IMAGE).asString("");
 		change.apply(spec);
+		ReschedulePolicy.followChange(old.path("Config"), spec);
 		CreateSpec.exposeBoundPorts(spec);
 		JsonNode image = this.containers.image(spec.path(IMAGE).asString(""));
 		if (spec.path(LABELS).path(IMAGE_OF_COMPOSE).asString("").equals(oldImage)

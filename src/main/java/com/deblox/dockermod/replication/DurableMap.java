@@ -1,7 +1,9 @@
 package com.deblox.dockermod.replication;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -11,6 +13,9 @@ import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -20,6 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param <V> the type of the values, whose JSON is the format between nodes and on disks
  */
 public final class DurableMap<V extends DurableMap.Value> {
+
+	private static final Logger logger = LoggerFactory.getLogger(DurableMap.class);
 
 	private final MirroredMap<String> map;
 
@@ -35,7 +42,13 @@ public final class DurableMap<V extends DurableMap.Value> {
 	/** The values as their writers wrote them, also with fields of later versions. */
 	private final Map<String, String> texts = new ConcurrentHashMap<>();
 
-	private final AtomicBoolean isChanged = new AtomicBoolean();
+	/** The keys whose values the file lacks. */
+	private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean isSavePending = new AtomicBoolean();
+
+	/** Whether the file also has values that are gone or replaced. */
+	private volatile boolean hasOldValues;
 
 	private volatile Predicate<V> isExpired = (value) -> false;
 
@@ -54,8 +67,9 @@ public final class DurableMap<V extends DurableMap.Value> {
 		this.file = file;
 		this.type = type;
 		file.read().forEach(this::learn);
+		this.unsaved.clear();
 		this.map.addListener((key, before, now) -> {
-			if (now != null && learn(now) && this.isChanged.compareAndSet(false, true)) {
+			if (now != null && learn(now) && this.isSavePending.compareAndSet(false, true)) {
 				Thread.ofVirtual().name("save-" + name).start(this::save);
 			}
 		});
@@ -94,7 +108,6 @@ public final class DurableMap<V extends DurableMap.Value> {
 	public boolean put(V value) {
 		String json = JsonMapper.shared().writeValueAsString(value);
 		learn(json);
-		this.isChanged.set(true);
 		boolean isOnDisk = save();
 		this.map.put(value.key(), json);
 		this.barrier.written(List.of(value.key()));
@@ -104,35 +117,57 @@ public final class DurableMap<V extends DurableMap.Value> {
 
 	private boolean learn(String json) {
 		V value = parse(json);
+		if (value == null) {
+			return false;
+		}
 		synchronized (this.newest) {
 			V known = this.newest.get(value.key());
 			if (known != null && known.changed() >= value.changed()) {
 				return false;
 			}
 			this.texts.put(value.key(), json);
+			this.unsaved.add(value.key());
 			this.newest.set(value.key(), value);
 			return true;
 		}
 	}
 
-	private V parse(String json) {
-		return JsonMapper.shared().readValue(json, this.type);
+	private @Nullable V parse(String json) {
+		try {
+			return JsonMapper.shared().readValue(json, this.type);
+		}
+		catch (JacksonException ex) {
+			// its message could show secrets
+			logger.warn("This node ignores an entry of {} that it cannot read: upgrade it",
+					this.map.shared().getName());
+			return null;
+		}
 	}
 
 	/** Changes that come during a write share the next one. */
 	private synchronized boolean save() {
-		if (this.isChanged.getAndSet(false)) {
-			this.isOnDisk = this.file.write(Map.copyOf(this.texts));
+		this.isSavePending.set(false);
+		Map<String, String> changed = new HashMap<>();
+		for (String key : this.unsaved) {
+			this.unsaved.remove(key);
+			changed.compute(key, (same, none) -> this.texts.get(key));
+		}
+		if (!changed.isEmpty()) {
+			this.hasOldValues = this.file.append(changed);
+			this.isOnDisk = this.hasOldValues || this.file.write(Map.copyOf(this.texts));
 		}
 		return this.isOnDisk;
 	}
 
-	/** Writes the file again if the secret has changed, or if the last write failed. */
-	public void reseal() {
-		if (!this.texts.isEmpty() && !this.file.isCurrent()) {
-			this.isChanged.set(true);
+	/**
+	 * Writes the whole file if it has old values or an old secret, or if a write failed.
+	 */
+	public synchronized void reseal() {
+		if (this.hasOldValues || !this.unsaved.isEmpty() || (!this.texts.isEmpty() && !this.file.isCurrent())) {
+			this.hasOldValues = false;
+			this.unsaved.clear();
+			this.isOnDisk = this.file.write(Map.copyOf(this.texts));
 		}
-		save();
 	}
 
 	/** Removes the values that have expired. Blocks. */
@@ -151,6 +186,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 				return null;
 			}
 			this.newest.set(value.key(), null);
+			this.hasOldValues = true;
 			return this.texts.remove(value.key());
 		}
 	}
@@ -167,10 +203,16 @@ public final class DurableMap<V extends DurableMap.Value> {
 			if (there == null) {
 				this.map.shared().putIfAbsent(key, json);
 			}
-			else if (!there.equals(json) && parse(json).changed() > parse(there).changed()) {
+			else if (!there.equals(json) && isNewer(json, there)) {
 				this.map.shared().replace(key, there, json);
 			}
 		});
+	}
+
+	private boolean isNewer(String json, String other) {
+		V own = parse(json);
+		V theirs = parse(other);
+		return own != null && theirs != null && own.changed() > theirs.changed();
 	}
 
 	MirroredMap<String> mirror() {

@@ -9,11 +9,9 @@ import java.security.SecureRandom;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.Sha256;
@@ -48,12 +46,6 @@ public final class SealedFile {
 
 	/** These lines stay in the file, because a former secret may open them. */
 	private final List<String> unopened = new ArrayList<>();
-
-	/**
-	 * The lines of the last write by their texts, so that a write seals only the new
-	 * ones.
-	 */
-	private Map<String, String> sealed = Map.of();
 
 	private boolean isUnreadable;
 
@@ -113,21 +105,33 @@ public final class SealedFile {
 
 	/** Replaces the texts, and returns whether they are on the disk. */
 	synchronized boolean write(Map<String, String> texts) {
+		return store(texts, false);
+	}
+
+	/** Adds texts to a file that {@link #isCurrent}. Of two with one name, both stay. */
+	synchronized boolean append(Map<String, String> texts) {
+		return isCurrent() && store(texts, true);
+	}
+
+	private boolean store(Map<String, String> texts, boolean isAppended) {
 		if (!this.file.isStored() || this.isUnreadable) {
 			return false;
 		}
 		byte[] key = this.secret.fileKeys().getFirst();
 		try {
 			DirectEncrypter encrypter = new DirectEncrypter(this.secret.isSet() ? key : ownKey());
-			Map<String, String> known = Arrays.equals(this.secretOfFile, key) ? this.sealed : Map.of();
-			Map<String, String> lines = new LinkedHashMap<>();
+			List<String> lines = new ArrayList<>();
 			for (Map.Entry<String, String> text : texts.entrySet()) {
-				String line = known.get(text.getValue());
-				lines.put(text.getValue(), (line != null) ? line : seal(text.getKey(), text.getValue(), encrypter));
+				lines.add(seal(text.getKey(), text.getValue(), encrypter));
 			}
-			this.file.writeToDisk(Stream.concat(lines.values().stream(), this.unopened.stream()).toList());
-			this.sealed = lines;
-			this.secretOfFile = key;
+			if (isAppended) {
+				this.file.appendToDisk(lines);
+			}
+			else {
+				lines.addAll(this.unopened);
+				this.file.writeToDisk(lines);
+				this.secretOfFile = key;
+			}
 			return true;
 		}
 		catch (IOException | JOSEException ex) {

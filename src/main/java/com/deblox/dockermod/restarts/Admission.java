@@ -1,6 +1,7 @@
 package com.deblox.dockermod.restarts;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 import com.deblox.dockermod.engine.Caller;
@@ -36,10 +37,13 @@ record Admission(LocalCopies local, GuardedCopies guarded, WitnessChoice witness
 		new Portability(this.placement, (path) -> this.local.containers().executeIfFound("GET", path)).check(spec,
 				image);
 		JsonNode labels = spec.path("Labels");
+		String owner = labels.path(Caller.OWNER).stringValue(null);
+		this.local.copies().checkRoom(owner);
 		Copy earlier = this.local.copies().current(labels.path(Labels.LINEAGE).asString(""));
 		String id = labels.path(RequestId.LABEL).asString(request.id().value());
-		Mark mark = (earlier != null && isUpdate(earlier, policy, request)) ? earlier.mark().createdBy(id)
-				: begin(policy, request.caller().isAdmin() ? earlier : null, id, labels);
+		Mark mark = (earlier != null && isUpdate(earlier, policy, owner, request))
+				? earlier.mark().createdBy(id).on(this.local.engineId())
+				: begin(policy, request.caller().isAdmin() ? earlier : null, id);
 		if (mark.needsLease()) {
 			this.guarded.confine(spec);
 		}
@@ -48,19 +52,21 @@ record Admission(LocalCopies local, GuardedCopies guarded, WitnessChoice witness
 	}
 
 	/** Only the update of a container may use this name. */
-	private boolean isUpdate(Copy earlier, ReschedulePolicy policy, EngineRequest request) {
-		return !earlier.isEnded() && earlier.host().equals(this.local.self()) && earlier.mark().policy() == policy
+	private boolean isUpdate(Copy earlier, ReschedulePolicy policy, @Nullable String owner, EngineRequest request) {
+		return !earlier.isEnded() && (request.caller().isAdmin() || Objects.equals(owner, earlier.summary().owner()))
+				&& earlier.host().equals(this.local.self()) && earlier.mark().policy() == policy
 				&& TemporaryName.NEW.of(earlier.name()).equals(request.path().parameter("name"));
 	}
 
-	private Mark begin(ReschedulePolicy policy, @Nullable Copy earlier, String request, JsonNode labels) {
+	private Mark begin(ReschedulePolicy policy, @Nullable Copy earlier, String request) {
 		Copies copies = this.local.copies();
-		copies.checkRoom(labels.path(Caller.OWNER).stringValue(null));
 		String self = this.local.self().value();
 		return new Mark(UUID.randomUUID().toString().replace("-", ""), 0, policy,
 				(policy == ReschedulePolicy.EXCLUSIVE) ? this.witnesses.forNew() : List.of(), this.local.engineId(),
-				request, (earlier != null) ? earlier.lineage() : null, (earlier != null && !earlier.node().equals(self))
-						? new Relocation(earlier.node(), self, copies.now(), "an administrator moved it", true) : null);
+				request, (earlier != null) ? earlier.lineage() : null,
+				(earlier != null && !earlier.node().equals(self))
+						? new Relocation(earlier.node(), self, copies.now(), "an administrator moved it", true) : null,
+				false);
 	}
 
 	/**
@@ -70,7 +76,11 @@ record Admission(LocalCopies local, GuardedCopies guarded, WitnessChoice witness
 		Copy own = this.local.copies().own(container.mark().lineage());
 		if (own != null && own.id().equals(container.id()) && container.hasStatus("created")
 				&& container.mark().previous() == null) {
-			this.local.copies().put(own.withFiles(InitialFiles.read(container.json(), this.local.containers())));
+			String files = InitialFiles.read(container.json(), this.local.containers());
+			if (!files.isEmpty()) {
+				this.local.copies().checkRoom(own.summary().owner());
+				this.local.copies().put(own.withFiles(files));
+			}
 		}
 	}
 

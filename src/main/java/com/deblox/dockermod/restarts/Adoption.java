@@ -42,16 +42,15 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 	/**
 	 * Adopts a container. The caller has its lock.
 	 * @param old its current copy
-	 * @param reason the reason, a part of a sentence
-	 * @param isForced whether a person vouches that a lost host is off
+	 * @param order the circumstances
 	 * @return the new copy
 	 */
-	Copy adopt(Copy old, String reason, boolean isForced) {
+	Copy adopt(Copy old, Dispatch.Order order) {
 		check(old);
 		Blueprint blueprint = Blueprint.of(old);
 		ObjectNode spec = blueprint.spec().put("Image", this.images.bring(old, this.local.self()));
 		provide(blueprint);
-		Mark mark = next(old, reason, isForced);
+		Mark mark = next(old, order);
 		mark.write(spec);
 		if (movesProject(old)) {
 			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
@@ -61,9 +60,9 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		}
 		this.guarded.takeOver(old, mark);
 		this.local.vacate(old.lineage());
-		Copy copy = this.local.record(run(old, spec), mark, Copy.State.RUNNING);
+		Copy copy = this.local.record(run(old, spec, mark), mark, Copy.State.RUNNING);
 		settleProject(old);
-		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), reason);
+		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), order.reason());
 		return copy;
 	}
 
@@ -74,6 +73,7 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 			throw conflict("Another host has taken " + old.name() + " meanwhile, or somebody has removed it");
 		}
 		Nodes nodes = this.witnesses.nodes();
+		checkSuccessors(old.lineage());
 		if (!old.host().equals(nodes.self()) && nodes.member(old.host()) != null) {
 			throw conflict(old.node() + " is back, and keeps " + old.name());
 		}
@@ -86,18 +86,38 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		}
 	}
 
+	/**
+	 * Makes way for the old copy of a move that is undone. The new copy has another
+	 * lineage, so no lease keeps the two apart.
+	 * @throws EngineException if the new copy runs
+	 */
+	void checkSuccessors(String lineage) {
+		Copies copies = this.local.copies();
+		for (Copy successor : copies.living().filter((copy) -> lineage.equals(copy.mark().previous())).toList()) {
+			if (this.witnesses.nodes().member(successor.host()) == null) {
+				copies.put(successor.forgotten(copies.now()));
+			}
+			else if (successor.runs() && !successor.host().equals(this.local.self())) {
+				throw conflict(
+						successor.name() + " has moved, and runs on " + successor.node() + ": remove this old copy");
+			}
+		}
+	}
+
 	private EngineException conflict(String message) {
 		return new EngineException(ErrorCode.CONFLICT, this.local.self(), message);
 	}
 
-	private Mark next(Copy old, String reason, boolean isForced) {
+	private Mark next(Copy old, Dispatch.Order order) {
 		Mark mark = old.mark();
 		String self = this.local.self().value();
 		return new Mark(mark.lineage(), mark.generation() + 1, mark.policy(),
-				(isForced && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(), this.local.engineId(),
-				Blueprint.of(old).spec().path("Labels").path(RequestId.LABEL).asString(""), null,
+				(order.forced() && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(),
+				this.local.engineId(), Blueprint.of(old).spec().path("Labels").path(RequestId.LABEL).asString(""),
+				mark.previous(),
 				old.node().equals(self) ? null
-						: new Relocation(old.node(), self, this.local.copies().now(), reason, false));
+						: new Relocation(old.node(), self, this.local.copies().now(), order.reason(), false),
+				order.minority());
 	}
 
 	/** A network or a volume of the same name can belong to somebody else here. */
@@ -127,7 +147,7 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		}
 	}
 
-	private LocalCopies.Local run(Copy old, ObjectNode spec) {
+	private LocalCopies.Local run(Copy old, ObjectNode spec, Mark mark) {
 		Containers containers = this.local.containers();
 		Endpoints endpoints = Endpoints.takeFrom(spec);
 		String id = containers.create(old.name(), spec);
@@ -135,6 +155,8 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 			endpoints.connectOthers(id, containers);
 			InitialFiles.write(old.files(), id, containers);
 			check(old);
+			// a term that has begun since the first win did not find this container
+			this.guarded.win(mark, false);
 			containers.start(id);
 			LocalCopies.Local container = Objects.requireNonNull(this.local.find(id));
 			this.guarded.verify(container);

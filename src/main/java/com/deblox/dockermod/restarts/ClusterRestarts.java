@@ -71,7 +71,8 @@ record ClusterRestarts(Dispatch dispatch, Nodes nodes, FanOut fanOut, RoleRights
 	@Override
 	public RestartStatus force(String name, RequestContext context) {
 		Copy copy = resolve(name, context);
-		Dispatch.Order order = new Dispatch.Order(copy.lineage(), copy.node(), "an administrator forced it", true);
+		Dispatch.Order order = new Dispatch.Order(copy.lineage(), copy.node(), "an administrator forced it", true,
+				false);
 		if (this.nodes.member(copy.host()) != null) {
 			this.dispatch.send(order, copy.host());
 		}
@@ -89,7 +90,7 @@ record ClusterRestarts(Dispatch dispatch, Nodes nodes, FanOut fanOut, RoleRights
 			throw new EngineException(ErrorCode.CONFLICT, copy.host(),
 					copy.name() + " is on " + copy.node() + ", which is not lost: remove it with 'docker rm'");
 		}
-		this.dispatch.copies().put(copy.forgotten());
+		this.dispatch.copies().put(copy.forgotten(this.dispatch.copies().now()));
 		this.dispatch.waits().end(copy.lineage());
 	}
 

@@ -81,9 +81,14 @@ record Copy(String node, Mark mark, long born, long changed, State state, String
 	}
 
 	/** Returns the record of a next copy that has ended, so that this one must go. */
-	Copy forgotten() {
-		Mark next = new Mark(lineage(), this.mark.generation() + 1, this.mark.policy(), List.of(), "", "", null, null);
-		return new Copy(NO_NODE, next, this.changed, this.changed, State.ENDED, "", this.summary, List.of(), "", "");
+	Copy forgotten(long now) {
+		return new Copy(NO_NODE, this.mark.after(this.mark), now, now, State.ENDED, "", this.summary, List.of(), "",
+				"");
+	}
+
+	Copy with(Mark mark) {
+		return new Copy(this.node, mark, this.born, this.changed, this.state, this.id, this.summary, this.relocations,
+				this.blueprint, this.files);
 	}
 
 	Copy withFiles(String files) {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.restarts;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,11 @@ record Dispatch(Copies copies, Targets targets, Images images, Engines engines, 
 			return followed;
 		}
 		List<NodeName> holders = this.images.holders(copy, candidates);
-		return candidates.stream().sorted(Comparator.comparing((node) -> !holders.contains(node))).toList();
+		List<NodeName> nodes = new ArrayList<>(candidates);
+		nodes.sort(Comparator.comparing((node) -> !holders.contains(node)));
+		// the placement does not know each obstacle, so each host gets its turn
+		Collections.shuffle(nodes.subList(Math.min(1, nodes.size()), nodes.size()));
+		return nodes;
 	}
 
 	private boolean send(Copy copy, Order order, List<NodeName> nodes) {
@@ -124,8 +129,9 @@ record Dispatch(Copies copies, Targets targets, Images images, Engines engines, 
 	 * @param from the node that has its current copy
 	 * @param reason the reason, a part of a sentence
 	 * @param forced whether a person vouches that a lost host is off
+	 * @param minority whether fewer than half of the nodes have decided it
 	 */
-	record Order(String lineage, String from, String reason, boolean forced) {
+	record Order(String lineage, String from, String reason, boolean forced, boolean minority) {
 	}
 
 }

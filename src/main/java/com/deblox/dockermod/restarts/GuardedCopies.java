@@ -3,11 +3,12 @@ package com.deblox.dockermod.restarts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
@@ -29,6 +30,11 @@ final class GuardedCopies {
 	private static final Logger logger = LoggerFactory.getLogger(GuardedCopies.class);
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+	/** The name of the lock for the beginning of a term. */
+	private static final String OPENING = "";
+
+	private static final Duration OPENING_TIME = Duration.ofSeconds(15);
 
 	private static final String PARENT = "CgroupParent";
 
@@ -106,21 +112,36 @@ final class GuardedCopies {
 	}
 
 	/** Wins or removes the other guarded containers, and lets the guard open. */
-	private synchronized void open(String term) {
-		if (!term.equals(this.lease.openTerm())) {
-			Map<List<String>, Set<String>> lineages = guarded().stream()
-				.filter((mark) -> !this.lease.holds(mark.lineage()))
-				.collect(Collectors.groupingBy(Mark::witnesses, Collectors.mapping(Mark::lineage, Collectors.toSet())));
-			lineages.forEach((witnesses, some) -> this.claims.claim(term, some, witnesses).forEach(this::giveUp));
+	private void open(String term) {
+		if (term.equals(this.lease.openTerm())) {
+			this.lease.open(term);
+			return;
 		}
-		this.lease.open(term);
+		try (LineageLocks.Lock _ = this.locks.lock(OPENING, OPENING_TIME)) {
+			Map<List<String>, Set<String>> lineages = new HashMap<>();
+			for (Mark mark : guarded()) {
+				Copy current = this.local.copies().current(mark.lineage());
+				if (this.lease.holds(mark.lineage())) {
+					continue;
+				}
+				if (current != null && current.mark().generation() > mark.generation()
+						&& !current.host().equals(this.local.self())) {
+					// a claim could take it from a host that is between two terms
+					giveUp(mark.lineage(), current.node());
+				}
+				else {
+					lineages.computeIfAbsent(mark.witnesses(), (witnesses) -> new HashSet<>()).add(mark.lineage());
+				}
+			}
+			lineages.forEach((witnesses, some) -> this.claims.claim(term, some, witnesses).forEach(this::giveUp));
+			this.lease.open(term);
+		}
 	}
 
 	private List<Mark> guarded() {
-		String engine = this.local.engineId();
 		return this.local.list()
 			.stream()
-			.map((row) -> Mark.of(row.path("Labels"), engine))
+			.map((row) -> this.local.markOf(row, row.path("Labels")))
 			.filter(Objects::nonNull)
 			.filter(Mark::needsLease)
 			.toList();

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -41,12 +42,22 @@ final class Keeper {
 	 */
 	private final Map<String, String> watched = new ConcurrentHashMap<>();
 
+	/** The containers that a caller has stopped or removed since the last look. */
+	private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+
+	/** The containers that should run, and do not start. A prune must not end them. */
+	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+
+	/** The time at which this process began. */
+	private final long began;
+
 	Keeper(LocalCopies local, GuardedCopies guarded, Adoption adoption, Waits waits) {
 		this.local = local;
 		this.copies = local.copies();
 		this.guarded = guarded;
 		this.adoption = adoption;
 		this.waits = waits;
+		this.began = this.copies.now();
 	}
 
 	/** The daemon may have stopped its containers, and may come back as another one. */
@@ -55,12 +66,27 @@ final class Keeper {
 		this.local.engine().set("");
 	}
 
+	/** Notes that a caller has stopped or removed the container of a record. */
+	void stoppedByCaller(String id) {
+		if (this.copies.find(id) != null) {
+			this.stopped.add(id);
+		}
+	}
+
+	/** Adopts a container. It can end before the next look. */
+	Copy adopt(Copy old, Dispatch.Order order) {
+		Copy copy = this.adoption.adopt(old, order);
+		watch(copy.id(), copy.mark());
+		this.waits.end(old.lineage());
+		return copy;
+	}
+
 	/**
 	 * Compares and corrects.
-	 * @param isStopped whether a caller has just stopped the container
 	 * @return {@code false} if the result is not final
 	 */
-	boolean keep(String lineage, boolean isStopped) {
+	boolean keep(String lineage) {
+		prevail(lineage);
 		List<Local> found = this.local.of(lineage);
 		found.stream().filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark())).forEach(this.guarded::kill);
 		Copy own = this.copies.own(lineage);
@@ -75,7 +101,20 @@ final class Keeper {
 			retire(own, found);
 			return true;
 		}
-		return found.stream().anyMatch(Local::isUpdating) || follow(own, found, isStopped);
+		return found.stream().anyMatch(Local::isUpdating) || follow(own, found);
+	}
+
+	/**
+	 * Makes this host's copy the current one again if a minority has replaced it while
+	 * this node lived. The minority was cut off then, and clients have used this copy.
+	 */
+	private void prevail(String lineage) {
+		Copy own = this.copies.ownOrEnded(lineage);
+		Copy current = this.copies.current(lineage);
+		if (own != null && current != null && current.mark().minority() && !current.isEnded()
+				&& current.born() > this.began && current.mark().generation() == own.mark().generation() + 1) {
+			this.copies.put(own.with(own.mark().after(current.mark())));
+		}
 	}
 
 	/** Records a container that has no record yet, as after a crash of this node. */
@@ -111,7 +150,7 @@ final class Keeper {
 
 	private void end(Copy own) {
 		this.copies.put(own.with(Copy.State.ENDED));
-		this.watched.remove(own.id());
+		forget(own);
 		release(own.lineage());
 	}
 
@@ -122,7 +161,7 @@ final class Keeper {
 		}
 	}
 
-	private boolean follow(Copy own, List<Local> found, boolean isStopped) {
+	private boolean follow(Copy own, List<Local> found) {
 		// an update gives the name to a new container
 		Local container = Stream
 			.concat(found.stream().filter((one) -> one.id().equals(own.id())),
@@ -136,31 +175,41 @@ final class Keeper {
 		if (container.hasStatus("removing")) {
 			return false;
 		}
-		if (container.isRunning() || !own.runs() || isStopped || container.isMoving()) {
-			if (container.isRunning()) {
-				watch(container);
-			}
+		if (container.isRunning() || !own.runs() || this.stopped.contains(container.id()) || container.isMoving()) {
 			this.local.update(own, container, state(container));
-			this.waits.end(own.lineage());
+			forget(own);
+			if (container.isRunning()) {
+				watch(container.id(), container.mark());
+			}
 			return !container.isRunning() || this.guarded.mayRun(container.mark());
 		}
-		return termOf(container).equals(this.watched.get(container.id())) ? noteEnd(own, container)
-				: start(own, container);
+		return (this.guarded.mayRun(container.mark())
+				&& termOf(container.mark()).equals(this.watched.get(container.id()))) ? noteEnd(own, container)
+						: start(own, container);
 	}
 
-	/** A container that is gone with the daemon's disk was not removed by anybody. */
+	/**
+	 * Nobody has removed a container on purpose that is gone with a prune or the daemon's
+	 * disk.
+	 */
 	private void replace(Copy own) {
-		if (!own.id().isEmpty() && own.mark().engine().equals(this.local.readEngineId())) {
-			end(own);
-		}
-		else if (own.runs()) {
-			this.adoption.adopt(own, own.node() + " had lost it", false);
-			this.waits.end(own.lineage());
+		boolean isLost = own.id().isEmpty() || this.waiting.contains(own.id())
+				|| !own.mark().engine().equals(this.local.readEngineId());
+		if (own.runs() && isLost && !this.stopped.contains(own.id())) {
+			this.copies.put(own.withoutContainer());
+			forget(own);
+			adopt(own, new Dispatch.Order(own.lineage(), own.node(), own.node() + " had lost it", false, false));
 		}
 		else {
-			this.copies.put(own.withoutContainer());
-			release(own.lineage());
+			end(own);
 		}
+	}
+
+	private void forget(Copy own) {
+		this.watched.remove(own.id());
+		this.stopped.remove(own.id());
+		this.waiting.remove(own.id());
+		this.waits.end(own.lineage());
 	}
 
 	private boolean noteEnd(Copy own, Local container) {
@@ -173,29 +222,26 @@ final class Keeper {
 	}
 
 	private boolean start(Copy own, Local container) {
+		this.waiting.add(container.id());
 		this.guarded.win(container.mark(), false);
-		logger.info("{} should run, so this node starts it again", own.name());
-		watch(container);
-		try {
-			this.local.containers().start(container.id());
-			this.guarded.verify(container);
-		}
-		catch (RuntimeException ex) {
-			this.watched.remove(container.id());
-			throw ex;
-		}
-		this.waits.end(own.lineage());
+		String term = termOf(container.mark());
+		this.local.containers().start(container.id());
+		this.guarded.verify(container);
+		logger.info("{} should run, so this node has started it again", own.name());
+		forget(own);
+		this.watched.put(container.id(), term);
 		return true;
 	}
 
-	private void watch(Local container) {
-		if (this.guarded.mayRun(container.mark())) {
-			this.watched.put(container.id(), termOf(container));
+	private void watch(String id, Mark mark) {
+		String term = termOf(mark);
+		if (this.guarded.mayRun(mark)) {
+			this.watched.put(id, term);
 		}
 	}
 
-	private String termOf(Local container) {
-		return container.mark().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
+	private String termOf(Mark mark) {
+		return mark.needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 	}
 
 }

@@ -56,6 +56,8 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 
 	private final AtomicBoolean isAllDue = new AtomicBoolean(true);
 
+	private final AtomicBoolean isLeaseChanged = new AtomicBoolean();
+
 	private volatile boolean isStopping;
 
 	KeeperTrigger(Keeper keeper, LocalCopies local, GuardedCopies guarded, LineageLocks locks, Waits waits) {
@@ -71,9 +73,15 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	 */
 	void start() {
 		Copies copies = this.local.copies();
-		this.guarded.lease().addListener(this::lookAtAll);
+		this.guarded.lease().addListener(() -> {
+			this.isLeaseChanged.set(true);
+			this.chore.wake();
+		});
 		copies.addListener((key, before, now) -> {
-			if (now != null && !now.node().equals(this.local.self().value()) && copies.own(now.lineage()) != null) {
+			// this host can also learn of its own copies, as after a new installation
+			if (now != null && !(now.isEnded() && copies.own(now.lineage()) == null)
+					&& copies.ownOrEnded(now.lineage()) != null
+					&& (before == null || !now.host().equals(this.local.self()))) {
 				lookSoon(now.lineage(), Duration.ZERO);
 			}
 		});
@@ -91,8 +99,8 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	 * Looks at a container after a request, so that the records are right when the caller
 	 * has the response.
 	 */
-	void lookNow(String lineage, boolean isStopped) {
-		look(lineage, isStopped, PATIENCE);
+	void lookNow(String lineage) {
+		look(lineage, PATIENCE);
 	}
 
 	private void lookSoon(String lineage, Duration delay) {
@@ -108,6 +116,9 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	private boolean run() {
 		if (this.isStopping) {
 			return true;
+		}
+		if (this.isLeaseChanged.getAndSet(false) && this.guarded.lease().openTerm() == null) {
+			this.isAllDue.set(true);
 		}
 		if (this.isAllDue.getAndSet(false)) {
 			try {
@@ -133,7 +144,7 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	private void takeTurn(String lineage) {
 		this.turns.acquireUninterruptibly();
 		try {
-			look(lineage, false, Duration.ZERO);
+			look(lineage, Duration.ZERO);
 		}
 		finally {
 			this.turns.release();
@@ -142,9 +153,9 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 		}
 	}
 
-	private void look(String lineage, boolean isStopped, Duration patience) {
+	private void look(String lineage, Duration patience) {
 		try (LineageLocks.Lock lock = this.locks.tryLock(lineage, patience)) {
-			if (lock == null || (!(this.isStopping && patience.isZero()) && !this.keeper.keep(lineage, isStopped))) {
+			if (lock == null || (!(this.isStopping && patience.isZero()) && !this.keeper.keep(lineage))) {
 				lookSoon(lineage, AGAIN);
 			}
 		}

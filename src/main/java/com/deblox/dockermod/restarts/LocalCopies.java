@@ -70,8 +70,18 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 	/** Returns {@code null} if the container is missing, or has no mark. */
 	@Nullable Local find(String reference) {
 		JsonNode container = this.containers.find(reference);
-		Mark mark = (container != null) ? Mark.of(container.path("Config").path("Labels"), engineId()) : null;
+		Mark mark = (container != null) ? markOf(container, container.path("Config").path("Labels")) : null;
 		return (container != null && mark != null) ? new Local(container, mark) : null;
+	}
+
+	/**
+	 * Returns {@code null} also for a container with the labels of one on another host.
+	 */
+	@Nullable Mark markOf(JsonNode container, JsonNode labels) {
+		Mark mark = Mark.of(labels);
+		return (mark != null
+				&& (mark.engine().equals(engineId()) || this.copies.find(Containers.idOf(container)) != null)) ? mark
+						: null;
 	}
 
 	/**
@@ -101,6 +111,7 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 	void update(Copy own, Local local, Copy.State state) {
 		Blueprint blueprint = Blueprint.of(local.json(), this.containers);
 		this.copies.put(own.with(state)
+			.with(own.mark().on(engineId()))
 			.withContainer(local.id(), blueprint.summary(local.json(), this.owners.ownerOf(local.id())),
 					Packing.pack(blueprint)));
 	}

@@ -25,22 +25,21 @@ import tools.jackson.databind.node.ObjectNode;
  * @param previous the lineage of the container that a person has moved here, or
  * {@code null}
  * @param relocation the way of this copy, or {@code null} for the first one
+ * @param minority whether fewer than half of the nodes have made this copy
  */
 record Mark(String lineage, int generation, ReschedulePolicy policy, List<String> witnesses, String engine,
-		String request, @Nullable String previous, @Nullable Relocation relocation) {
+		String request, @Nullable String previous, @Nullable Relocation relocation, boolean minority) {
 
 	/**
 	 * Reads the mark of a container. An image that was committed from a container has its
 	 * labels, and gives them to containers that are no copies.
 	 * @param labels the labels of the container
-	 * @param engine the id of its daemon
 	 * @return the mark, or {@code null} if the container has none of its own
 	 */
-	static @Nullable Mark of(JsonNode labels, String engine) {
+	static @Nullable Mark of(JsonNode labels) {
 		try {
 			Mark mark = JsonMapper.shared().readValue(labels.path(Labels.RESTART).asString(""), Mark.class);
-			return (mark != null && engine.equals(mark.engine)
-					&& labels.path(Labels.LINEAGE).asString("").equals(mark.lineage)
+			return (mark != null && labels.path(Labels.LINEAGE).asString("").equals(mark.lineage)
 					&& labels.path(RequestId.LABEL).asString("").equals(mark.request)) ? mark : null;
 		}
 		catch (JacksonException ex) {
@@ -62,7 +61,19 @@ record Mark(String lineage, int generation, ReschedulePolicy policy, List<String
 	/** Returns the mark of a container that takes the place of this copy. */
 	Mark createdBy(String request) {
 		return new Mark(this.lineage, this.generation, this.policy, this.witnesses, this.engine, request, this.previous,
-				this.relocation);
+				this.relocation, this.minority);
+	}
+
+	/** A daemon can get another id, as with an upgrade of Docker. */
+	Mark on(String engine) {
+		return new Mark(this.lineage, this.generation, this.policy, this.witnesses, engine, this.request, this.previous,
+				this.relocation, this.minority);
+	}
+
+	/** Returns this mark in the generation after another one. */
+	Mark after(Mark other) {
+		return new Mark(this.lineage, other.generation + 1, this.policy, this.witnesses, this.engine, this.request,
+				this.previous, this.relocation, false);
 	}
 
 }

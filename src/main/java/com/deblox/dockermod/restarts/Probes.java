@@ -8,8 +8,10 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
@@ -61,12 +63,23 @@ record Probes(Nodes nodes, PeerStreams streams) {
 		return node.leaving() ? Absence.Loss.PLANNED : Absence.Loss.SUDDEN;
 	}
 
-	/** Nodes that were stopped are no other side. */
-	boolean isMinority() {
-		List<Node> all = this.nodes.all();
-		return all.stream().filter((node) -> !node.isLost()).count() < all.stream()
-			.filter((node) -> node.isLost() && !node.leaving())
+	/**
+	 * Whether more nodes may be on another side of a split than on this one. A node that
+	 * has started alone knows the others only from the records.
+	 */
+	boolean isMinority(Collection<Copy> copies) {
+		List<Node> listed = this.nodes.all();
+		long missing = Stream
+			.concat(listed.stream().map(Node::name), copies.stream().filter((copy) -> !copy.isEnded()).map(Copy::host))
+			.distinct()
+			.filter((name) -> this.nodes.member(name) == null && !this.nodes.isForgotten(name) && !isStopped(name))
 			.count();
+		return listed.stream().filter((node) -> !node.isLost()).count() < missing;
+	}
+
+	private boolean isStopped(NodeName name) {
+		Node node = this.nodes.find(name);
+		return node != null && node.leaving();
 	}
 
 	/** No client could reach a copy on a host without a link. */

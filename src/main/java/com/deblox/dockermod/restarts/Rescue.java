@@ -90,7 +90,7 @@ final class Rescue {
 		this.absence.note((side == Absence.Side.APART) ? Absence.Answer.NODE : this.answer, now());
 		List<Copy> stranded = this.dispatch.copies()
 			.living()
-			.filter((copy) -> copy.runs() && copy.host().equals(this.lost))
+			.filter((copy) -> copy.runs() && copy.host().equals(this.lost) && !isOnTrial(copy))
 			.toList();
 		Map<List<String>, Optional<String>> leases = new HashMap<>();
 		for (List<Copy> group : Groups.of(stranded)) {
@@ -105,11 +105,20 @@ final class Rescue {
 		return false;
 	}
 
+	/**
+	 * The source of a move decides about the new copy, until it has removed the old one.
+	 */
+	private boolean isOnTrial(Copy copy) {
+		String previous = copy.mark().previous();
+		Copy source = (previous != null) ? this.dispatch.copies().current(previous) : null;
+		return source != null && !source.isEnded() && this.probes.nodes().member(source.host()) != null;
+	}
+
 	private Absence.Side side() {
 		if (!this.probes.hasLink()) {
 			return Absence.Side.APART;
 		}
-		if (!this.probes.isMinority()) {
+		if (!this.probes.isMinority(this.dispatch.copies().all())) {
 			return Absence.Side.MAJORITY;
 		}
 		return this.hearsOtherSide.getAsBoolean() ? Absence.Side.APART : Absence.Side.MINORITY;
@@ -119,14 +128,17 @@ final class Rescue {
 	private Map<String, Dispatch.Order> findDue(List<Copy> group, Absence.Side side,
 			Map<List<String>, Optional<String>> leases) {
 		Map<String, Dispatch.Order> due = new HashMap<>();
+		Absence.Loss loss = this.probes.loss(this.lost);
 		for (Copy copy : group) {
 			Absence.Verdict verdict = this.absence.judge(copy.mark().policy(),
-					Absence.recentMoves(copy.relocations(), this.dispatch.copies().now()), this.probes.loss(this.lost),
-					side, now());
+					Absence.recentMoves(copy.relocations(), this.dispatch.copies().now()), loss, side, now());
 			Optional<String> wait = !verdict.isDue() ? Optional.of(verdict.reason()) : copy.mark().needsLease()
 					? leases.computeIfAbsent(copy.mark().witnesses(), this::findLease) : Optional.empty();
-			wait.ifPresentOrElse((reason) -> this.dispatch.waits().note(copy, reason), () -> due.put(copy.lineage(),
-					new Dispatch.Order(copy.lineage(), copy.node(), verdict.reason(), false)));
+			wait.ifPresentOrElse((reason) -> this.dispatch.waits().note(copy, reason),
+					() -> due.put(copy.lineage(),
+							new Dispatch.Order(copy.lineage(), copy.node(), verdict.reason(), false,
+									side == Absence.Side.MINORITY && !copy.mark().needsLease()
+											&& loss != Absence.Loss.UNREGISTERED)));
 		}
 		return due;
 	}

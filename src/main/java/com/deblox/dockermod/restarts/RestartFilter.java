@@ -41,10 +41,11 @@ public final class RestartFilter implements EngineFilter {
 
 	private static final Set<String> STARTS = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart");
 
-	private static final Set<String> STOPS = Set.of("POST /containers/{id}/stop", "POST /containers/{id}/kill");
+	private static final Set<String> STOPS = Set.of("POST /containers/{id}/stop", "POST /containers/{id}/kill",
+			"DELETE /containers/{id}");
 
-	private static final Set<String> OTHERS = Set.of(CREATE, OWN, "DELETE /containers/{id}",
-			"POST /containers/{id}/rename", "POST /containers/{id}/update");
+	private static final Set<String> OTHERS = Set.of(CREATE, OWN, "POST /containers/{id}/rename",
+			"POST /containers/{id}/update");
 
 	private static final BytePattern MARK = new BytePattern('"' + Labels.RESTART + '"');
 
@@ -113,7 +114,7 @@ public final class RestartFilter implements EngineFilter {
 			return EngineResponse.of(created.node(), created.status(), created.headers(), created.body());
 		}
 		finally {
-			services.trigger().lookNow(mark.lineage(), false);
+			services.trigger().lookNow(mark.lineage());
 		}
 	}
 
@@ -123,17 +124,18 @@ public final class RestartFilter implements EngineFilter {
 			return next.execute(request);
 		}
 		String lineage = container.mark().lineage();
-		boolean isStopped = false;
 		try (LineageLocks.Lock _ = services.locks().share(lineage)) {
 			if (STARTS.contains(request.operation().name())) {
 				return start(container, () -> next.execute(request), services);
 			}
 			EngineResponse response = next.execute(request);
-			isStopped = STOPS.contains(request.operation().name()) && !response.isError();
+			if (STOPS.contains(request.operation().name()) && !response.isError()) {
+				services.keeper().stoppedByCaller(container.id());
+			}
 			return response;
 		}
 		finally {
-			services.trigger().lookNow(lineage, isStopped);
+			services.trigger().lookNow(lineage);
 		}
 	}
 
@@ -143,6 +145,7 @@ public final class RestartFilter implements EngineFilter {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "This copy of " + container.name()
 					+ " is outdated, and its node is about to remove it: use the name instead of the id");
 		}
+		services.adoption().checkSuccessors(container.mark().lineage());
 		services.admission().keepFiles(container);
 		services.guarded().win(container.mark(), false);
 		EngineResponse response = start.get();
@@ -169,10 +172,10 @@ public final class RestartFilter implements EngineFilter {
 			if (old == null || old.isEnded() || !old.node().equals(order.from())) {
 				throw new DaemonError(ErrorCode.CONFLICT.status(), "The container is no longer on " + order.from());
 			}
-			return Map.of("Id", services.adoption().adopt(old, order.reason(), order.forced()).id());
+			return Map.of("Id", services.keeper().adopt(old, order).id());
 		}
 		finally {
-			services.trigger().lookNow(order.lineage(), false);
+			services.trigger().lookNow(order.lineage());
 		}
 	}
 
@@ -183,11 +186,12 @@ public final class RestartFilter implements EngineFilter {
 	 * @param admission checks new containers
 	 * @param guarded gets the right to run a container
 	 * @param adoption creates the containers of other hosts
-	 * @param trigger updates the records
+	 * @param keeper compares containers and records
+	 * @param trigger lets the keeper look
 	 * @param locks keeps the work on a container apart
 	 * @param waits the reasons why containers wait
 	 */
-	record Services(LocalCopies local, Admission admission, GuardedCopies guarded, Adoption adoption,
+	record Services(LocalCopies local, Admission admission, GuardedCopies guarded, Adoption adoption, Keeper keeper,
 			KeeperTrigger trigger, LineageLocks locks, Waits waits) {
 	}
 

@@ -80,11 +80,16 @@ class RestartsConfiguration {
 				new Images(images), networks, index, claims);
 	}
 
+	@Bean
+	Keeper keeper(Adoption adoption, Dispatch dispatch) {
+		return new Keeper(adoption.local(), adoption.guarded(), adoption, dispatch.waits());
+	}
+
 	/** Its start can wait for the daemon, and the lease must go on meanwhile. */
 	@Bean(initMethod = "start")
 	@DependsOn("leaseRenewer")
-	KeeperTrigger keeperTrigger(Adoption adoption, LineageLocks locks, Dispatch dispatch, DaemonSubscription events) {
-		Keeper keeper = new Keeper(adoption.local(), adoption.guarded(), adoption, dispatch.waits());
+	KeeperTrigger keeperTrigger(Keeper keeper, Adoption adoption, LineageLocks locks, Dispatch dispatch,
+			DaemonSubscription events) {
 		KeeperTrigger trigger = new KeeperTrigger(keeper, adoption.local(), adoption.guarded(), locks,
 				dispatch.waits());
 		events.addListener(trigger);
@@ -92,11 +97,11 @@ class RestartsConfiguration {
 	}
 
 	@Bean
-	RestartFilter.Services restartServices(Adoption adoption, KeeperTrigger trigger, LineageLocks locks,
+	RestartFilter.Services restartServices(Adoption adoption, Keeper keeper, KeeperTrigger trigger, LineageLocks locks,
 			Dispatch dispatch, PlacementProperties placement) {
 		Admission admission = new Admission(adoption.local(), adoption.guarded(), adoption.witnesses(), placement);
-		return new RestartFilter.Services(adoption.local(), admission, adoption.guarded(), adoption, trigger, locks,
-				dispatch.waits());
+		return new RestartFilter.Services(adoption.local(), admission, adoption.guarded(), adoption, keeper, trigger,
+				locks, dispatch.waits());
 	}
 
 	@Bean(initMethod = "start")

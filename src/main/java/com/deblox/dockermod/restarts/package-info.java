@@ -2,8 +2,7 @@
  * Restarts the containers of a lost host on other hosts, if they ask for it.
  */
 @ApplicationModule(allowedDependencies = { "leases", "recreation", "provisioning", "placement", "routing", "index",
-		"peer", "rights", "networks", "replication", "cluster", "security", "docker", "shutdown",
-		"engine" })
+		"peer", "rights", "networks", "replication", "cluster", "security", "docker", "shutdown", "engine" })
 @NullMarked
 package com.deblox.dockermod.restarts;
 
