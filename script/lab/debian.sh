@@ -4,6 +4,7 @@
 # overlay holds the changes of each host, and disappears with it.
 
 DEBIAN_PACKAGES=systemd,systemd-sysv,dbus,iproute2,iptables,procps,ca-certificates,curl,adduser,openssh-client,openssh-server,docker.io,dnsmasq-base
+DEBIAN_BOOT_SECONDS=60
 DEBIAN_BASES=/var/cache/dockermod-lab
 # Java's cache from an installed package. It fits on every host with the same package, and takes a minute to make.
 PACKAGE_CACHE=$STATE/package-cache
@@ -73,7 +74,7 @@ debian_on() {
   echo force-unsafe-io >"$folder/root/etc/dpkg/dpkg.cfg.d/lab"
   [[ ! -e $PACKAGE_CACHE ]] || cp -a "$PACKAGE_CACHE" "$folder/root/var/cache/dockermod"
   spawn "$host" "$folder" init "$CLONE/script/lab/debian-boot.sh" "$folder/root" "$LAB-$host"
-  await 180 debian_is_up "$host" || die_with_log "$folder/init.log" "$host does not come up."
+  await "$DEBIAN_BOOT_SECONDS" debian_is_up "$host" || die_with_log "$folder/init.log" "$host does not come up."
   on_debian "$host" docker load --quiet <"$IMAGES" >/dev/null || die "The engine of $host cannot load the images."
   progress "$host: Debian and its engine are up" >&2
 }

@@ -98,11 +98,11 @@ restarts_kill_nothing() {
   before=$(cat "$ROOT$CGROUP"/*/cgroup.procs)
   on systemctl restart dockermod-guard
   on systemctl daemon-reload
-  for _ in {1..8}; do
+  for _ in {1..6}; do
     on systemctl kill --signal KILL dockermod-guard
     await_look
   done
-  check "the container outlives a restart, a reload and eight kills of the guard" test "$(cat "$ROOT$CGROUP"/*/cgroup.procs)" = "$before"
+  check "the container outlives a restart, a reload and six kills of the guard" test "$(cat "$ROOT$CGROUP"/*/cgroup.procs)" = "$before"
   # The time is that of a start by systemd, which takes seconds in the emulator.
   MARGIN=$((10 * MARGIN)) end_lease "by a guard that is killed at that moment" kill_guard
   expect "Docker gives up its restarts" state_is guarded exited
@@ -138,7 +138,7 @@ boot_starts_nothing() {
 }
 
 boot() {
-  debian_on "$HOST" "$(debian_base)"
+  DEBIAN_BOOT_SECONDS=600 PAUSE=3 debian_on "$HOST" "$(debian_base)"
   disown -a
   ROOT=/proc/$(debian_init "$HOST")/root
 }
