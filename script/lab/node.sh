@@ -42,6 +42,7 @@ launch_node() {
     done
   done
   local -x DOCKERMOD_RESTART_GUARDFOLDER=$folder/run/guard
+  local -x DOCKERMOD_PLACEMENT_SHAREDFOLDERS=$STATE/shared
   [[ -z ${DOCKERMOD_LAB_LEASE-} ]] || local -x DOCKERMOD_RESTART_LEASE=$DOCKERMOD_LAB_LEASE
   local names=(host-{a..t})
   local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}
