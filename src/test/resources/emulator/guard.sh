@@ -3,7 +3,7 @@
 # script writes the leases in place of a node. It runs only by hand. The first command also gets the files for the second one:
 #
 #   src/test/resources/emulator/guard.sh                   on the kernel of this machine, in a minute
-#   script/emulator src/test/resources/emulator/guard.sh   on Debian's kernel
+#   script/emulator src/test/resources/emulator/guard.sh   on Debian's kernel, for an otherwise idle machine
 set -euo pipefail
 shopt -s inherit_errexit
 
@@ -20,6 +20,8 @@ CGROUP=/sys/fs/cgroup/dockermod.slice/dockermod-guarded.slice
 PATIENCE=240
 # Other hosts may start a copy so many hundredths of a second after the end of a lease.
 MARGIN=200
+# The emulator is 10 to 20 times slower, and its clock is not.
+[[ $HOSTNAME != emulator ]] || MARGIN=2000
 
 main() {
   [[ ! -e $STATE ]] || die "The $LAB lab is up: run script/cluster down, or choose another name in DOCKERMOD_LAB."
@@ -103,8 +105,7 @@ restarts_kill_nothing() {
     await_look
   done
   check "the container outlives a restart, a reload and six kills of the guard" test "$(cat "$ROOT$CGROUP"/*/cgroup.procs)" = "$before"
-  # The time is that of a start by systemd, which takes seconds in the emulator.
-  MARGIN=$((10 * MARGIN)) end_lease "by a guard that is killed at that moment" kill_guard
+  end_lease "by a guard that is killed at that moment" kill_guard
   expect "Docker gives up its restarts" state_is guarded exited
 }
 
