@@ -39,8 +39,8 @@ const container = (id: string, state = 'running'): Container => ({
   created: 0,
 });
 
-function tell(event: string, containerId?: string): void {
-  const told = { id: '', event, dockerInstance: 'node1', time: new Date().toISOString(), containerId, name: containerId } as ClusterEvent;
+function tell(event: string, containerId?: string, from?: string): void {
+  const told = { id: '', event, dockerInstance: 'node1', time: new Date().toISOString(), containerId, name: containerId, from } as ClusterEvent;
   cluster.listeners.forEach((listener) => listener(told));
 }
 
@@ -106,11 +106,12 @@ test('a slow list does not replace what is newer', async () => {
   expect([...containers.all()].map(({ name, state }) => `${name} ${state}`)).toEqual(['web exited']);
 });
 
-test('a row gets its move when the record arrives after the container', async () => {
-  const containers = await open([container('web')]);
+test('a rescheduled container gets its move, and the row of its old copy goes', async () => {
+  const containers = await open([container('web'), { ...container('web'), containerId: 'old', dockerInstance: 'node2' }]);
   const reschedule = { policy: 'on-node-failure' as const, moved: { from: 'node2', to: 'node1', time: '', reason: 'node2 was lost', planned: false } };
   cluster.rows = [{ ...container('web'), reschedule }];
-  tell('container-rescheduled', 'web');
+  tell('container-rescheduled', 'web', 'node2');
   await vi.advanceTimersByTimeAsync(1_500);
   expect(containers.get('web')?.reschedule).toEqual(reschedule);
+  expect(containers.get('old')).toBeUndefined();
 });

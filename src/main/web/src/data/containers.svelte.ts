@@ -214,6 +214,12 @@ class Containers {
       this.rows.set(id, { ...row, name: event.name, names: [event.name] });
     } else if (row && event.event === 'container-health') {
       this.rows.set(id, { ...row, health: event.health });
+    } else if (event.event === 'container-rescheduled') {
+      // a lost host sends no event for its old copy
+      const old = this.find(`${event.from}/${event.name}`);
+      if (old) {
+        this.changed.set(old.containerId, Date.now());
+      }
     }
     this.changed.set(id, Date.now());
     if (this.loading) {

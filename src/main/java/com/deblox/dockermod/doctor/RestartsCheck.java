@@ -44,7 +44,9 @@ record RestartsCheck(Supplier<List<RestartStatus>> containers,
 						witness + " is a witness of " + String.join(", ", names) + ", and is "
 								+ ((node != null) ? "lost" : "unknown"),
 						"Without most of its witnesses, a container stops, and no other host starts it.",
-						"start DockerMod on " + witness + ", or create each container again with today's witnesses: "
+						"start DockerMod on " + witness
+								+ ". Or replace it (add a node, or change dockermod.restart.witnesses), "
+								+ "and create each container again with today's witnesses: "
 								+ "dockermod restarts --force " + ((names.size() == 1) ? names.getFirst() : "NAME")));
 			}
 		});
