@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class OperationsTests {
 
 	private static final Set<String> TRAITS = Set.of("stream", "upload", "hijack", "body", "unaudited", "audited",
-			"shared", "wait", "endless", "follow", "live");
+			"shared", "wait", "endless", "follow", "live", "lease");
 
 	@Test
 	void rowsAreReadableAndUnique() {
@@ -60,6 +60,18 @@ class OperationsTests {
 			"DELETE, /containers/a, true", "POST, /exec/a/start, true", "POST, /invented, true" })
 	void isChangeAsTheAuditLogCountsIt(String method, String path, boolean expected) {
 		assertThat(Requests.request(method, DockerPath.parse(path)).operation().isChange(method)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "POST, /host/restarts/adopt, POST /host/restarts/{id}, false",
+			"POST, /host/lease/renew, POST /host/lease/{id}, true",
+			"GET, /host/lease/guard, GET /host/lease/guard, true" })
+	void restartsAndLeasesAreOnlyForNodes(String method, String path, String name, boolean outlastsAStop) {
+		Operation operation = Requests.request(method, DockerPath.parse(path)).operation();
+		assertThat(operation.name()).isEqualTo(name);
+		assertThat(operation.leastRole()).isEqualTo(Caller.Role.ADMIN);
+		assertThat(operation.rule()).isEqualTo("between nodes");
+		assertThat(operation.traits().contains(Operation.LEASE)).isEqualTo(outlastsAStop);
 	}
 
 	@Test

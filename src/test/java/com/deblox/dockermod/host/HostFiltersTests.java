@@ -35,7 +35,8 @@ class HostFiltersTests {
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
 			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter MeasuresFilter",
-			"POST, host/lease/renew, LeaseFilter RightsFilter", "GET, invented, RightsFilter",
+			"POST, host/lease/renew, LeaseFilter RightsFilter MeasuresFilter",
+			"POST, host/restarts/adopt, RightsFilter RestartFilter MeasuresFilter", "GET, invented, RightsFilter",
 			"GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })

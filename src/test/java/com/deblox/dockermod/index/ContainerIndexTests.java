@@ -51,6 +51,18 @@ class ContainerIndexTests {
 	}
 
 	@Test
+	void byNameWhenContainerHasRestartedElsewhereIsTheNewCopy() {
+		ContainerEntry old = entry("old", "node1", "web");
+		ContainerEntry next = entry("next", "node2", "web");
+		this.map.put("old", old);
+		this.map.put("next", next);
+		assertThat(this.index.byName("web")).containsOnly(old, next);
+		this.index.setSuperseded("old"::equals);
+		assertThat(this.index.byName("web")).containsExactly(next);
+		assertThat(this.index.byId("old")).isEqualTo(old);
+	}
+
+	@Test
 	void readerNeverMissesANameOrANetworkThatStays() {
 		Function<String, ContainerEntry> web = (state) -> new ContainerEntry("a", NODE1, List.of("web"), "alpine",
 				state, Map.of(), 1, List.of("net"));

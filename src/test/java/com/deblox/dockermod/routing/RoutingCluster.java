@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
@@ -119,10 +120,7 @@ public final class RoutingCluster {
 		this.engine = new ClusterEngine(this.accessCheck, this.nodeA.nodes, this.nodeA.engines, this.resolver,
 				this.names, new ExecLocator(this.nodeA.nodes, this.fanOut, this.deadlines), this.fanOut);
 		this.places = new PlaceClaims(this.claimed, this.nodeA.nodes);
-		this.placement = new Placement(this.nodeA.nodes, this.resolver, this.fanOut, this.deadlines, this.index,
-				IndexFixtures.resourceIndex(this.resources), this.places,
-				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of("/mnt/shared"),
-						List.of("org.testcontainers", "app=k3d")));
+		this.placement = placement(this.nodeA.nodes);
 		this.images = ImageFixtures.index();
 		// streams go to peers through their web servers, which these have not
 		this.copies = new ImageCopier((node) -> dockers().stream()
@@ -130,6 +128,13 @@ public final class RoutingCluster {
 			.findFirst()
 			.orElseThrow()
 			.engine(), this.deadlines::pull);
+	}
+
+	public Placement placement(Nodes nodes) {
+		return new Placement(nodes, this.resolver, this.fanOut, this.deadlines, this.index,
+				IndexFixtures.resourceIndex(this.resources), this.places,
+				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of("/mnt/shared"),
+						List.of("org.testcontainers", "app=k3d")));
 	}
 
 	public ContainerCreator creator() {
