@@ -9,16 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Wins containers for this host. The host first announces that it wants them, and lets
@@ -27,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claims {
 
+	/** The rest of the margin covers clocks that run at different speeds. */
+	private static final Duration ROUND = LeaseProperties.MARGIN.minusMillis(100);
+
 	private final Lease lease;
+
+	private final HostClock clock;
 
 	private final Wire wire;
 
@@ -35,6 +35,7 @@ public final class Claims {
 
 	Claims(Lease lease, Wire wire, NodeName self) {
 		this.lease = lease;
+		this.clock = lease.guard().clock();
 		this.wire = wire;
 		this.self = self.value();
 	}
@@ -58,7 +59,7 @@ public final class Claims {
 				}
 			});
 			Map<String, String> others = new HashMap<>();
-			Deadline deadline = Deadline.in(LeaseProperties.MARGIN);
+			long deadline = in(ROUND);
 			answers.forEach((host, answer) -> heldBy(host, answer, deadline).forEach((held) -> others.put(held, host)));
 			Set<String> won = new HashSet<>(lineages);
 			won.removeAll(others.keySet());
@@ -70,14 +71,14 @@ public final class Claims {
 		}
 	}
 
-	private static Set<String> heldBy(String host, CompletableFuture<Lease.Possession> answer, Deadline deadline) {
-		Lease.Possession possession = await(answer, deadline);
+	private Set<String> heldBy(String host, CompletableFuture<Lease.Possession> answer, long deadline) {
+		Lease.Possession possession = this.clock.await(answer, deadline);
 		if (possession == null) {
 			throw Lease.refusal(host
 					+ " has a lease and does not answer, so it may run the container: wait for the end of that lease");
 		}
 		if (!possession.held().containsAll(possession.wanted())) {
-			throw Lease.refusal(host + " asks for the container at the same moment: try again");
+			throw Lease.refusal(host + " is just taking or ending the container: try again");
 		}
 		return possession.held();
 	}
@@ -94,7 +95,7 @@ public final class Claims {
 
 	/** Returns the time until which the witnesses name this host. */
 	private long announce(String term, List<String> witnesses) {
-		ofMost(witnesses, this.lease.renew(term, witnesses), (isConfirmed) -> isConfirmed, Wire.TIMEOUT);
+		ofMost(witnesses, this.lease.renew(term, witnesses), (isConfirmed) -> isConfirmed, in(Wire.TIMEOUT));
 		return this.lease.promised(term, witnesses);
 	}
 
@@ -106,19 +107,19 @@ public final class Claims {
 	 * @throws EngineException if most witnesses do not answer in time
 	 */
 	public Map<String, String> holders(List<String> witnesses) {
-		Deadline deadline = Deadline.in(LeaseProperties.MARGIN);
+		long deadline = in(ROUND);
 		Map<String, String> holders = new TreeMap<>();
-		ofMost(witnesses, witnesses.stream().map(this.wire::holders).toList(), (answer) -> true, deadline.remaining())
+		ofMost(witnesses, witnesses.stream().map(this.wire::holders).toList(), (answer) -> true, deadline)
 			.forEach(holders::putAll);
-		if (deadline.isExpired()) {
+		if (this.clock.now() >= deadline) {
 			throw silent(witnesses);
 		}
 		return holders;
 	}
 
 	/** Waits until more than half of the answers count, and returns these. */
-	private static <T> List<T> ofMost(List<String> witnesses, List<CompletableFuture<T>> answers, Predicate<T> counts,
-			Duration time) {
+	private <T> List<T> ofMost(List<String> witnesses, List<CompletableFuture<T>> answers, Predicate<T> counts,
+			long deadline) {
 		List<T> counted = new CopyOnWriteArrayList<>();
 		AtomicInteger others = new AtomicInteger();
 		CompletableFuture<Boolean> decided = new CompletableFuture<>();
@@ -133,7 +134,7 @@ public final class Claims {
 				decided.complete(true);
 			}
 		}));
-		await(decided, Deadline.in(time));
+		this.clock.await(decided, deadline);
 		if (counted.size() * 2 <= answers.size()) {
 			throw silent(witnesses);
 		}
@@ -145,17 +146,8 @@ public final class Claims {
 				+ " do not answer, or have just started: start their nodes, and wait half a minute");
 	}
 
-	private static <T> @Nullable T await(CompletableFuture<T> answer, Deadline deadline) {
-		try {
-			return answer.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			return null;
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw EngineException.stopping();
-		}
+	private long in(Duration time) {
+		return this.clock.now() + time.toMillis();
 	}
 
 }

@@ -1,14 +1,12 @@
 package com.deblox.dockermod.leases;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,42 +17,44 @@ import org.jspecify.annotations.Nullable;
 /**
  * The guard of this host, a service of root that kills the guarded containers when the
  * lease is over. The node and the guard talk through two files, whose times are
- * hundredths of a second of {@code /proc/uptime}.
- *
- * @param folder the folder of these files
- * @param clock tells the uptime in milliseconds
+ * hundredths of a second of {@code /proc/uptime}. Tests replace the files.
  */
-public record Guard(Path folder, LongSupplier clock) {
-
-	private static final int TICK = 10;
+public class Guard {
 
 	/** The guard writes its status each second. */
 	private static final Duration SILENCE = Duration.ofSeconds(5);
 
-	private static final Pattern STATUS = Pattern.compile("(\\d{1,15}) (open|closing|closed) (\\S+) (\\S+) (\\S+)\\s*");
+	private static final Pattern STATUS = Pattern
+		.compile("(\\d{1,15}) (open|closing|closed) (\\S+) (/[!-~]*) (/[!-~]*)\\s*");
 
 	private static final Pattern LEASE = Pattern.compile("([0-9a-f]{16}) (\\d{1,15}) (open|closed)");
 
+	private static final Pattern HELD = Pattern.compile("\\S+( \\S+){1,9}");
+
 	private static final String OPEN = "open";
 
-	/** Reads the clock that also counts the time in which the host was suspended. */
-	static long uptime() {
-		try {
-			String text = Files.readString(Path.of("/proc/uptime"));
-			return Long.parseLong(text.substring(0, text.indexOf(' ')).replace(".", "")) * TICK;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	private final Path folder;
+
+	private final HostClock clock;
+
+	Guard(Path folder, HostClock clock) {
+		this.folder = folder;
+		this.clock = clock;
 	}
 
-	/**
-	 * Reads the status of the guard.
-	 * @return the status, or {@code null} if no guard runs
-	 */
-	public @Nullable Status status() {
+	Path folder() {
+		return this.folder;
+	}
+
+	HostClock clock() {
+		return this.clock;
+	}
+
+	/** Returns {@code null} if no guard runs. */
+	@Nullable Status status() {
 		Matcher line = STATUS.matcher(read(this.folder.resolve("status")).stream().findFirst().orElse(""));
-		if (!line.matches() || this.clock.getAsLong() - Long.parseLong(line.group(1)) * TICK > SILENCE.toMillis()) {
+		if (!line.matches()
+				|| Math.abs(this.clock.now() - Long.parseLong(line.group(1)) * HostClock.TICK) > SILENCE.toMillis()) {
 			return null;
 		}
 		return new Status(line.group(2).equals(OPEN), line.group(2).equals("closed"), line.group(3),
@@ -71,20 +71,23 @@ public record Guard(Path folder, LongSupplier clock) {
 	@Nullable Permit readPermit() {
 		List<String> lines = read(permitFile());
 		Matcher first = LEASE.matcher(lines.isEmpty() ? "" : lines.getFirst());
-		if (!first.matches()) {
+		if (!first.matches() || !lines.stream().skip(1).allMatch(HELD.asMatchPredicate())) {
 			return null;
 		}
 		Map<String, List<String>> held = lines.stream()
 			.skip(1)
 			.map((line) -> List.of(line.split(" ", -1)))
-			.collect(Collectors.toMap(List::getFirst, (words) -> words.subList(1, words.size())));
-		return new Permit(first.group(1), Long.parseLong(first.group(2)) * TICK, first.group(3).equals(OPEN), held);
+			.collect(Collectors.toMap(List::getFirst, (words) -> words.subList(1, words.size()), (one, other) -> one));
+		long until = Long.parseLong(first.group(2)) * HostClock.TICK;
+		// a later end stems from an earlier boot
+		boolean isPossible = until <= this.clock.now() + LeaseProperties.PLANNED.toMillis();
+		return new Permit(first.group(1), isPossible ? until : 0, first.group(3).equals(OPEN), held);
 	}
 
 	/** The guard reads the first line. The others are for the next process. */
 	void write(Permit permit) throws IOException {
 		List<String> lines = new ArrayList<>();
-		lines.add(permit.term() + " " + permit.until() / TICK + " " + (permit.isOpen() ? OPEN : "closed"));
+		lines.add(permit.term() + " " + permit.until() / HostClock.TICK + " " + (permit.isOpen() ? OPEN : "closed"));
 		permit.held().forEach((lineage, witnesses) -> lines.add(lineage + " " + String.join(" ", witnesses)));
 		new CacheFile(permitFile()).write(lines);
 	}

@@ -13,11 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
@@ -184,20 +182,20 @@ public final class Lease {
 
 	/** Repeats a step under the lock, until it has a result. */
 	private String awaitGuard(Function<Guard.Status, @Nullable String> step) {
-		Deadline deadline = Deadline.in(GUARD_TIME);
+		long deadline = now() + GUARD_TIME.toMillis();
 		while (true) {
 			Guard.Status status = requireGuard();
-			if (deadline.isExpired()) {
-				throw refusal("The guard of " + this.self
-						+ " does not follow its lease: see 'journalctl -u dockermod-guard'");
-			}
 			synchronized (this) {
 				String result = step.apply(status);
 				if (result != null) {
 					return result;
 				}
 			}
-			LockSupport.parkNanos(POLL.toNanos());
+			if (now() >= deadline) {
+				throw refusal("The guard of " + this.self
+						+ " does not follow its lease: see 'journalctl -u dockermod-guard'");
+			}
+			this.guard.clock().sleep(POLL.toMillis());
 		}
 	}
 
@@ -255,12 +253,21 @@ public final class Lease {
 	synchronized boolean isShort() {
 		Term living = living();
 		return living != null && !living.witnesses().isEmpty()
-				&& living.permit().until() < now() + LeaseProperties.PLANNED.minus(Wire.TIMEOUT).toMillis();
+				&& living.until() < now() + LeaseProperties.PLANNED.minus(Wire.TIMEOUT).toMillis();
 	}
 
-	/** Returns the time until which most of some witnesses name this host. */
+	/** Returns the time after which a term that gets no more answers is over. */
+	synchronized Duration remaining() {
+		Term living = living();
+		return Duration.ofMillis((living != null && living.until() != 0) ? living.until() - now() : this.millis);
+	}
+
+	/**
+	 * Returns a time until which most of some witnesses name this host, even if a later
+	 * renewal shortens the lease.
+	 */
 	synchronized long promised(String id, List<String> witnesses) {
-		return require(id).promised(witnesses);
+		return Math.min(require(id).promised(witnesses), now() + this.millis);
 	}
 
 	synchronized void want(Set<String> lineages) {
@@ -300,14 +307,23 @@ public final class Lease {
 
 	/** Tells which of some containers this host may run, or is about to. */
 	synchronized Possession has(Set<String> lineages) {
-		Term term = this.term;
-		// the containers of an ended term can run until the guard has closed
-		boolean mayRun = living() != null || !this.guard.isClosed();
+		Term living = living();
 		return new Possession(
 				lineages.stream()
-					.filter((lineage) -> term != null && mayRun && term.holds(lineage))
+					.filter((lineage) -> living != null && living.holds(lineage))
 					.collect(Collectors.toSet()),
-				lineages.stream().filter(this.wanted::contains).collect(Collectors.toSet()));
+				lineages.stream()
+					.filter((lineage) -> this.wanted.contains(lineage) || (living == null && mayLinger(lineage)))
+					.collect(Collectors.toSet()));
+	}
+
+	/** The containers of an ended or unreadable term run until the guard has closed. */
+	private boolean mayLinger(String lineage) {
+		Guard.Status status = this.guard.status();
+		if (this.term == null) {
+			return status != null && !status.isClosed();
+		}
+		return this.term.holds(lineage) && (status == null || !status.isClosed());
 	}
 
 	private void write() {
@@ -325,7 +341,7 @@ public final class Lease {
 	}
 
 	private long now() {
-		return this.guard.clock().getAsLong();
+		return this.guard.clock().now();
 	}
 
 	static EngineException refusal(String message) {
@@ -337,7 +353,7 @@ public final class Lease {
 	 * components.
 	 *
 	 * @param held the lineages that it may run
-	 * @param wanted the lineages that it tries to get
+	 * @param wanted the lineages that it tries to get, or that its guard has yet to end
 	 */
 	record Possession(Set<String> held, Set<String> wanted) {
 	}

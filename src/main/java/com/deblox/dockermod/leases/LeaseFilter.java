@@ -1,9 +1,10 @@
 package com.deblox.dockermod.leases;
 
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
@@ -13,6 +14,7 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Operation;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -56,9 +58,9 @@ public final class LeaseFilter implements EngineFilter {
 		JsonMapper json = JsonMapper.shared();
 		try {
 			Object answer = switch (request.path().segments().getLast()) {
-				case RENEW -> this.witness.renew(json.readValue(body, Renewal.class));
+				case RENEW -> this.witness.renew(read(body, Renewal.class));
 				case HOLDERS -> this.witness.holders();
-				case HAS -> this.lease.has(Set.of(json.readValue(body, String[].class)));
+				case HAS -> this.lease.has(new HashSet<>(Arrays.asList(read(body, String[].class))));
 				case "guard" -> this.lease.guard().status() != null;
 				default -> null;
 			};
@@ -69,6 +71,19 @@ public final class LeaseFilter implements EngineFilter {
 			throw new EngineException(ErrorCode.INTERNAL, this.self,
 					this.self + " cannot store a lease: " + ex.getMessage(), ex);
 		}
+	}
+
+	private <T> T read(byte[] body, Class<T> type) {
+		try {
+			T message = JsonMapper.shared().readValue(body, type);
+			if (message != null && !(message instanceof Object[] items && Arrays.asList(items).contains(null))) {
+				return message;
+			}
+		}
+		catch (JacksonException ex) {
+			// the same error as for an empty message
+		}
+		throw new EngineException(ErrorCode.BAD_REQUEST, this.self, "The body is no message about leases");
 	}
 
 }

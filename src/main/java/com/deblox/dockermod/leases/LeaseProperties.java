@@ -16,8 +16,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param witnesses the three or five nodes that confirm the leases for new containers.
  * Without this setting, the cluster chooses three nodes
- * @param lease the time for which a host may run such containers after most witnesses
- * have answered. It must be longer than a start of the node
+ * @param lease the time for which a host may run its containers with
+ * reschedule:on-node-failure after most witnesses have answered. It must be longer than a
+ * start of the node. 5s to 2m
  * @param guardFolder the folder through which the node and the guard of its host talk
  */
 @ConfigurationProperties("dockermod.restart")
@@ -25,7 +26,7 @@ public record LeaseProperties(@DefaultValue List<String> witnesses, @DefaultValu
 		@DefaultValue("/run/dockermod-guard") Path guardFolder) {
 
 	/** The lease that a node takes before it stops in order. */
-	public static final Duration PLANNED = Duration.ofSeconds(120);
+	public static final Duration PLANNED = Duration.ofMinutes(2);
 
 	/** Covers a late guard, and clocks that run at different speeds. */
 	static final Duration MARGIN = Duration.ofSeconds(2);
@@ -34,8 +35,12 @@ public record LeaseProperties(@DefaultValue List<String> witnesses, @DefaultValu
 		Ranges.time("dockermod.restart.lease", lease, Duration.ofSeconds(5), PLANNED);
 		if (!List.of(0, 3, 5).contains(witnesses.size()) || Set.copyOf(witnesses).size() != witnesses.size()
 				|| !witnesses.stream().allMatch(NodeName::isValid)) {
-			throw new WrongSettingException("dockermod.restart.witnesses is " + witnesses
+			throw new WrongSettingException("dockermod.restart.witnesses is " + String.join(",", witnesses)
 					+ ": name three or five different nodes, such as node1,node2,node3");
+		}
+		if (!guardFolder.isAbsolute()) {
+			throw new WrongSettingException(
+					"dockermod.restart.guard-folder is " + guardFolder + ": use an absolute path");
 		}
 		witnesses = witnesses.stream().sorted().toList();
 	}

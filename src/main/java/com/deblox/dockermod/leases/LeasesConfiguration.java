@@ -1,6 +1,5 @@
 package com.deblox.dockermod.leases;
 
-import org.springframework.context.annotation.DependsOn;
 import java.lang.management.ManagementFactory;
 
 import com.deblox.dockermod.cluster.Nodes;
@@ -11,6 +10,7 @@ import com.deblox.dockermod.peer.PeerStreams;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 
 /**
  * The beans of this package.
@@ -21,8 +21,8 @@ class LeasesConfiguration {
 
 	@Bean
 	Witness witness(MemberProperties members, LeaseProperties properties) {
-		return new Witness(CacheFile.ofState("leases", members), ManagementFactory.getRuntimeMXBean()::getUptime,
-				properties.lease());
+		return new Witness(new PromiseFile(CacheFile.ofState("leases", members), properties.lease()),
+				ManagementFactory.getRuntimeMXBean()::getUptime, Thread.ofVirtual().name("store-leases")::start);
 	}
 
 	@Bean
@@ -32,7 +32,7 @@ class LeasesConfiguration {
 
 	@Bean
 	Lease lease(NodeName self, PeerWire wire, LeaseProperties properties) {
-		return new Lease(self, new Guard(properties.guardFolder(), Guard::uptime), wire, properties.lease());
+		return new Lease(self, new Guard(properties.guardFolder(), new HostClock()), wire, properties.lease());
 	}
 
 	@Bean
@@ -50,7 +50,7 @@ class LeasesConfiguration {
 	@Bean(initMethod = "start")
 	@DependsOn("leaseFilter")
 	Renewer leaseRenewer(Lease lease, Witness witness, LeaseProperties properties) {
-		return new Renewer(lease, witness, properties.lease());
+		return new Renewer(lease, witness, properties.lease(), Renewer.FAREWELL);
 	}
 
 }

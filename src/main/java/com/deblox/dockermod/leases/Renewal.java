@@ -1,5 +1,8 @@
 package com.deblox.dockermod.leases;
 
+import java.time.Duration;
+import java.util.Objects;
+
 /**
  * The request of a host for more time. Other versions read the names of the components.
  *
@@ -11,4 +14,23 @@ package com.deblox.dockermod.leases;
  * @param millis the length of the lease
  */
 record Renewal(String host, String address, String term, boolean isNew, long sent, long millis) {
+
+	Renewal {
+		Objects.requireNonNull(host, "host");
+		Objects.requireNonNull(address, "address");
+		Objects.requireNonNull(term, "term");
+		if (millis <= 0 || millis > LeaseProperties.PLANNED.toMillis()) {
+			throw new IllegalArgumentException("No lease lasts " + millis + " ms");
+		}
+	}
+
+	/** Stands for the leases that a witness may have promised, and has forgotten. */
+	static Renewal unknown(Duration length) {
+		return new Renewal("", "", "", false, 0, length.toMillis());
+	}
+
+	boolean hasHost() {
+		return !this.host.isEmpty();
+	}
+
 }

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.leases;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -20,13 +21,15 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 	private static final int RENEWALS = 10;
 
 	/** Nodes that somebody stops at once get their signals within this time. */
-	private static final Duration FAREWELL = Duration.ofSeconds(3);
+	static final Duration FAREWELL = Duration.ofSeconds(3);
 
 	private final Lease lease;
 
 	private final Witness witness;
 
 	private final Duration interval;
+
+	private final Duration farewellTime;
 
 	private final Semaphore changes = new Semaphore(0);
 
@@ -35,7 +38,8 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 
 	private volatile Deadline farewell = Deadline.in(Duration.ZERO);
 
-	Renewer(Lease lease, Witness witness, Duration length) {
+	Renewer(Lease lease, Witness witness, Duration length, Duration farewellTime) {
+		this.farewellTime = farewellTime;
 		this.lease = lease;
 		this.witness = witness;
 		this.interval = length.dividedBy(RENEWALS);
@@ -51,7 +55,7 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 			while (true) {
 				this.changes.drainPermits();
 				if (renew(this.lease::renew)) {
-					Thread.sleep(this.interval);
+					pause();
 				}
 				else {
 					this.changes.acquire();
@@ -61,6 +65,18 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 		catch (InterruptedException ex) {
 			// this node stops
 		}
+	}
+
+	/** If the guard has failed, the listeners must learn of the lease's end at once. */
+	private void pause() throws InterruptedException {
+		Duration remaining = this.interval;
+		try {
+			remaining = this.lease.remaining();
+		}
+		catch (UncheckedIOException ex) {
+			logger.debug("This node cannot read the clock of its host: {}", ex.toString());
+		}
+		Thread.sleep(Math.clamp(remaining.toMillis(), 0, this.interval.toMillis()));
 	}
 
 	private static boolean renew(BooleanSupplier renewal) {
@@ -75,7 +91,7 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 
 	@Override
 	public void refuseRequests() {
-		this.farewell = Deadline.in(FAREWELL);
+		this.farewell = Deadline.in(this.farewellTime);
 		renew(this.lease::prepareStop);
 	}
 

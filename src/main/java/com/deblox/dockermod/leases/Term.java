@@ -52,6 +52,10 @@ final class Term {
 		return this.id;
 	}
 
+	long until() {
+		return this.until;
+	}
+
 	boolean isOver(long now) {
 		this.isEnded |= this.until != 0 && now >= this.until;
 		return this.isEnded;
@@ -85,22 +89,32 @@ final class Term {
 	boolean send(String witness, long now, long millis) {
 		Contact contact = contact(witness);
 		contact.promised = Math.min(contact.promised, now + millis);
-		contact.latestEnd = now + millis;
+		if (millis != contact.millis) {
+			contact.millis = millis;
+			contact.answered = now;
+		}
+		if (this.held.isEmpty() && this.until != 0 && !isOver(now)) {
+			// nothing runs, and the term must not end in the middle of a claim
+			this.until = now + millis;
+		}
 		update(now);
-		// others must vouch for the term after a witness has lost it
-		return !witnesses().contains(witness) || (contact.refused != 0 && isConfirmedSince(contact.refused));
+		// others vouch for the term to a witness that has missed renewals, or has lost it
+		return !witnesses().contains(witness) || isConfirmedSince(Math.max(contact.refused, contact.confirmed));
 	}
 
-	/** Notes the answer to a renewal. */
+	/**
+	 * Notes the answer to a renewal. A late answer does not count after a renewal of
+	 * another length, which can have replaced its promise.
+	 */
 	void receive(String witness, Renewal renewal, boolean isConfirmed, long now) {
 		Contact contact = contact(witness);
-		if (renewal.sent() < contact.answered) {
+		if (renewal.sent() < contact.answered || renewal.millis() != contact.millis) {
 			return;
 		}
 		contact.answered = renewal.sent();
 		if (isConfirmed) {
 			contact.confirmed = renewal.sent();
-			contact.promised = Math.min(renewal.sent() + renewal.millis(), contact.latestEnd);
+			contact.promised = renewal.sent() + renewal.millis();
 			contact.refused = 0;
 		}
 		else {
@@ -156,10 +170,10 @@ final class Term {
 		/** The time until which it names this host. */
 		private long promised;
 
-		/** The end that the last renewal asked for. A late answer promises no more. */
-		private long latestEnd;
+		/** The length that the last renewal asked for. */
+		private long millis;
 
-		/** The time at which the last answered renewal left. */
+		/** The answers to renewals that left before this time are outdated. */
 		private long answered;
 
 		/** The time at which the last confirmed renewal left. */

@@ -1,21 +1,20 @@
 package com.deblox.dockermod.leases;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
-import com.deblox.dockermod.discovery.CacheFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * This node as a witness: it remembers which hosts have a lease. A promise also holds
@@ -29,17 +28,16 @@ final class Witness {
 	/** Limits the memory and the file. */
 	private static final int MOST_TERMS = 5_000;
 
-	private final CacheFile file;
+	private final PromiseFile file;
+
+	private final Executor background;
 
 	private final LongSupplier clock;
 
 	/** The promises by the ids of their terms. */
 	private final Map<String, Promise> promises = new HashMap<>();
 
-	/** Until then, a promise of an earlier process can last that this one lacks. */
-	private long ignorantUntil;
-
-	private final Object writing = new Object();
+	private final Lock writing = new ReentrantLock();
 
 	/** Counts the changes that the file needs. */
 	private long changes;
@@ -49,27 +47,14 @@ final class Witness {
 	/**
 	 * Reads the promises of the last process.
 	 * @param clock tells milliseconds since the start of this process
-	 * @param lease the usual length of a lease
+	 * @param background runs the writes for which nobody waits
 	 */
-	Witness(CacheFile file, LongSupplier clock, Duration lease) {
+	Witness(PromiseFile file, LongSupplier clock, Executor background) {
 		this.file = file;
 		this.clock = clock;
-		this.ignorantUntil = LeaseProperties.PLANNED.plus(LeaseProperties.MARGIN).toMillis();
-		try {
-			for (String line : file.read()) {
-				Renewal renewal = JsonMapper.shared().readValue(line, Renewal.class);
-				// the last process can have renewed it just before this one began
-				this.promises.put(renewal.term(), new Promise(renewal, renewal.millis(), 0));
-			}
-			Path path = file.path();
-			if (path != null) {
-				this.ignorantUntil = Files.exists(path) ? 0 : lease.plus(LeaseProperties.MARGIN).toMillis();
-			}
-		}
-		catch (IOException | JacksonException ex) {
-			logger.warn("{} cannot be read, so this node names no holders of leases for two minutes: {}", file,
-					ex.toString());
-		}
+		this.background = background;
+		// the last process can have renewed them just before this one began
+		file.read().forEach((renewal) -> this.promises.put(renewal.term(), new Promise(renewal, renewal.millis(), 0)));
 	}
 
 	/**
@@ -99,20 +84,23 @@ final class Witness {
 
 	/** Only a later renewal can shorten a lease: its host has shortened it before. */
 	private Promise promise(@Nullable Promise known, Renewal renewal, long now) {
-		if (known != null && renewal.sent() <= known.renewal().sent() && renewal.millis() <= known.renewal().millis()) {
-			return new Promise(known.renewal(), Math.max(known.until(), now + renewal.millis()), known.change());
+		if (known == null) {
+			return new Promise(renewal, now + renewal.millis(), ++this.changes);
 		}
-		boolean isStored = known != null && known.renewal().millis() == renewal.millis()
-				&& known.renewal().address().equals(renewal.address());
-		return new Promise(renewal, now + renewal.millis(),
-				(known != null && isStored) ? known.change() : ++this.changes);
+		Renewal last = known.renewal();
+		Renewal next = (renewal.sent() > last.sent()) ? renewal : new Renewal(last.host(), last.address(), last.term(),
+				last.isNew(), last.sent(), Math.max(last.millis(), renewal.millis()));
+		long until = Math.max(now + renewal.millis(), (renewal.sent() > last.sent()) ? 0 : known.until());
+		boolean isStored = last.millis() == next.millis() && last.host().equals(next.host())
+				&& last.address().equals(next.address());
+		return new Promise(next, until, isStored ? known.change() : ++this.changes);
 	}
 
 	private void removeOld(long now) {
 		if (this.promises.values().removeIf((promise) -> now > promise.until() + LeaseProperties.MARGIN.toMillis())) {
 			// the next process would take these terms for living ones
 			long change = ++this.changes;
-			Thread.ofVirtual().name("store-leases").start(() -> storeQuietly(change));
+			this.background.execute(() -> storeQuietly(change));
 		}
 	}
 
@@ -121,7 +109,7 @@ final class Witness {
 			store(change);
 		}
 		catch (IOException ex) {
-			logger.debug("{} keeps leases that are over: {}", this.file, ex.toString());
+			logger.debug("This node cannot remove ended leases from its file: {}", ex.toString());
 		}
 	}
 
@@ -130,18 +118,34 @@ final class Witness {
 		if (this.stored >= change) {
 			return;
 		}
-		synchronized (this.writing) {
-			List<Promise> all;
+		lockFile();
+		try {
+			List<Renewal> all;
 			long last;
 			synchronized (this) {
-				all = List.copyOf(this.promises.values());
+				all = this.promises.values().stream().map(Promise::renewal).toList();
 				last = this.changes;
 			}
 			if (this.stored < change) {
-				this.file.writeToDisk(
-						all.stream().map(Promise::renewal).map(JsonMapper.shared()::writeValueAsString).toList());
+				this.file.write(all);
 				this.stored = last;
 			}
+		}
+		finally {
+			this.writing.unlock();
+		}
+	}
+
+	/** A disk that hangs must not collect a thread for each renewal. */
+	private void lockFile() throws IOException {
+		try {
+			if (!this.writing.tryLock(Wire.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+				throw new IOException("its disk does not answer");
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new InterruptedIOException("it stops");
 		}
 	}
 
@@ -151,11 +155,10 @@ final class Witness {
 	 * them yet
 	 */
 	synchronized @Nullable Map<String, String> holders() {
-		long now = this.clock.getAsLong();
-		removeOld(now);
+		removeOld(this.clock.getAsLong());
 		Map<String, String> holders = new TreeMap<>();
 		this.promises.values().forEach((promise) -> holders.put(promise.renewal().host(), promise.renewal().address()));
-		return (now < this.ignorantUntil) ? null : holders;
+		return this.promises.values().stream().allMatch((promise) -> promise.renewal().hasHost()) ? holders : null;
 	}
 
 	/** Whether a host depends on the next answer of this witness. */
@@ -163,7 +166,7 @@ final class Witness {
 		long now = this.clock.getAsLong();
 		return this.promises.values()
 			.stream()
-			.anyMatch((promise) -> now < promise.until()
+			.anyMatch((promise) -> now < promise.until() && promise.renewal().hasHost()
 					&& promise.renewal().millis() < LeaseProperties.PLANNED.toMillis());
 	}
 

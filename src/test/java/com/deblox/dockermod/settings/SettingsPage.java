@@ -37,6 +37,7 @@ final class SettingsPage {
 				List.of("dockermod.task-timeout", "dockermod.new-container-timeout", "dockermod.max-instances"));
 		GROUPS.put("Compose in the browser", List.of("dockermod.compose."));
 		GROUPS.put("Placement", List.of("dockermod.placement."));
+		GROUPS.put("Restarts on other hosts", List.of("dockermod.restart."));
 		GROUPS.put("Updates", List.of("dockermod.update."));
 		GROUPS.put("The bus", List.of("dockermod.bus."));
 		GROUPS.put("The webhook", List.of("dockermod.webhook."));

@@ -120,6 +120,10 @@ class WrongSettingsTests {
 			dockermod.new-container-timeout | 25h | is 25h: use 1ms to 1d
 			dockermod.node.labels | zone | is zone: use names, each with a value
 			dockermod.node.name | a/b | is 'a/b': use letters, digits, '_', '.' and '-', beginning with a letter or digit, at most 128
+			dockermod.restart.guard-folder | guard | is guard: use an absolute path
+			dockermod.restart.lease | 4s | is 4s: use 5s to 2m
+			dockermod.restart.witnesses | a,b | is a,b: name three or five different nodes, such as node1,node2,node3
+			dockermod.restart.witnesses | a,b,a | is a,b,a: name three or five different nodes, such as node1,node2,node3
 			dockermod.tls.port | 65536 | is 65536: use 0 to 65535
 			dockermod.tls.names | host:2376 | has 'host:2376': use host names or addresses without a port, as docker.example.com or 192.168.1.10
 			dockermod.security.client-ca | WHERE/none | is WHERE/none, which does not exist: use a file that holds PEM certificates of authorities that sign for callers only
@@ -169,10 +173,7 @@ class WrongSettingsTests {
 
 	private static final String ENDPOINT = "management.opentelemetry.tracing.export.otlp.endpoint";
 
-	/**
-	 * The beginning of a log line: of a node, without a configuration, or of another
-	 * thread.
-	 */
+	/** Begins a log line: of a node, without a configuration, or of another thread. */
 	private static final Pattern MESSAGE = Pattern
 		.compile("(?m)^(?=(\\d{4}-\\d\\d-\\d\\dT)?\\d\\d:\\d\\d:\\d\\d\\.|Exception in thread )");
 
