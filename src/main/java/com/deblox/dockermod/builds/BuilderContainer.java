@@ -83,7 +83,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 	/** By its label, which users cannot set. A user could take a known name first. */
 	private @Nullable JsonNode findNetwork() {
 		String name = this.daemon
-			.call("GET", DockerPath.of("networks").with("filters", filter("label", Labels.BUILDER)), null)
+			.call("GET", DockerPath.of("networks").withFilter("label", List.of(Labels.BUILDER)), null)
 			.path(0)
 			.path("Name")
 			.asString("");
@@ -197,7 +197,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 	/** Finds the volume by its label, like the network. */
 	private String cacheOf(String user) {
 		String volume = this.daemon
-			.call("GET", DockerPath.of("volumes").with("filters", filter("label", Labels.BUILDER + "=" + user)), null)
+			.call("GET", DockerPath.of("volumes").withFilter("label", List.of(Labels.BUILDER + "=" + user)), null)
 			.path("Volumes")
 			.path(0)
 			.path("Name")
@@ -209,7 +209,7 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		}
 		// an earlier builder may still be stopping, and has a lock on the cache
 		for (JsonNode earlier : this.daemon.call("GET",
-				DockerPath.of("containers", "json").with("filters", filter("volume", volume)), null)) {
+				DockerPath.of("containers", "json").withFilter("volume", List.of(volume)), null)) {
 			if (earlier.path("Labels").has(Labels.BUILDER)) {
 				remove(earlier.path("Id").asString(""));
 			}
@@ -225,12 +225,6 @@ record BuilderContainer(Daemon daemon, BuildersProperties settings) {
 		catch (EngineException ex) {
 			// it is gone, or the daemon removes it at this moment
 		}
-	}
-
-	private static JsonNode filter(String name, String value) {
-		ObjectNode filters = JsonNodeFactory.instance.objectNode();
-		filters.putArray(name).add(value);
-		return filters;
 	}
 
 	private static String newName(String user) {

@@ -103,6 +103,8 @@ public final class DockerModCommand implements Runnable {
 		line.setExecutionExceptionHandler((ex, command, result) -> reportFailure(ex));
 		line.setParameterExceptionHandler((ex, args) -> reportWrongUsage(ex));
 		line.setCaseInsensitiveEnumValuesAllowed(true);
+		// a file or a project can have the name of a command
+		line.setAllowSubcommandsAsOptionParameters(true);
 		return line;
 	}
 

@@ -72,9 +72,9 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 	 * some moments late, so it counts only for the nodes that do not answer.
 	 */
 	private Set<String> findUsed(List<Network> networks, EngineRequest request) {
-		ObjectNode filters = JsonNodeFactory.instance.objectNode();
-		networks.forEach((network) -> filters.withArray("network").add(network.name()));
-		DockerPath path = DockerPath.of("containers", "json").with("all", "1").with("filters", filters);
+		DockerPath path = DockerPath.of("containers", "json")
+			.with("all", "1")
+			.withFilter("network", networks.stream().map(Network::name).toList());
 		Set<String> used = new HashSet<>();
 		Set<NodeName> answered = new HashSet<>();
 		for (NodeResponse response : this.requests.getFromAll(path, request.privileged())) {

@@ -4,11 +4,14 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A path of the Docker Engine API with its query. Segments and parameters are stored
@@ -103,6 +106,16 @@ public record DockerPath(@Nullable ApiVersion version, List<String> segments, Li
 		List<Parameter> extended = new ArrayList<>(this.query);
 		extended.add(new Parameter(name, value.toString()));
 		return new DockerPath(this.version, this.segments, extended);
+	}
+
+	/**
+	 * Adds the parameter {@code filters} with one filter.
+	 * @param name the name of the filter
+	 * @param values its values
+	 * @return the path
+	 */
+	public DockerPath withFilter(String name, Collection<String> values) {
+		return with("filters", JsonMapper.shared().writeValueAsString(Map.of(name, values)));
 	}
 
 	public DockerPath withVersion(@Nullable ApiVersion version) {

@@ -10,12 +10,11 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Declares the beans of this package.
@@ -54,8 +53,8 @@ class IndexConfiguration {
 
 	@Bean
 	ResourceTracker resourceTracker(NodeName self, DockerEngine engine, Identity identity,
-			ShardedMap<ResourceEntry> resources, JsonMapper json) {
-		return new ResourceTracker(self, engine, identity, resources, json);
+			ShardedMap<ResourceEntry> resources, JsonMapper json, SharedFolders folders) {
+		return new ResourceTracker(self, engine, identity, resources, json, folders);
 	}
 
 	@Bean

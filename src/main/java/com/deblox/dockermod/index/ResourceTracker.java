@@ -42,7 +42,11 @@ final class ResourceTracker {
 
 	private final JsonMapper json;
 
-	ResourceTracker(NodeName self, Engine engine, Identity identity, ShardedMap<ResourceEntry> map, JsonMapper json) {
+	private final SharedFolders folders;
+
+	ResourceTracker(NodeName self, Engine engine, Identity identity, ShardedMap<ResourceEntry> map, JsonMapper json,
+			SharedFolders folders) {
+		this.folders = folders;
 		this.self = self;
 		this.engine = engine;
 		this.identity = identity;
@@ -83,7 +87,8 @@ final class ResourceTracker {
 		// nobody named a volume whose name is an id
 		if (!DockerFormat.isId(name) && !volume.path("Scope").asString("").equals("global")) {
 			VolumeStorage storage = VolumeStorage.of(volume);
-			boolean isOfHost = storage.kind() == VolumeStorage.Kind.HOST || storage.kind() == VolumeStorage.Kind.FOLDER;
+			boolean isOfHost = storage.kind() == VolumeStorage.Kind.HOST
+					|| (storage.kind() == VolumeStorage.Kind.FOLDER && !this.folders.isShared(storage.folder()));
 			ResourceEntry entry = entry(ResourceEntry.Kind.VOLUME, name, isOfHost, volume.path("Labels"), storage,
 					null);
 			entries.put(entry.key(), entry);

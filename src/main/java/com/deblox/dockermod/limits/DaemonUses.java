@@ -23,9 +23,7 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.rights.ContainerOwners;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the containers, networks and volumes of owners from this host's daemon.
@@ -61,10 +59,9 @@ final class DaemonUses {
 	 * @throws EngineException if the daemon does not answer
 	 */
 	List<Use> read(@Nullable String owner, Predicate<String> counts) {
-		ObjectNode filters = JsonNodeFactory.instance.objectNode();
-		filters.putArray("label").add((owner != null) ? Caller.OWNER + "=" + owner : Caller.OWNER);
+		List<String> label = List.of((owner != null) ? Caller.OWNER + "=" + owner : Caller.OWNER);
 		List<Use> uses = new ArrayList<>();
-		for (JsonNode row : get(DockerPath.of("containers", "json").with("all", "1").with("filters", filters))) {
+		for (JsonNode row : get(DockerPath.of("containers", "json").with("all", "1").withFilter("label", label))) {
 			String id = row.path("Id").asString("");
 			String labelled = ownerIn(row);
 			// an image can have the label of an owner
@@ -73,8 +70,8 @@ final class DaemonUses {
 						STOPPED.contains(row.path("State").asString("")) ? null : sizeOf(id)));
 			}
 		}
-		add(Limit.NETWORKS, get(DockerPath.of("networks").with("filters", filters)), uses);
-		add(Limit.VOLUMES, get(DockerPath.of("volumes").with("filters", filters)).path("Volumes"), uses);
+		add(Limit.NETWORKS, get(DockerPath.of("networks").withFilter("label", label)), uses);
+		add(Limit.VOLUMES, get(DockerPath.of("volumes").withFilter("label", label)).path("Volumes"), uses);
 		uses.removeIf((use) -> use.owner().isEmpty() || !counts.test(use.owner()));
 		return uses;
 	}

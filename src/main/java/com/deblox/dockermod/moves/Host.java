@@ -1,7 +1,6 @@
 package com.deblox.dockermod.moves;
 
 import java.util.List;
-import java.util.Map;
 
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -64,8 +63,7 @@ record Host(NodeName name, Engine engine, Containers containers, Runnable check)
 	}
 
 	JsonNode list(DockerPath path, String filter, String value) {
-		return this.containers.execute("GET",
-				path.with("filters", JsonMapper.shared().writeValueAsString(Map.of(filter, List.of(value)))), null);
+		return this.containers.execute("GET", path.withFilter(filter, List.of(value)), null);
 	}
 
 	/** A restarted daemon answers the create of an existing volume without its labels. */

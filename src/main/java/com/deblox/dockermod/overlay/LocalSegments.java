@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -149,9 +148,8 @@ final class LocalSegments implements EventListener {
 			readNetworks();
 			Set<String> ids = new HashSet<>(this.containers.keySet());
 			if (!networks().isEmpty()) {
-				String filters = JsonMapper.shared()
-					.writeValueAsString(Map.of("network", networks().stream().map(LocalNetwork::name).toList()));
-				get(DockerPath.of("containers", "json").with("all", 1).with("filters", filters))
+				List<String> names = networks().stream().map(LocalNetwork::name).toList();
+				get(DockerPath.of("containers", "json").with("all", 1).withFilter("network", names))
 					.forEach((container) -> ids.add(container.path("Id").asString("")));
 			}
 			ids.forEach(this::refreshSoon);

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.placement;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -13,7 +12,6 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the container that a tool makes anew, whatever the tool calls the new one. Some
@@ -49,10 +47,9 @@ record Originals(ContainerIndex index) {
 		if (request.isEmpty()) {
 			return null;
 		}
-		String filters = JsonMapper.shared()
-			.writeValueAsString(Map.of("label", List.of(RequestId.LABEL + "=" + request)));
+		List<String> label = List.of(RequestId.LABEL + "=" + request);
 		List<ContainerEntry> found = daemons
-			.get(nodes, DockerPath.of("containers", "json").with("all", "1").with("filters", filters))
+			.get(nodes, DockerPath.of("containers", "json").with("all", "1").withFilter("label", label))
 			.stream()
 			.map(NodeResponse::json)
 			.flatMap((list) -> (list != null) ? list.valueStream() : Stream.<JsonNode>empty())

@@ -3,6 +3,7 @@ package com.deblox.dockermod.placement;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.index.SharedFolders;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,9 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 		@DefaultValue List<String> sharedFolders, @DefaultValue( {
 				"org.testcontainers", "devcontainer", "com.microsoft.developer.usvc-dev", "com.supabase.cli",
 				"io.x-k8s.kind", "app=k3d", "k3d", "created_by.minikube.sigs.k8s.io",
-				"name.minikube.sigs.k8s.io" }) List<String> hostLabels){
+				"name.minikube.sigs.k8s.io" }) List<String> hostLabels)
+		implements
+			SharedFolders{
 
 	/** Every host has them, and they say the same everywhere. */
 	private static final List<String> SAME_EVERYWHERE = List.of("/etc/localtime", "/etc/timezone",
@@ -54,11 +57,7 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 		hostLabels = List.copyOf(hostLabels);
 	}
 
-	/**
-	 * Tells whether a folder or file of a host is the same on all hosts.
-	 * @param path its path
-	 * @return {@code true} if it is shared
-	 */
+	@Override
 	public boolean isShared(String path) {
 		return isIn(path, SAME_EVERYWHERE) || isIn(path, this.sharedFolders);
 	}

@@ -148,7 +148,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 	private synchronized boolean save() {
 		this.isSavePending.set(false);
 		Map<String, String> changed = new HashMap<>();
-		for (String key : this.unsaved) {
+		for (String key : List.copyOf(this.unsaved)) {
 			this.unsaved.remove(key);
 			changed.compute(key, (same, none) -> this.texts.get(key));
 		}

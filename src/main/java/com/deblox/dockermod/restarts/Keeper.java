@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -75,8 +76,10 @@ final class Keeper {
 
 	/** Adopts a container. It can end before the next look. */
 	Copy adopt(Copy old, Dispatch.Order order) {
+		String before = this.guarded.lease().openTerm();
 		Copy copy = this.adoption.adopt(old, order);
-		watch(copy.id(), copy.mark());
+		// if the term has changed, the guard can have ended it
+		this.watched.put(copy.id(), copy.mark().needsLease() ? Objects.requireNonNullElse(before, "") : "");
 		this.waits.end(old.lineage());
 		return copy;
 	}
@@ -87,8 +90,16 @@ final class Keeper {
 	 */
 	boolean keep(String lineage) {
 		prevail(lineage);
+		String term = this.guarded.lease().openTerm();
 		List<Local> found = this.local.of(lineage);
-		found.stream().filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark())).forEach(this.guarded::kill);
+		List<Local> forbidden = found.stream()
+			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark()))
+			.toList();
+		forbidden.forEach(this.guarded::kill);
+		if (!forbidden.isEmpty() || !Objects.equals(term, this.guarded.lease().openTerm())) {
+			// the states are out of date
+			return false;
+		}
 		Copy own = this.copies.own(lineage);
 		if (own == null) {
 			own = found.stream().filter((one) -> !one.isUpdating()).findFirst().map(this::discover).orElse(null);
@@ -101,7 +112,7 @@ final class Keeper {
 			retire(own, found);
 			return true;
 		}
-		return found.stream().anyMatch(Local::isUpdating) || follow(own, found);
+		return found.stream().anyMatch(Local::isUpdating) || follow(own, found, term);
 	}
 
 	/**
@@ -161,7 +172,7 @@ final class Keeper {
 		}
 	}
 
-	private boolean follow(Copy own, List<Local> found) {
+	private boolean follow(Copy own, List<Local> found, @Nullable String openTerm) {
 		// an update gives the name to a new container
 		Local container = Stream
 			.concat(found.stream().filter((one) -> one.id().equals(own.id())),
@@ -175,17 +186,23 @@ final class Keeper {
 		if (container.hasStatus("removing")) {
 			return false;
 		}
+		String term = container.mark().needsLease() ? openTerm : "";
+		if (container.hasStatus("restarting")) {
+			// the guard can have ended it, and can refuse this start
+			this.copies.put(own.with(Copy.State.RUNNING));
+			return false;
+		}
 		if (container.isRunning() || !own.runs() || this.stopped.contains(container.id()) || container.isMoving()) {
 			this.local.update(own, container, state(container));
 			forget(own);
-			if (container.isRunning()) {
-				watch(container.id(), container.mark());
+			if (container.isRunning() && term != null) {
+				this.watched.put(container.id(), term);
 			}
-			return !container.isRunning() || this.guarded.mayRun(container.mark());
+			return true;
 		}
-		return (this.guarded.mayRun(container.mark())
-				&& termOf(container.mark()).equals(this.watched.get(container.id()))) ? noteEnd(own, container)
-						: start(own, container);
+		boolean hasEnded = term != null && term.equals(this.watched.get(container.id()))
+				&& container.json().path("State").path("Error").asString("").isEmpty();
+		return hasEnded ? noteEnd(own, container) : start(own, container);
 	}
 
 	/**
@@ -224,24 +241,13 @@ final class Keeper {
 	private boolean start(Copy own, Local container) {
 		this.waiting.add(container.id());
 		this.guarded.win(container.mark(), false);
-		String term = termOf(container.mark());
+		String term = container.mark().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 		this.local.containers().start(container.id());
 		this.guarded.verify(container);
 		logger.info("{} should run, so this node has started it again", own.name());
 		forget(own);
 		this.watched.put(container.id(), term);
 		return true;
-	}
-
-	private void watch(String id, Mark mark) {
-		String term = termOf(mark);
-		if (this.guarded.mayRun(mark)) {
-			this.watched.put(id, term);
-		}
-	}
-
-	private String termOf(Mark mark) {
-		return mark.needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 	}
 
 }

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.restarts;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -15,7 +14,6 @@ import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.rights.ContainerOwners;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The containers of this host that have a {@link Mark}, and their records. The caller has
@@ -53,9 +51,7 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 	}
 
 	private List<JsonNode> list(String label) {
-		DockerPath path = DockerPath.of("containers", "json")
-			.with("all", 1)
-			.with("filters", JsonMapper.shared().writeValueAsString(Map.of("label", List.of(label))));
+		DockerPath path = DockerPath.of("containers", "json").with("all", 1).withFilter("label", List.of(label));
 		return this.containers.execute("GET", path, null).valueStream().toList();
 	}
 
@@ -120,12 +116,13 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 	 * Removes the containers of a lineage, and keeps a record that can bring one back.
 	 */
 	void vacate(String lineage) {
+		List<Local> found = of(lineage);
 		Copy own = this.copies.own(lineage);
 		if (own != null && this.copies.isCurrent(own)) {
 			// otherwise, the removal would look like that of a person
 			this.copies.put(own.withoutContainer());
 		}
-		of(lineage).forEach(this::remove);
+		found.forEach(this::remove);
 	}
 
 	/** Never removes a volume. */

@@ -168,7 +168,7 @@ record Portability(PlacementProperties placement, Function<DockerPath, @Nullable
 	}
 
 	private static String clean(String path) {
-		return StringUtils.cleanPath("/" + path + "/").replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+		return StringUtils.cleanPath(("/" + path + "/").replaceAll("/+", "/")).replaceFirst("(?<=.)/$", "");
 	}
 
 	static EngineException refusal(String reason, String remedy) {

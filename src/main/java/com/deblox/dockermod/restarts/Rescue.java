@@ -1,10 +1,10 @@
 package com.deblox.dockermod.restarts;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.leases.Claims;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,7 +93,7 @@ final class Rescue {
 			.living()
 			.filter((copy) -> copy.runs() && copy.host().equals(this.lost) && !isOnTrial(copy))
 			.toList();
-		Map<List<String>, Optional<String>> leases = new HashMap<>();
+		Map<List<String>, Leased> leases = new HashMap<>();
 		for (List<Copy> group : Groups.of(stranded)) {
 			if (group.stream().map(Copy::lineage).noneMatch(this.underWay::contains)) {
 				Map<String, Dispatch.Order> due = findDue(group, side, leases);
@@ -124,33 +125,46 @@ final class Rescue {
 		return this.hearsOtherSide.getAsBoolean() ? Absence.Side.APART : Absence.Side.MINORITY;
 	}
 
-	/** Asks each set of witnesses once. */
-	private Map<String, Dispatch.Order> findDue(List<Copy> group, Absence.Side side,
-			Map<List<String>, Optional<String>> leases) {
-		Map<String, Dispatch.Order> due = new HashMap<>();
+	/**
+	 * Decides about a group. If it has a container with the strong promise, the lease
+	 * decides for all, so that they stay together. Without an answer of the witnesses,
+	 * only that container waits for them.
+	 * @param leases the answers so far, by witnesses
+	 */
+	private Map<String, Dispatch.Order> findDue(List<Copy> group, Absence.Side side, Map<List<String>, Leased> leases) {
 		Absence.Loss loss = this.probes.loss(this.lost);
+		int moves = group.stream()
+			.mapToInt((copy) -> Absence.recentMoves(copy.relocations(), this.dispatch.copies().now()))
+			.max()
+			.orElse(0);
+		Leased leased = group.stream()
+			.filter((copy) -> copy.mark().needsLease())
+			.map((copy) -> leases.computeIfAbsent(copy.mark().witnesses(), this::findLease))
+			.max(Comparator.naturalOrder())
+			.orElse(Leased.UNKNOWN);
+		Map<String, Dispatch.Order> due = new HashMap<>();
 		for (Copy copy : group) {
-			Absence.Verdict verdict = this.absence.judge(copy.mark().policy(),
-					Absence.recentMoves(copy.relocations(), this.dispatch.copies().now()), loss, side, now());
-			Optional<String> wait = !verdict.isDue() ? Optional.of(verdict.reason()) : copy.mark().needsLease()
-					? leases.computeIfAbsent(copy.mark().witnesses(), this::findLease) : Optional.empty();
-			wait.ifPresentOrElse((reason) -> this.dispatch.waits().note(copy, reason),
-					() -> due.put(copy.lineage(),
-							new Dispatch.Order(copy.lineage(), copy.node(), verdict.reason(), false,
-									side == Absence.Side.MINORITY && !copy.mark().needsLease()
-											&& loss != Absence.Loss.UNREGISTERED)));
+			boolean byLease = copy.mark().needsLease() || leased != Leased.UNKNOWN;
+			Absence.Verdict verdict = this.absence
+				.judge(byLease ? ReschedulePolicy.EXCLUSIVE : ReschedulePolicy.AVAILABLE, moves, loss, side, now());
+			if (verdict.isDue() && (!byLease || leased == Leased.NO)) {
+				due.put(copy.lineage(), new Dispatch.Order(copy.lineage(), copy.node(), verdict.reason(), false,
+						!byLease && side == Absence.Side.MINORITY && loss != Absence.Loss.UNREGISTERED));
+			}
+			else {
+				this.dispatch.waits().note(copy, verdict.isDue() ? this.lost + leased.reason : verdict.reason());
+			}
 		}
 		return due;
 	}
 
 	/** Only saves attempts: the new host asks the witnesses itself. */
-	private Optional<String> findLease(List<String> witnesses) {
+	private Leased findLease(List<String> witnesses) {
 		try {
-			return this.claims.holders(witnesses).containsKey(this.lost.value())
-					? Optional.of(this.lost + " still has a lease, so it may run the container") : Optional.empty();
+			return this.claims.holders(witnesses).containsKey(this.lost.value()) ? Leased.YES : Leased.NO;
 		}
 		catch (EngineException ex) {
-			return Optional.of(ex.getMessage());
+			return Leased.UNKNOWN;
 		}
 	}
 
@@ -178,6 +192,30 @@ final class Rescue {
 	void close() {
 		this.probing.close();
 		this.chore.close();
+		this.dispatch.copies()
+			.all()
+			.stream()
+			.filter((copy) -> copy.host().equals(this.lost))
+			.forEach((copy) -> this.dispatch.waits().end(copy.lineage()));
+	}
+
+	/**
+	 * Whether the lost node has a lease. Of several answers, the last one here counts.
+	 */
+	private enum Leased {
+
+		NO(""),
+
+		UNKNOWN(" may have a lease, and most witnesses do not answer: start their nodes, or force the restart"),
+
+		YES(" still has a lease");
+
+		private final String reason;
+
+		Leased(String reason) {
+			this.reason = reason;
+		}
+
 	}
 
 }

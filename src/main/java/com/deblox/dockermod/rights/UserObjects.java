@@ -84,9 +84,9 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 
 	/** Lists all containers with a label, which proves nothing. */
 	List<JsonNode> labelled(String label, String value, EngineRequest request) {
-		ObjectNode filters = JsonNodeFactory.instance.objectNode();
-		filters.putArray("label").add(label + "=" + value);
-		JsonNode list = get(DockerPath.of("containers", "json").with("all", "1").with("filters", filters), request);
+		JsonNode list = get(
+				DockerPath.of("containers", "json").with("all", "1").withFilter("label", List.of(label + "=" + value)),
+				request);
 		return (list != null) ? list.valueStream().toList() : List.of();
 	}
 

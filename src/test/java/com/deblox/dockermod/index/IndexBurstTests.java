@@ -103,7 +103,7 @@ class IndexBurstTests {
 			this.index = IndexFixtures.index(this.containers);
 			ShardedMap<ResourceEntry> resources = this.maps.open("resources", ResourceEntry::node);
 			ResourceTracker resourceTracker = new ResourceTracker(node.nodes.self(), node.engine, node.identity,
-					resources, JsonMapper.shared());
+					resources, JsonMapper.shared(), (path) -> false);
 			this.trigger = new TrackerTrigger(
 					new Tracker(node.nodes.self(), node.engine, node.identity, this.containers, JsonMapper.shared(),
 							(id) -> null, Clock.systemUTC()),

@@ -58,7 +58,8 @@ class ResourceTrackerTests {
 	@BeforeEach
 	void create() {
 		this.map = IndexFixtures.resources("node1");
-		this.tracker = new ResourceTracker(SELF, node.engine, node.identity, this.map, JsonMapper.shared());
+		this.tracker = new ResourceTracker(SELF, node.engine, node.identity, this.map, JsonMapper.shared(),
+				"/mnt/shared"::equals);
 		this.index = IndexFixtures.resourceIndex(this.map);
 		answer(VOLUMES, NETWORKS);
 	}

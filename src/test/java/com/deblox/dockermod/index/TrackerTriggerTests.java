@@ -233,7 +233,7 @@ class TrackerTriggerTests {
 
 	private ResourceTracker resourceTracker() {
 		return new ResourceTracker(new NodeName("node1"), node.engine, node.identity, this.resources,
-				JsonMapper.shared());
+				JsonMapper.shared(), (path) -> false);
 	}
 
 	private static DaemonEvent event(String type, String action, String id) {

@@ -155,7 +155,7 @@ class RestartFaultLabTests extends LabTests {
 				.findFirst()
 				.orElseThrow();
 			boolean isStrong = old.role().isStrong();
-			boolean mustStay = fault.mustStay(old.host(), isStrong, silent, absent);
+			boolean mustStay = fault.mustStay(old.host(), old.role().followsLease(), silent, absent);
 			Findings findings = this.log.take(old.name());
 			if (!now.id().equals(old.id())) {
 				count(isStrong ? "strong moves" : "simple moves");

@@ -235,6 +235,12 @@ final class RestartWriters {
 	 * @param hasVolume whether it reaches the log through a named volume
 	 */
 	record Role(String name, boolean isStrong, String restart, boolean hasVolume) {
+
+		/** A container in the network of a strong one leaves with it. */
+		boolean followsLease() {
+			return this.isStrong || this.name.equals("simple-front");
+		}
+
 	}
 
 	/**
