@@ -100,6 +100,8 @@ class ResourceTrackerTests {
 	void reconcileWhenHostsShareAVolumeTiesNoProjectToThisHost() {
 		answer("""
 				{"Volumes":[{"Name":"media","Driver":"local","Options":{"type":"nfs","device":":/media"},
+				"Labels":{"com.docker.compose.project":"shop"}},
+				{"Name":"orders","Driver":"local","Options":{"type":"none","o":"bind","device":"/mnt/shared"},
 				"Labels":{"com.docker.compose.project":"shop"}}]}""", "[]");
 		this.tracker.reconcile();
 		assertThat(this.index.nodesOfVolumes("shop")).isEmpty();

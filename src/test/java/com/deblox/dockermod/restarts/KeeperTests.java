@@ -209,7 +209,7 @@ class KeeperTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "engine" })
+	@ValueSource(strings = { "engine", "upgraded" })
 	void keepRemovesTheStrongContainersOfOtherHostsBeforeTheGuardOpens(String idOfDaemon) {
 		Copy web = this.host.run("web", TestHost.STRONG);
 		Copy db = this.host.run("db", TestHost.STRONG);

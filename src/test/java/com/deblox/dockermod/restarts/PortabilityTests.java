@@ -55,6 +55,7 @@ class PortabilityTests {
 			{'Binds':['/srv:/a']}                                    | mounts /srv
 			{'Binds':['/mnt/shared2:/a']}                            | mounts /mnt/shared2
 			{'Binds':['/mnt/shared/../../etc:/a']}                   | shared-folders
+			{'Binds':['/mnt/shared//..:/a']}                         | shared-folders
 			{'Mounts':[{'Type':'bind','Source':'/srv'}]}             | mounts /srv
 			{'Mounts':[{'Type':'volume','Target':'/a'}]}             | anonymous volume at /a
 			{'Mounts':[{'Type':'volume','Source':'local'}]}          | its volume local
