@@ -7,7 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs all measurements, or those whose names begin with an argument.
+ * Runs the measurements whose names begin with an argument. Without one, it runs all but
+ * the slow restarts.
  */
 final class Bench {
 
@@ -30,7 +31,8 @@ final class Bench {
 			FailureMeasurements.hungNode(), FailureMeasurements.cutNode(), FailureMeasurements.deadHost(),
 			FailureMeasurements.engine(), NetworkMeasurements.speed(), NetworkMeasurements.names(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			PageMeasurements.create(), MoveMeasurement.create(), BuildMeasurement.create());
+			PageMeasurements.create(), MoveMeasurement.create(), BuildMeasurement.create(),
+			RestartMeasurement.create());
 
 	private Bench() {
 	}
@@ -75,7 +77,10 @@ final class Bench {
 	}
 
 	private static boolean isSelected(Measurement measurement, List<String> prefixes) {
-		return prefixes.isEmpty() || measurement.figures()
+		if (prefixes.isEmpty()) {
+			return !measurement.figures().getFirst().name().startsWith(RestartMeasurement.PREFIX);
+		}
+		return measurement.figures()
 			.stream()
 			.anyMatch((figure) -> prefixes.stream().anyMatch((prefix) -> figure.name().startsWith(prefix)));
 	}

@@ -83,6 +83,11 @@ final class BenchLab {
 		return socketAddress(host).replace("/api/docker.sock", "/docker.sock");
 	}
 
+	/** The folder in {@code dockermod.placement.shared-folders} of the lab's nodes. */
+	static Path sharedFolder() throws IOException {
+		return Path.of(env().getOrDefault("LAB_DOCKER_CONFIG", "")).resolveSibling("shared");
+	}
+
 	private static String value(String variable, BenchHost host) throws IOException {
 		String value = pairs(env().getOrDefault(variable, "")).get(host.name());
 		if (value == null) {
