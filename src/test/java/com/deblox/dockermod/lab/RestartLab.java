@@ -72,6 +72,9 @@ final class RestartLab {
 			return ids.isEmpty();
 		});
 		OverlayLab.clear();
+		// a prune leaves the volumes that have options
+		Lab.NODES
+			.forEach((host) -> MoveLab.volumes(host).forEach((name) -> lab.engine(host).delete("/volumes/" + name)));
 	}
 
 }
