@@ -54,12 +54,14 @@ switch_off() {
 }
 
 plug_in() {
-  local host=$1 netns
+  local host=$1 netns numbers
   netns=$(netns_of "$host")
   is_up "$host" eth0 && return
   unplug "$host"
   ip netns add "$netns"
-  in_switch link add "$host" type veth peer name eth0 netns "$netns"
+  # A real host keeps its hardware address. With a new one, the others would not reach it for some seconds.
+  IFS=. read -ra numbers <<<"$(address_of "$host")"
+  in_switch link add "$host" type veth peer name eth0 address "$(printf '02:00:%02x:%02x:%02x:%02x' "${numbers[@]}")" netns "$netns"
   in_switch link set "$host" master bridge up
   ip -n "$netns" link set lo up
   ip -n "$netns" address add "$(address_of "$host")/24" dev eth0

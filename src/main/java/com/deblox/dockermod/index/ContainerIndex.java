@@ -270,7 +270,9 @@ public final class ContainerIndex {
 			for (String name : before.names()) {
 				if (now == null || !now.names().contains(name)) {
 					this.idsByName.remove(name, id);
-					this.formerNames.remember(name, before, byName(name).stream().anyMatch(this::isSettled));
+					// the copies of one container did not have the name apart
+					this.formerNames.remember(name, before, !isSuperseded(id) && byName(name).stream()
+						.anyMatch((other) -> isSettled(other) && !isSuperseded(other.id())));
 				}
 			}
 		}

@@ -92,7 +92,9 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 	static ObjectNode spec(JsonNode container, List<String> rules) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("HostConfig", ((ObjectNode) container.path("HostConfig")).deepCopy().remove(COME_ALONG));
-		Stream.concat(rules.stream(), PROMISE.stream())
+		// the words of a container from before the policies have no meaning
+		Stream
+			.concat(rules.stream(), Host.label(container, Labels.RESTART).isEmpty() ? Stream.empty() : PROMISE.stream())
 			.filter((label) -> !Host.label(container, label).isEmpty())
 			.forEach((label) -> spec.withObjectProperty("Labels").put(label, Host.label(container, label)));
 		return spec;

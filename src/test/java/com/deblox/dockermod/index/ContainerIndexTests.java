@@ -60,6 +60,9 @@ class ContainerIndexTests {
 		this.index.setSuperseded("old"::equals);
 		assertThat(this.index.byName("web")).containsExactly(next);
 		assertThat(this.index.byId("old")).isEqualTo(old);
+		this.map.remove("old");
+		this.map.remove("next");
+		assertThat(this.index.formerlyShared("web")).as("the name ties no new container to a host").isEmpty();
 	}
 
 	@Test

@@ -171,6 +171,8 @@ class BalanceTests {
 		web.withObjectProperty("Labels").put(ReschedulePolicy.LABEL, "[]");
 		assertThat(TargetChoice.spec(web, List.of()).path("Labels").propertyNames()).containsExactly(Labels.RESTART,
 				ReschedulePolicy.LABEL);
+		web.withObjectProperty("Labels").remove(Labels.RESTART);
+		assertThat(TargetChoice.spec(web, List.of()).has("Labels")).as("the words alone").isFalse();
 	}
 
 }
