@@ -5,11 +5,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,8 +47,8 @@ public final class Nodes {
 	/** The time at which this node saw a member leave, until the record has a time. */
 	private final Map<UUID, Instant> departures = new ConcurrentHashMap<>();
 
-	/** The addresses of all nodes that were members during this process, by name. */
-	private final Map<String, InetSocketAddress> streamAddresses = new ConcurrentHashMap<>();
+	/** The last member of each node during this process, by name. */
+	private final Map<String, Member> lastMembers = new ConcurrentHashMap<>();
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -204,7 +203,7 @@ public final class Nodes {
 	 * @return the address
 	 */
 	public InetSocketAddress ownStreamAddress() {
-		return Objects.requireNonNull(this.streamAddresses.get(this.self.value()));
+		return streamAddress(Objects.requireNonNull(this.lastMembers.get(this.self.value())));
 	}
 
 	/**
@@ -213,22 +212,23 @@ public final class Nodes {
 	 * @return the address, or {@code null} if the cluster does not know the node
 	 */
 	public @Nullable InetSocketAddress lastStreamAddress(NodeName name) {
-		InetSocketAddress known = this.streamAddresses.get(name.value());
-		Node node = (known == null) ? find(name) : null;
-		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : known;
+		Member last = this.lastMembers.get(name.value());
+		if (last != null) {
+			return streamAddress(last);
+		}
+		Node node = find(name);
+		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : null;
 	}
 
 	synchronized void setMembers(Iterable<Member> current) {
-		// of two members with one name, the first one serves
-		Set<String> named = new HashSet<>();
-		for (Member member : current) {
-			String name = member.getAttribute(HazelcastSettings.NODE_NAME);
-			if (name != null && named.add(name) && member.getAttribute(HazelcastSettings.STREAM_PORT) != null) {
-				this.streamAddresses.put(name, streamAddress(member));
-			}
-		}
 		Map<UUID, Member> members = new ConcurrentHashMap<>();
-		current.forEach((member) -> members.put(member.getUuid(), member));
+		Map<String, Member> named = new HashMap<>();
+		for (Member member : current) {
+			members.put(member.getUuid(), member);
+			// of two members with one name, the first one serves
+			named.putIfAbsent(String.valueOf(member.getAttribute(HazelcastSettings.NODE_NAME)), member);
+		}
+		this.lastMembers.putAll(named);
 		for (UUID before : this.members.keySet()) {
 			if (!members.containsKey(before)) {
 				this.departures.put(before, this.clock.instant());

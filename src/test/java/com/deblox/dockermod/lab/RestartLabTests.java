@@ -132,6 +132,7 @@ class RestartLabTests extends LabTests {
 		leaving.forEach((name) -> awaitOn(name, "node1", "node2"));
 		checkOverlay();
 		checkStall(stall);
+		checkUpChangesNothing(cellar, awaitOn("cellar-clerk-1", "node1", "node2"));
 		assertThat(docker("exec cellar-clerk-1 cat /orders/list")).isEqualTo("first");
 		assertThat(docker("exec homemade cat /made")).isEqualTo("here");
 		assertThat(done(ann.docker(node2, "ps", "--format", "{{.Names}}"))).isEqualTo("personal");
