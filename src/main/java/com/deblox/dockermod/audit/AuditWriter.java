@@ -57,6 +57,8 @@ final class AuditWriter implements AuditSink, AutoCloseable {
 
 	private final List<Waiting> queue = new ArrayList<>();
 
+	private final Thread thread = Thread.ofPlatform().daemon().name("audit-writer").unstarted(this::run);
+
 	private long accepted;
 
 	private long finished;
@@ -75,7 +77,7 @@ final class AuditWriter implements AuditSink, AutoCloseable {
 	}
 
 	void start() {
-		Thread.ofPlatform().daemon().name("audit-writer").start(this::run);
+		this.thread.start();
 	}
 
 	@Override
@@ -239,7 +241,8 @@ final class AuditWriter implements AuditSink, AutoCloseable {
 			notifyAll();
 		}
 		try {
-			flush(CLOSING);
+			// the thread also writes without a record: when it opens the folder
+			this.thread.join(CLOSING.toMillis());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
