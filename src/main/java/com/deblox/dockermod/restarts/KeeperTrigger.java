@@ -128,7 +128,8 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 					.forEach((lineage) -> this.due.put(lineage, Deadline.in(Duration.ZERO)));
 			}
 			catch (RuntimeException ex) {
-				this.isAllDue.set(true);
+				// a host without records waits for the next subscription
+				this.isAllDue.compareAndSet(false, !this.local.copies().ownLineages().isEmpty());
 				throw ex;
 			}
 		}
