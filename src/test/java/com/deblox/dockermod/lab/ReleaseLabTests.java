@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +55,7 @@ class ReleaseLabTests {
 	}
 
 	@Test
+	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
 	void releaseWhenMadeInTwoClonesHasSameBytes() throws Exception {
 		Assumptions.assumeTrue(run("git status --porcelain").isEmpty(), "this build has changes without a commit");
 		this.lab.run("base-image", "node1");

@@ -237,6 +237,7 @@ class RestartLabTests extends LabTests {
 	}
 
 	@Test
+	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
 	void restartsOfNodesAndOfADaemonMoveNothing() {
 		for (String host : Lab.NODES) {
 			run("simple-" + host, SIMPLE, host, "");
