@@ -1,7 +1,6 @@
 package com.deblox.dockermod.leases;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,14 +59,7 @@ class PromiseFile {
 
 	/** The renewals survive a power failure when this returns. */
 	void write(List<Renewal> renewals) throws IOException {
-		Path path = this.file.path();
-		if (path != null) {
-			this.file.writeToDisk(renewals.stream().map(JsonMapper.shared()::writeValueAsString).toList());
-			// the new file got its name by a change of the folder
-			try (FileChannel folder = FileChannel.open(path.toAbsolutePath().resolveSibling("."))) {
-				folder.force(true);
-			}
-		}
+		this.file.writeToDisk(renewals.stream().map(JsonMapper.shared()::writeValueAsString).toList());
 	}
 
 }

@@ -50,7 +50,7 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		Blueprint blueprint = Blueprint.of(old);
 		ObjectNode spec = blueprint.spec().put("Image", this.images.bring(old, this.local.self()));
 		provide(blueprint);
-		Mark mark = next(old, order);
+		Mark mark = next(old, spec, order);
 		mark.write(spec);
 		if (movesProject(old)) {
 			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
@@ -108,13 +108,12 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		return new EngineException(ErrorCode.CONFLICT, this.local.self(), message);
 	}
 
-	private Mark next(Copy old, Dispatch.Order order) {
+	private Mark next(Copy old, JsonNode spec, Dispatch.Order order) {
 		Mark mark = old.mark();
 		String self = this.local.self().value();
 		return new Mark(mark.lineage(), mark.generation() + 1, mark.policy(),
 				(order.forced() && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(),
-				this.local.engineId(), Blueprint.of(old).spec().path("Labels").path(RequestId.LABEL).asString(""),
-				mark.previous(),
+				this.local.engineId(), spec.path("Labels").path(RequestId.LABEL).asString(""), mark.previous(),
 				old.node().equals(self) ? null
 						: new Relocation(old.node(), self, this.local.copies().now(), order.reason(), false),
 				order.minority());
