@@ -23,6 +23,8 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 	/** Nodes that somebody stops at once get their signals within this time. */
 	static final Duration FAREWELL = Duration.ofSeconds(3);
 
+	private static final Duration CLOSING = Duration.ofSeconds(2);
+
 	private final Lease lease;
 
 	private final Witness witness;
@@ -103,6 +105,13 @@ final class Renewer implements ShutdownParticipant, AutoCloseable {
 	@Override
 	public void close() {
 		this.thread.interrupt();
+		try {
+			// the thread can be about to write the guard's file
+			this.thread.join(CLOSING.toMillis());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 }
