@@ -30,9 +30,9 @@ final class Bench {
 			ProcessMeasurements.packageSize(), ProcessMeasurements.imageSize(), FailureMeasurements.killedNode(),
 			FailureMeasurements.hungNode(), FailureMeasurements.cutNode(), FailureMeasurements.deadHost(),
 			FailureMeasurements.engine(), NetworkMeasurements.speed(), NetworkMeasurements.names(),
-			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			PageMeasurements.create(), MoveMeasurement.create(), BuildMeasurement.create(),
-			RestartMeasurement.create());
+			NetworkMeasurements.outages(), UpgradeMeasurement.create(), LargeMap.create(),
+			InspectMeasurements.metricsCost(), PageMeasurements.create(), MoveMeasurement.create(),
+			BuildMeasurement.create(), RestartMeasurement.create());
 
 	private Bench() {
 	}

@@ -82,6 +82,29 @@ final class NetworkMeasurements {
 		});
 	}
 
+	/** Kills, stops and hangs a node, each {@code DOCKERMOD_ROUNDS} times. */
+	static Measurement outages() {
+		Figure longest = Figure.atMost("network.outage.lookup", 1, "s");
+		Figure lost = Figure.atMost("network.outage.lost", 0, "");
+		return new Measurement(List.of(longest, lost), (lab, report) -> {
+			try (BenchNetworks networks = new BenchNetworks(lab)) {
+				networks.create(SPREAD, true);
+				NodeOutages outages = new NodeOutages(lab, networks, SPREAD);
+				List<NodeOutages.Result> results = new ArrayList<>();
+				for (int i = Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_ROUNDS", "1")); i > 0; i--) {
+					for (String fault : List.of("kill", "stop", "hang")) {
+						results.add(outages.cause(fault, fault.equals("hang") ? "resume" : "start"));
+						report.print("  " + fault + ": " + results.getLast());
+					}
+				}
+				report.add(longest, results.stream().mapToDouble(NodeOutages.Result::longest).max().orElseThrow(),
+						"the longest of %d lookups", results.stream().mapToInt(NodeOutages.Result::lookups).sum());
+				report.add(lost, results.stream().mapToDouble((one) -> one.wrong() + one.lostPackets()).sum(),
+						"wrong lookups and lost packets in %d outages", results.size());
+			}
+		});
+	}
+
 	private static void add(Report report, Figure figure, double[] seconds) throws IOException {
 		if (seconds.length > 0) {
 			report.add(figure, DoubleStream.of(seconds).max().orElseThrow(), "the most of %d cuts; median %.2f s",

@@ -106,35 +106,16 @@ public final class NativeSocket implements AutoCloseable {
 		this.arena.close();
 	}
 
-	private long call(Function function) throws IOException {
-		try {
-			long result = function.call();
-			if (result < 0) {
-				throw new IOException("error " + (int) CODE.get(this.state, 0L) + " of the system");
-			}
-			return result;
+	private long call(CLibrary.Call call) throws IOException {
+		long result = CLibrary.call(call);
+		if (result < 0) {
+			throw new IOException("error " + (int) CODE.get(this.state, 0L) + " of the system");
 		}
-		catch (IOException | RuntimeException | Error ex) {
-			throw ex;
-		}
-		catch (Throwable ex) {
-			throw new IllegalStateException(ex);
-		}
+		return result;
 	}
 
-	@SuppressWarnings("restricted")
 	private static MethodHandle function(String name, FunctionDescriptor form) {
-		Linker linker = Linker.nativeLinker();
-		return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), form, ERRNO);
-	}
-
-	/**
-	 * A call of the C library, whose result is negative if it failed.
-	 */
-	private interface Function {
-
-		long call() throws Throwable;
-
+		return CLibrary.function(name, form, ERRNO);
 	}
 
 }

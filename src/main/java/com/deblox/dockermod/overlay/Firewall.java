@@ -116,15 +116,14 @@ final class Firewall {
 	private static List<String> toSubstitute(Wiring wiring, boolean serves) {
 		List<String> rules = new ArrayList<>();
 		for (Wiring.Network network : wiring.networks()) {
-			List<String> sources = new ArrayList<>(network.fixed());
-			sources.add(network.local().overlay().addresses().toString());
 			for (String protocol : PROTOCOLS) {
 				if (serves) {
 					rules.add(toNameServer(network, protocol) + " -m socket -j ACCEPT");
 				}
 				if (!network.substitute().isEmpty()) {
-					sources.forEach((source) -> rules.add(toNameServer(network, protocol) + " -s " + source
-							+ " -j DNAT --to-destination " + network.substitute()));
+					network.clients()
+						.forEach((source) -> rules.add(toNameServer(network, protocol) + " -s " + source
+								+ " -j DNAT --to-destination " + network.substitute()));
 				}
 			}
 		}

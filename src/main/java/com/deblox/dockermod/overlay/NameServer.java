@@ -8,7 +8,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -52,7 +54,9 @@ final class NameServer implements AutoCloseable {
 	}
 
 	static NameServer open(InetSocketAddress address, Zone zone) throws IOException {
-		NameServer server = new NameServer(new DatagramSocket(null), new ServerSocket(), zone);
+		// the relay knows only sockets of this family
+		DatagramSocket udp = DatagramChannel.open(StandardProtocolFamily.INET).socket();
+		NameServer server = new NameServer(udp, new ServerSocket(), zone);
 		try {
 			server.tcp.setReuseAddress(true);
 			server.tcp.bind(address);

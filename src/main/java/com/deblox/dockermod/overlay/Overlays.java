@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  * <li>follows the hosts that share an overlay ({@link Neighbours}),
  * <li>brings the kernel into the state that they need ({@link Kernel}),
- * <li>opens a name server for each overlay ({@link NameServer}),
+ * <li>opens a name server for each overlay ({@link NameServer}, {@link NameRelay}),
  * <li>and writes the report for the neighbours ({@link ReportStream}).
  * </ol>
  * It leaves the kernel as it is when the node stops. On a host without overlays, it only
@@ -58,6 +58,8 @@ final class Overlays implements AutoCloseable {
 	private final Kernel kernel = new Kernel();
 
 	private final Map<LocalNetwork, NameServer> servers = new HashMap<>();
+
+	private final NameRelay relay = new NameRelay(NameServer.PORT);
 
 	private final Thread thread = Thread.ofVirtual().name("overlays").unstarted(this::run);
 
@@ -134,6 +136,7 @@ final class Overlays implements AutoCloseable {
 		// the interrupt has only ended the loop
 		Thread.interrupted();
 		handOver();
+		this.relay.close();
 		this.servers.values().forEach(NameServer::close);
 	}
 
@@ -176,6 +179,7 @@ final class Overlays implements AutoCloseable {
 			this.neighbours.store();
 		}
 		Map<String, String> failures = new HashMap<>(serve(networks));
+		this.relay.update(routes(wiring));
 		failures.putAll(this.result.failures());
 		isDuplicate.getOrDefault(true, List.of())
 			.forEach((network) -> failures.put(network.id(), "the network " + network.name() + " has the addresses of "
@@ -258,6 +262,15 @@ final class Overlays implements AutoCloseable {
 			}
 		}
 		return failures;
+	}
+
+	private List<NameRelay.Route> routes(Wiring wiring) {
+		return wiring.networks()
+			.stream()
+			.filter((network) -> this.servers.containsKey(network.local()) && !network.substitute().isEmpty())
+			.map((network) -> new NameRelay.Route(network.local().id(), network.local().gateway(), network.substitute(),
+					network.clients()))
+			.toList();
 	}
 
 	private Segment segment(Wiring.Network network) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.overlay;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The state that the kernel needs for the overlays of this host. The kernel then moves
@@ -55,6 +56,11 @@ record Wiring(String address, List<Network> networks) {
 
 		boolean isEncrypted() {
 			return this.local.overlay().encrypted();
+		}
+
+		/** Returns the addresses and ranges of this host's containers. */
+		List<String> clients() {
+			return Stream.concat(this.fixed.stream(), Stream.of(this.local.overlay().addresses().toString())).toList();
 		}
 
 	}

@@ -22,6 +22,7 @@ import static com.deblox.dockermod.lab.OverlayLab.onHost;
 import static com.deblox.dockermod.lab.OverlayLab.resolve;
 import static com.deblox.dockermod.lab.OverlayLab.serve;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * A network that spans three hosts, while nodes, daemons, links and hosts fail.
@@ -48,7 +49,12 @@ class OverlayFailureLabTests extends LabTests {
 		// a question from a port that the kernel remembers would miss the substitute
 		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3
 				&& onHost("node2", "iptables -t raw -v -S DOCKERMOD-PREROUTING").matches("(?s).* -c [1-9].*"));
+		// the relay passes on the questions that wait in the open socket
+
+		breaks("hang", "node2");
+		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		breaks("kill", "node2");
+		await(30).until(() -> onHost("node2", "ss -Hulpn sport 53").isBlank());
 		await(30).until(() -> node1.stateOf("node2").equals("lost"));
 		// longer than a silent host keeps its names
 		String questions = "for i in $(seq 24); do [ $(nslookup -type=a web | grep -c '^Address: 10') = 3 ] && "
