@@ -3,6 +3,7 @@ package com.deblox.dockermod.bus;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 import com.deblox.dockermod.web.WebSockets;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ final class BusHandler extends AbstractWebSocketHandler {
 	private final int maxSessions;
 
 	private final Map<String, BusSession> sessions = new ConcurrentHashMap<>();
+
+	private final Semaphore arrivals = new Semaphore(0);
 
 	BusHandler(BusServices services, int maxSessions) {
 		this.services = services;
@@ -60,6 +63,7 @@ final class BusHandler extends AbstractWebSocketHandler {
 			throw new IllegalStateException("Nobody was authenticated for this connection");
 		}
 		this.sessions.put(socket.getId(), new BusSession(client, new SendQueue(socket), this.services));
+		this.arrivals.release();
 	}
 
 	@Override
@@ -96,6 +100,14 @@ final class BusHandler extends AbstractWebSocketHandler {
 		BusSession session = this.sessions.remove(socket.getId());
 		if (session != null) {
 			session.closed();
+		}
+	}
+
+	/** Waits until the bus has a client. For one thread. */
+	void awaitClient() throws InterruptedException {
+		this.arrivals.drainPermits();
+		while (this.sessions.isEmpty()) {
+			this.arrivals.acquire();
 		}
 	}
 

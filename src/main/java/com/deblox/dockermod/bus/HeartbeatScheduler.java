@@ -38,6 +38,7 @@ final class HeartbeatScheduler implements SmartLifecycle, ShutdownParticipant {
 	private void run() {
 		try {
 			while (this.running) {
+				this.handler.awaitClient();
 				Thread.sleep(this.tick);
 				tick();
 			}

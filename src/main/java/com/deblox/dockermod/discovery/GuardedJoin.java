@@ -117,6 +117,12 @@ public final class GuardedJoin extends DefaultNodeContext {
 		}
 
 		@Override
+		public void afterStart() {
+			super.afterStart();
+			IdleTimers.end(this.node.getNodeEngine());
+		}
+
+		@Override
 		public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext context) {
 			return GuardedJoin.this.connections.secure(super.createChannelInitializerFn(context), context,
 					(address, reason) -> refused(this.node, address, reason));
