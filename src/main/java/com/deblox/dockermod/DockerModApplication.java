@@ -26,6 +26,7 @@ public class DockerModApplication {
 		completeCallsInPool();
 		try {
 			SpringApplication.run(DockerModApplication.class, args);
+			HeapTrimmer.start();
 		}
 		catch (RuntimeException ex) {
 			// Spring has closed the context, and reported the reason
