@@ -63,7 +63,10 @@ final class Peer<V> {
 	/** No caller needs to wait for this version of this node's shard, or older ones. */
 	private Version reached = Version.NONE;
 
-	/** The start of the offer that is under way, or 0. */
+	/**
+	 * The start of the offer that is under way, or of the first that got no reply in
+	 * time, or 0.
+	 */
 	private long askedAt;
 
 	private boolean isClosed;
@@ -136,7 +139,7 @@ final class Peer<V> {
 	private boolean offerQuietly() throws InterruptedException {
 		Map<NodeName, Version> versions = this.offers.versions(this.member.getUuid());
 		boolean isAnswered = false;
-		setAskedAt(System.nanoTime());
+		begin();
 		try {
 			isAnswered = offer(versions);
 		}
@@ -149,19 +152,25 @@ final class Peer<V> {
 			this.confirmed.clear();
 			wake();
 		}
-		finish((isAnswered ? this.confirmed : versions).getOrDefault(self, Version.NONE), versions.get(self));
+		finish(isAnswered, (isAnswered ? this.confirmed : versions).getOrDefault(self, Version.NONE),
+				versions.get(self));
 		return isAnswered;
 	}
 
-	private synchronized void setAskedAt(long time) {
-		this.askedAt = time;
+	private synchronized void begin() {
+		if (this.askedAt == 0) {
+			this.askedAt = System.nanoTime();
+		}
 	}
 
-	private synchronized void finish(Version reached, @Nullable Version own) {
+	private synchronized void finish(boolean isAnswered, Version reached, @Nullable Version own) {
 		if (own != null && reached.series() == own.series()) {
 			this.reached = reached;
 		}
-		this.askedAt = 0;
+		// a node that hangs must not delay the callers again with each offer
+		if (isAnswered || System.nanoTime() - this.askedAt < Channel.SHORT_TIMEOUT.toNanos()) {
+			this.askedAt = 0;
+		}
 		notifyAll();
 	}
 
