@@ -57,16 +57,13 @@ public final class LocalCopy<V> {
 	 * @param now the value, or {@code null} to remove the entry
 	 */
 	public synchronized void set(String key, @Nullable V now) {
-		V before = this.entries.get(key);
+		V before = (now != null) ? this.entries.putIfAbsent(key, now) : this.entries.remove(key);
 		if (Objects.equals(before, now)) {
 			// keep the object that the listeners hold already, to save memory
 			return;
 		}
-		if (now != null) {
+		if (before != null && now != null) {
 			this.entries.put(key, now);
-		}
-		else {
-			this.entries.remove(key);
 		}
 		this.listeners.forEach((listener) -> listener.changed(key, before, now));
 	}

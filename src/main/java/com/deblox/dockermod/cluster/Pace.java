@@ -11,10 +11,15 @@ import java.util.function.LongSupplier;
  */
 public final class Pace {
 
-	/** A node thus sends about 200 messages a second in a burst. */
-	private static final long PAUSE_FOR_EACH_PEER = Duration.ofMillis(5).toNanos();
+	/**
+	 * The pause is this time, times the square of the number of peers. So all nodes
+	 * together send about 400 messages a second if each has a burst, until the longest
+	 * pause is reached.
+	 */
+	private static final long PAUSE_UNIT = Duration.ofMillis(5).toNanos() / 2;
 
-	private static final long LONGEST_PAUSE = Duration.ofMillis(500).toNanos();
+	/** The index counts a container as settled after more than a second. */
+	private static final long LONGEST_PAUSE = Duration.ofMillis(750).toNanos();
 
 	/** Enough for the create and the start of a container. */
 	private static final int AT_ONCE = 4;
@@ -45,7 +50,8 @@ public final class Pace {
 
 	/** Counts a message. One that went before its time leaves no debt. */
 	public void sent() {
-		long pause = Math.min(this.peers.getAsInt() * PAUSE_FOR_EACH_PEER, LONGEST_PAUSE);
+		long peers = this.peers.getAsInt();
+		long pause = Math.min(peers * peers * PAUSE_UNIT, LONGEST_PAUSE);
 		long now = this.nanoTime.getAsLong();
 		this.next = now + Math.clamp(this.next - now, -(AT_ONCE - 1) * pause, 0) + pause;
 	}

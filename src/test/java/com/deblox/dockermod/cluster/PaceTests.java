@@ -17,7 +17,7 @@ class PaceTests {
 	private final AtomicLong now = new AtomicLong(-5);
 
 	@ParameterizedTest
-	@CsvSource({ "2, 10", "49, 245", "1000, 500" })
+	@CsvSource({ "2, 10", "12, 360", "1000, 750" })
 	void nanosLeftAfterFourMessagesIsAPauseThatGrowsWithTheCluster(int peers, long millis) {
 		Pace pace = new Pace(() -> peers, this.now::get);
 		for (int quietTime = 0; quietTime < 2; quietTime++) {
@@ -32,11 +32,11 @@ class PaceTests {
 
 	@Test
 	void sentBeforeItsTimeLeavesNoDebt() {
-		Pace pace = new Pace(() -> 20, this.now::get);
+		Pace pace = new Pace(() -> 10, this.now::get);
 		for (int i = 0; i < 100; i++) {
 			pace.sent();
 		}
-		assertThat(Duration.ofNanos(pace.nanosLeft())).hasMillis(100);
+		assertThat(Duration.ofNanos(pace.nanosLeft())).hasMillis(250);
 	}
 
 }
