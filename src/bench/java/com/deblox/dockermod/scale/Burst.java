@@ -2,15 +2,21 @@ package com.deblox.dockermod.scale;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Measures whether 10,000 containers that start within a minute on ten hosts delay the
- * inspects of other containers.
+ * inspects of other containers. The inspects go through a host of the lab to one of the
+ * ten. These two nodes come first at the processors, as if the others had their own
+ * hosts.
  */
 final class Burst {
 
@@ -26,8 +32,40 @@ final class Burst {
 	}
 
 	static void run(Fleet fleet) throws IOException {
+		List<Node> others = fleet.nodes().stream().skip(1).filter((node) -> !(node instanceof SeparateNode)).toList();
+		schedule(others, "--idle");
+		try {
+			measure(fleet);
+		}
+		finally {
+			schedule(others, "--other");
+		}
+	}
+
+	private static void schedule(List<Node> nodes, String policy) throws IOException {
+		Set<Long> processes = new HashSet<>();
+		for (Node node : nodes) {
+			if (processes.add(node.pid())) {
+				// chrt fails if a thread ends meanwhile
+				String command = "chrt --all-tasks " + policy + " --pid 0 " + node.pid();
+				Time.await(() -> failureOf(command));
+			}
+		}
+	}
+
+	private static @Nullable String failureOf(String command) {
+		try {
+			Lab.run(command);
+			return null;
+		}
+		catch (IOException ex) {
+			return String.valueOf(ex.getMessage());
+		}
+	}
+
+	private static void measure(Fleet fleet) throws IOException {
 		List<Node> nodes = fleet.nodes();
-		List<Container> old = fleet.containers();
+		List<Container> old = fleet.daemons().getFirst().containers();
 		Supplier<Answer> inspect = () -> nodes.getFirst().inspect(Probe.any(old).id());
 		// without this, the time before the burst would be that of uncompiled code
 		Probe warming = new Probe(Duration.ZERO, inspect);

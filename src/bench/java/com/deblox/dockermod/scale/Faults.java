@@ -46,7 +46,7 @@ final class Faults {
 	boolean run(int size, int seconds) throws IOException {
 		Out.line("DOCKERMOD_SEED=" + this.seed + " repeats these faults.");
 		while (this.nodes.size() < size) {
-			this.nodes.add(this.fleet.addSeparate());
+			this.nodes.add(this.fleet.addSeparate().withFewCompilations());
 			this.nodes.getLast().start();
 		}
 		new Indexes(this.fleet).await();
@@ -140,6 +140,9 @@ final class Faults {
 		this.untilRight.add(right - whole);
 		Out.progress("  the member list was whole after " + Out.number(whole - healed)
 				+ " s, and all indexes were right " + Out.number(right - whole) + " s later");
+		if (right - whole > AIM_SECONDS / 2) {
+			Out.progress("  the last difference: " + indexes.lastDifference());
+		}
 	}
 
 	private @Nullable String missingMembers() {

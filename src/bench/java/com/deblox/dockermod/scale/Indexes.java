@@ -35,6 +35,8 @@ final class Indexes {
 
 	private final List<Node> lost;
 
+	private @Nullable String lastDifference;
+
 	/** The indexes must show the lost nodes as lost, and still have their containers. */
 	Indexes(Fleet fleet, Node... lost) {
 		this.fleet = fleet;
@@ -57,6 +59,11 @@ final class Indexes {
 		return living().stream().flatMap((node) -> Stream.ofNullable(difference(node))).findFirst().orElse(null);
 	}
 
+	/** Tells what a wait has waited for, if for anything. */
+	@Nullable String lastDifference() {
+		return this.lastDifference;
+	}
+
 	private List<Node> living() {
 		return this.fleet.nodes().stream().filter((node) -> !this.lost.contains(node)).toList();
 	}
@@ -74,7 +81,8 @@ final class Indexes {
 			return null;
 		}
 		catch (IOException ex) {
-			return "the index of " + node + " is wrong: " + ex.getMessage();
+			this.lastDifference = "the index of " + node + " is wrong: " + ex.getMessage();
+			return this.lastDifference;
 		}
 	}
 

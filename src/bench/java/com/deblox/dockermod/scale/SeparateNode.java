@@ -19,7 +19,16 @@ final class SeparateNode extends Node {
 	/** Hazelcast logs this at each change of its list of members. */
 	private static final Pattern MEMBERS = Pattern.compile("Members \\{size:(\\d+),");
 
+	/**
+	 * Lets the optimizing compiler work only on the ciphers. Those of ten young nodes
+	 * would fill a small machine for longer than a run.
+	 */
+	private static final List<String> FEW_COMPILATIONS = List.of("-XX:+UnlockDiagnosticVMOptions",
+			"-XX:CompilerDirectivesFile=" + Path.of("script", "lab", "compiler.json").toAbsolutePath());
+
 	private final List<String> settings;
+
+	private List<String> options = List.of();
 
 	private volatile @Nullable Process process;
 
@@ -30,6 +39,12 @@ final class SeparateNode extends Node {
 		this.settings = settings;
 	}
 
+	/** For a node that shares the machine with many separate ones. */
+	SeparateNode withFewCompilations() {
+		this.options = FEW_COMPILATIONS;
+		return this;
+	}
+
 	@Override
 	void launch() throws IOException {
 		Path application = namespace().lab().application();
@@ -37,6 +52,7 @@ final class SeparateNode extends Node {
 				"-XX:AOTCache=" + application.resolve("application.aot"), "-jar",
 				application.resolve("dockermod.jar").toString(),
 				"--logging.level.com.hazelcast.internal.cluster.ClusterService=info"));
+		arguments.addAll(0, this.options);
 		arguments.addAll(this.settings);
 		this.members = new Members(0, Time.now());
 		this.process = JavaProcess.start(namespace(), arguments, (line) -> {
