@@ -14,8 +14,8 @@ my ($LONGEST, $MOST, $CLOSED_PORT) = (4096, 256, 9);
 my ($node, $port) = (shift, shift);
 my %routes = map { my ($gateway, @route) = split; (pack_sockaddr_in($port, inet_aton $gateway) => \@route) } @ARGV;
 $0 = 'dockermod-name-relay';
-# systemd sends it as soon as the node has died
-$SIG{TERM} = 'IGNORE';
+# systemd sends these when the node has died, or hangs
+$SIG{$_} = 'IGNORE' for qw(TERM QUIT);
 
 # Keeps the sockets of the name servers. Perl closes the other files with their handles.
 sub servers {

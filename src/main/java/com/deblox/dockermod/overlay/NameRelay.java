@@ -35,11 +35,11 @@ final class NameRelay implements AutoCloseable {
 	}
 
 	/**
-	 * Starts the process anew if the routes have changed, or if it has ended.
+	 * Starts the process anew if the routes have changed, or if it does not run.
 	 * @param routes one for each open name server that has a substitute
 	 */
 	void update(List<Route> routes) {
-		if (routes.equals(this.routes) && (this.process == null || this.process.isAlive())) {
+		if (routes.equals(this.routes) && (routes.isEmpty() || (this.process != null && this.process.isAlive()))) {
 			return;
 		}
 		close();
@@ -81,7 +81,8 @@ final class NameRelay implements AutoCloseable {
 	/**
 	 * The way of the questions that one name server leaves unread.
 	 *
-	 * @param network the id of its network: a new one can have the gateway of an old one
+	 * @param network the daemon's id of its network: a new one can have the gateway of an
+	 * old one
 	 * @param gateway its address
 	 * @param substitute the address of the server that answers for it
 	 * @param clients the addresses and ranges whose questions go on

@@ -268,8 +268,8 @@ final class Overlays implements AutoCloseable {
 		return wiring.networks()
 			.stream()
 			.filter((network) -> this.servers.containsKey(network.local()) && !network.substitute().isEmpty())
-			.map((network) -> new NameRelay.Route(network.local().id(), network.local().gateway(), network.substitute(),
-					network.clients()))
+			.map((network) -> new NameRelay.Route(network.local().idOfDaemon(), network.local().gateway(),
+					network.substitute(), network.clients()))
 			.toList();
 	}
 

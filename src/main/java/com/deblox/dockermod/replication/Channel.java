@@ -26,14 +26,6 @@ record Channel(HazelcastInstance hazelcast, String map) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-	/**
-	 * For a small offer. Hazelcast does not report a message that was lost with its
-	 * connection, so a longer wait would delay the next offer after a cut.
-	 */
-	static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
-
-	private static final int SMALL = 20_000;
-
 	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
 
 	/** No task waits for the network, so few threads are enough. */
@@ -58,7 +50,7 @@ record Channel(HazelcastInstance hazelcast, String map) {
 		try {
 			Message reply = this.hazelcast.getExecutorService(EXECUTOR)
 				.submitToMember(message, member)
-				.get(timeout(message).toSeconds(), TimeUnit.SECONDS);
+				.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			return (reply != null) ? reply.deltas : null;
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
@@ -66,11 +58,6 @@ record Channel(HazelcastInstance hazelcast, String map) {
 			logger.debug("{} did not answer about {}: {}", member, this.map, ex.toString());
 			return null;
 		}
-	}
-
-	private static Duration timeout(Message message) {
-		int size = message.edits.length + message.deltas.stream().mapToInt((delta) -> delta.changes().length).sum();
-		return (message.kind == Message.Kind.OFFER && size < SMALL) ? SHORT_TIMEOUT : TIMEOUT;
 	}
 
 }

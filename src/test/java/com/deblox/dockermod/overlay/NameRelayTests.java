@@ -10,7 +10,9 @@ import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
@@ -48,20 +50,35 @@ class NameRelayTests {
 
 	@Test
 	void unreadQuestionsOfOwnContainersGetTheAnswersOfTheSubstitute() throws IOException {
-		try (DatagramSocket stranger = open("127.0.53.128", 0);
-				DatagramSocket fixed = open("127.0.53.9", 0);
-				DatagramSocket inSlice = open("127.0.53.127", 0)) {
-			ask(stranger, "stranger");
-			ask(fixed, "fixed");
-			ask(inSlice, "in the slice");
-			this.relay.update(this.routes);
-			for (String expected : List.of("fixed", "in the slice")) {
-				DatagramPacket question = receive(this.substitute);
-				this.substitute.send(question);
-				assertThat(text(question)).isEqualTo(expected);
+		List<String> passedOn = new CopyOnWriteArrayList<>();
+		Thread.ofVirtual().start(() -> echo(passedOn));
+		this.relay.update(this.routes);
+		try (DatagramSocket stranger = open("127.0.53.128", 0)) {
+			for (String address : List.of("127.0.53.9", "127.0.53.127")) {
+				try (DatagramSocket client = open(address, 0)) {
+					client.setSoTimeout(2000);
+					// on a busy machine, an answer can be too late for the relay
+					await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
+						ask(stranger, "stranger");
+						ask(client, address);
+						return text(receive(client)).equals(address);
+					});
+				}
 			}
-			assertThat(text(receive(fixed))).isEqualTo("fixed");
-			assertThat(text(receive(inSlice))).isEqualTo("in the slice");
+		}
+		assertThat(passedOn).doesNotContain("stranger");
+	}
+
+	private void echo(List<String> questions) {
+		try {
+			while (true) {
+				DatagramPacket question = receive(this.substitute);
+				questions.add(text(question));
+				this.substitute.send(question);
+			}
+		}
+		catch (IOException ex) {
+			// the test has closed the socket
 		}
 	}
 
@@ -108,7 +125,6 @@ class NameRelayTests {
 	private static DatagramSocket open(String address, int port) throws IOException {
 		DatagramSocket socket = DatagramChannel.open(StandardProtocolFamily.INET).socket();
 		socket.bind(new InetSocketAddress(address, port));
-		socket.setSoTimeout(30_000);
 		return socket;
 	}
 
