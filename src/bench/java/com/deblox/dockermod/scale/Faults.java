@@ -30,11 +30,15 @@ final class Faults {
 
 	private final List<SeparateNode> nodes = new ArrayList<>();
 
+	private final List<SeparateNode> starting = new ArrayList<>();
+
 	private final Findings findings = new Findings();
 
 	private final List<Double> untilWhole = new ArrayList<>();
 
 	private final List<Double> untilRight = new ArrayList<>();
+
+	private final List<Double> afterStarts = new ArrayList<>();
 
 	Faults(Fleet fleet, long seed) {
 		this.fleet = fleet;
@@ -94,6 +98,7 @@ final class Faults {
 		Time.pause(time);
 		for (SeparateNode victim : victims) {
 			victim.launch();
+			this.starting.add(victim);
 		}
 	}
 
@@ -125,6 +130,7 @@ final class Faults {
 		Indexes indexes = new Indexes(this.fleet);
 		double whole;
 		double right;
+		double started = healed;
 		// a member can be removed after the healing, and a right index can go wrong again
 		do {
 			if (Time.now() - healed > Duration.ofMinutes(5).toSeconds()) {
@@ -132,17 +138,32 @@ final class Faults {
 			}
 			Time.await(this::missingMembers);
 			load.setChanging(false);
+			started = Math.max(started, awaitStarts());
 			right = indexes.await();
 			whole = this.nodes.stream().mapToDouble((node) -> node.members().since()).reduce(healed, Math::max);
 		}
 		while (missingMembers() != null || indexes.difference() != null || whole > right);
 		this.untilWhole.add(whole - healed);
 		this.untilRight.add(right - whole);
+		this.afterStarts.add(right - Math.max(whole, started));
 		Out.progress("  the member list was whole after " + Out.number(whole - healed)
 				+ " s, and all indexes were right " + Out.number(right - whole) + " s later");
 		if (right - whole > AIM_SECONDS / 2) {
 			Out.progress("  the last difference: " + indexes.lastDifference());
 		}
+	}
+
+	/**
+	 * A node becomes a member in the middle of its start.
+	 * @return the moment at which the last new process served, or 0 if there is none
+	 */
+	private double awaitStarts() throws IOException {
+		double started = 0;
+		while (!this.starting.isEmpty()) {
+			this.starting.removeFirst().awaitReady();
+			started = Time.now();
+		}
+		return started;
 	}
 
 	private @Nullable String missingMembers() {
@@ -166,6 +187,8 @@ final class Faults {
 				Probe.percentile(this.untilWhole, 100));
 		Out.figures("from there until all indexes are right, s", Probe.percentile(this.untilRight, 50),
 				Probe.percentile(this.untilRight, 100));
+		Out.figures("  without the rest of the starts of killed nodes, s", Probe.percentile(this.afterStarts, 50),
+				Probe.percentile(this.afterStarts, 100));
 		Out.figures("  of that, the comparison itself, s", check);
 		Out.figures("healings beyond the aim of " + Out.number(AIM_SECONDS) + " s",
 				(double) this.untilRight.stream().filter((seconds) -> seconds > AIM_SECONDS).count());

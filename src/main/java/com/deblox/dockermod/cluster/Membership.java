@@ -52,7 +52,8 @@ public final class Membership
 	 * or merge, one of them can send an event before it knows all listeners. Such an
 	 * event is lost without notice.
 	 */
-	private static final List<Duration> LATER_REPAIRS = List.of(Duration.ofSeconds(5), Duration.ofSeconds(30));
+	private static final List<Duration> LATER_REPAIRS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(5),
+			Duration.ofSeconds(30));
 
 	private final HazelcastInstance hazelcast;
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +50,8 @@ public final class Nodes {
 
 	/** The last member of each node during this process, by name. */
 	private final Map<String, Member> lastMembers = new ConcurrentHashMap<>();
+
+	private Set<Member> lastSet = Set.of();
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -220,7 +223,11 @@ public final class Nodes {
 		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : null;
 	}
 
-	synchronized void setMembers(Iterable<Member> current) {
+	synchronized void setMembers(Set<Member> current) {
+		if (current.equals(this.lastSet) && this.departures.isEmpty()) {
+			return;
+		}
+		this.lastSet = current;
 		Map<UUID, Member> members = new ConcurrentHashMap<>();
 		Map<String, Member> named = new HashMap<>();
 		for (Member member : current) {

@@ -50,7 +50,7 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.wait.seconds.before.join", "1"),
 			// each member tells each other its running calls four times in this time, and
 			// older nodes need to hear of them every 10 s
-			Map.entry("hazelcast.operation.call.timeout.millis", "32000"),
+			Map.entry("hazelcast.operation.call.timeout.millis", "20000"),
 			// a cut can swallow the end of a migration, and its part of the maps is
 			// locked until then
 			Map.entry("hazelcast.partition.migration.timeout", "10"),
@@ -64,8 +64,9 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.io.thread.count", "1"),
 			// the time for moving data to other members before this one stops
 			Map.entry("hazelcast.graceful.shutdown.max.wait", "3"),
-			// the comparison of backups. A write also finds a backup that has missed one,
-			// and the nodes restore the maps from their own copies
+			// the comparison of backups. A write also finds a backup that has missed one.
+			// The nodes restore the maps from their copies, and claims expire within
+			// minutes
 			Map.entry("hazelcast.partition.backup.sync.interval", "300"),
 			// a timer that wakes an idle node for nothing
 			Map.entry("hazelcast.health.monitoring.level", "OFF"),

@@ -55,6 +55,8 @@ public final class MemberMemory implements MembershipListener {
 
 	private Instant writtenAt = Instant.MIN;
 
+	private Collection<Member> noted = List.of();
+
 	public MemberMemory(@Nullable Path file, Clock clock) {
 		this.file = new CacheFile(file);
 		this.clock = clock;
@@ -98,13 +100,18 @@ public final class MemberMemory implements MembershipListener {
 	 * @param members the members, this one included
 	 */
 	public synchronized void note(Collection<Member> members) {
-		this.current = addresses(members);
 		Instant now = this.clock.instant();
+		boolean isFresh = now.isBefore(this.writtenAt.plus(RENEWAL));
+		if (isFresh && members.equals(this.noted)) {
+			return;
+		}
+		this.noted = members;
+		this.current = addresses(members);
 		Set<String> others = members.stream()
 			.filter((member) -> !member.localMember())
 			.map(MemberMemory::address)
 			.collect(Collectors.toSet());
-		if (others.equals(this.written) && now.isBefore(this.writtenAt.plus(RENEWAL))) {
+		if (isFresh && others.equals(this.written)) {
 			return;
 		}
 		others.forEach((address) -> this.seen.put(address, now));

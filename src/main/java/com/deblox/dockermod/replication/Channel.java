@@ -1,9 +1,7 @@
 package com.deblox.dockermod.replication;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import com.deblox.dockermod.cluster.Members;
@@ -24,7 +22,7 @@ record Channel(HazelcastInstance hazelcast, String map) {
 
 	private static final String EXECUTOR = "dockermod.shards";
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(15);
+	private static final int SHORT_OFFER_BYTES = 20_000;
 
 	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
 
@@ -46,11 +44,10 @@ record Channel(HazelcastInstance hazelcast, String map) {
 	}
 
 	/** Returns the deltas of the reply, or {@code null} if there is no reply. */
-	@Nullable List<WireDelta> ask(Member member, Message message) throws InterruptedException {
+	@Nullable List<WireDelta> ask(Member member, Message message, ReplyTimeout timeout) throws InterruptedException {
 		try {
-			Message reply = this.hazelcast.getExecutorService(EXECUTOR)
-				.submitToMember(message, member)
-				.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+			Message reply = timeout.await(this.hazelcast.getExecutorService(EXECUTOR).submitToMember(message, member),
+					isLong(message));
 			return (reply != null) ? reply.deltas : null;
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
@@ -58,6 +55,12 @@ record Channel(HazelcastInstance hazelcast, String map) {
 			logger.debug("{} did not answer about {}: {}", member, this.map, ex.toString());
 			return null;
 		}
+	}
+
+	/** Whether a message or its reply can have whole shards. */
+	private static boolean isLong(Message message) {
+		int bytes = message.edits.length + message.deltas.stream().mapToInt((delta) -> delta.changes().length).sum();
+		return message.kind != Message.Kind.OFFER || bytes > SHORT_OFFER_BYTES;
 	}
 
 }

@@ -47,8 +47,10 @@ record FirstRead<V>(Channel channel, Shards<V> shards, Codec<V> codec) {
 	}
 
 	private boolean read(Member peer, Message.Kind kind, Set<NodeName> known) throws InterruptedException {
-		List<WireDelta> reply = this.channel.ask(peer, this.channel.message(kind,
-				known.stream().map((node) -> WireDelta.at(node, this.shards.version(node))).toList()));
+		List<WireDelta> reply = this.channel.ask(peer,
+				this.channel.message(kind,
+						known.stream().map((node) -> WireDelta.at(node, this.shards.version(node))).toList()),
+				new ReplyTimeout());
 		if (reply != null) {
 			reply.forEach((delta) -> this.shards.apply(this.codec.decode(delta)));
 		}

@@ -45,6 +45,8 @@ final class Peer<V> {
 
 	private final Pace pace;
 
+	private final ReplyTimeout timeout = new ReplyTimeout();
+
 	private final Thread thread = Thread.ofVirtual().name("shard-peer").unstarted(this::run);
 
 	private final Semaphore work = new Semaphore(1);
@@ -168,7 +170,7 @@ final class Peer<V> {
 			this.reached = reached;
 		}
 		// a node that hangs must not delay the callers again with each offer
-		if (isAnswered || System.nanoTime() - this.askedAt < Channel.SHORT_TIMEOUT.toNanos()) {
+		if (isAnswered || System.nanoTime() - this.askedAt < ReplyTimeout.SHORT.toNanos()) {
 			this.askedAt = 0;
 		}
 		notifyAll();
@@ -182,7 +184,7 @@ final class Peer<V> {
 		if (!deltas.isEmpty() || !unsent.isEmpty()) {
 			this.pace.sent();
 			List<WireDelta> reply = this.channel.ask(this.member,
-					this.channel.message(Message.Kind.OFFER, deltas, this.offers.encode(unsent)));
+					this.channel.message(Message.Kind.OFFER, deltas, this.offers.encode(unsent)), this.timeout);
 			if (reply == null || reply.size() < deltas.size()) {
 				return false;
 			}
