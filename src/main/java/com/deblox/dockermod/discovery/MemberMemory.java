@@ -55,7 +55,7 @@ public final class MemberMemory implements MembershipListener {
 
 	private Instant writtenAt = Instant.MIN;
 
-	private Collection<Member> noted = List.of();
+	private Set<Member> noted = Set.of();
 
 	public MemberMemory(@Nullable Path file, Clock clock) {
 		this.file = new CacheFile(file);
@@ -99,7 +99,7 @@ public final class MemberMemory implements MembershipListener {
 	 * Remembers the present members, and writes the file if they have changed.
 	 * @param members the members, this one included
 	 */
-	public synchronized void note(Collection<Member> members) {
+	public synchronized void note(Set<Member> members) {
 		Instant now = this.clock.instant();
 		boolean isFresh = now.isBefore(this.writtenAt.plus(RENEWAL));
 		if (isFresh && members.equals(this.noted)) {

@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -122,8 +122,8 @@ class MemberMemoryTests {
 		return new MemberMemory(this.file, this.clock);
 	}
 
-	private static List<Member> members(String... addresses) throws IOException {
-		List<Member> members = new ArrayList<>(List.of(member("10.0.0.1", true)));
+	private static Set<Member> members(String... addresses) throws IOException {
+		Set<Member> members = new HashSet<>(List.of(member("10.0.0.1", true)));
 		for (String address : addresses) {
 			members.add(member(address, false));
 		}
