@@ -23,11 +23,11 @@ final class Crowd {
 	private static final String SELDOM = "--dockermod.tracking-interval=10m";
 
 	private static final List<String> OPTIONS = List.of("-XX:+UseG1GC", "-Xmx3g", "-Xss512k",
-			"-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=200m",
-			"-XX:+ExitOnOutOfMemoryError", "-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + SIZE,
-			"--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED",
-			"--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED", "--add-opens=java.base/java.lang=ALL-UNNAMED",
-			"--add-opens=java.base/sun.nio.ch=ALL-UNNAMED", "--add-opens=java.management/sun.management=ALL-UNNAMED",
+			"-XX:+UseCompactObjectHeaders", "-XX:ReservedCodeCacheSize=200m", "-XX:+ExitOnOutOfMemoryError",
+			"-Djava.util.concurrent.ForkJoinPool.common.parallelism=" + SIZE, "--sun-misc-unsafe-memory-access=allow",
+			"--enable-native-access=ALL-UNNAMED", "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+			"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+			"--add-opens=java.management/sun.management=ALL-UNNAMED",
 			"--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
 	private final Namespace namespace;
@@ -39,6 +39,7 @@ final class Crowd {
 	Crowd(Namespace namespace) throws IOException {
 		this.namespace = namespace;
 		List<String> arguments = new ArrayList<>(OPTIONS);
+		arguments.addAll(JavaProcess.FEW_COMPILATIONS);
 		arguments.addAll(List.of("-cp", namespace.lab().application().resolve("dockermod.jar") + ":" + copyMainClass(),
 				CrowdMain.class.getName()));
 		this.process = JavaProcess.start(namespace, arguments, (line) -> {

@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class JavaProcess {
 
+	/**
+	 * Lets the optimizing compiler work only on the ciphers. Those of many young nodes
+	 * would fill a small machine for longer than a run.
+	 */
+	static final List<String> FEW_COMPILATIONS = List.of("-XX:+UnlockDiagnosticVMOptions",
+			"-XX:CompilerDirectivesFile=" + Path.of("script", "lab", "compiler.json").toAbsolutePath());
+
 	private JavaProcess() {
 	}
 

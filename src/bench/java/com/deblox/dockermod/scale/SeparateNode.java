@@ -19,13 +19,6 @@ final class SeparateNode extends Node {
 	/** Hazelcast logs this at each change of its list of members. */
 	private static final Pattern MEMBERS = Pattern.compile("Members \\{size:(\\d+),");
 
-	/**
-	 * Lets the optimizing compiler work only on the ciphers. Those of ten young nodes
-	 * would fill a small machine for longer than a run.
-	 */
-	private static final List<String> FEW_COMPILATIONS = List.of("-XX:+UnlockDiagnosticVMOptions",
-			"-XX:CompilerDirectivesFile=" + Path.of("script", "lab", "compiler.json").toAbsolutePath());
-
 	private final List<String> settings;
 
 	private List<String> options = List.of();
@@ -41,7 +34,7 @@ final class SeparateNode extends Node {
 
 	/** For a node that shares the machine with many separate ones. */
 	SeparateNode withFewCompilations() {
-		this.options = FEW_COMPILATIONS;
+		this.options = JavaProcess.FEW_COMPILATIONS;
 		return this;
 	}
 

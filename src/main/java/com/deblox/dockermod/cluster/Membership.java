@@ -52,8 +52,11 @@ public final class Membership
 	 * or merge, one of them can send an event before it knows all listeners. Such an
 	 * event is lost without notice.
 	 */
-	private static final List<Duration> LATER_REPAIRS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(5),
+	private static final List<Duration> AFTER_JOIN = List.of(Duration.ofSeconds(2), Duration.ofSeconds(5),
 			Duration.ofSeconds(30));
+
+	/** In the first seconds after a loss, the members are busy with its partitions. */
+	private static final List<Duration> AFTER_LOSS = AFTER_JOIN.subList(1, AFTER_JOIN.size());
 
 	private final HazelcastInstance hazelcast;
 
@@ -125,7 +128,7 @@ public final class Membership
 			if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
 				// Hazelcast has discarded the maps of this side
 				this.mirrors.distrustAll();
-				repairAfterChange();
+				repairAfterChange(AFTER_JOIN);
 			}
 		});
 		this.mirrors.onDigests((digests) -> this.thread.execute(() -> attempt("compare", () -> {
@@ -200,24 +203,24 @@ public final class Membership
 	@Override
 	public void memberAdded(MembershipEvent event) {
 		this.nodes.setMembers(event.getMembers());
-		repairAfterChange();
+		repairAfterChange(AFTER_JOIN);
 	}
 
 	/** Runs on Hazelcast's threads. */
 	@Override
 	public void memberRemoved(MembershipEvent event) {
 		this.nodes.setMembers(event.getMembers());
-		repairAfterChange();
+		repairAfterChange(AFTER_LOSS);
 	}
 
 	private void updateSoon() {
 		this.thread.execute(() -> attempt("update", this::update));
 	}
 
-	private synchronized void repairAfterChange() {
+	private synchronized void repairAfterChange(List<Duration> delays) {
 		repairSoon();
 		this.laterRepairs.forEach((repair) -> repair.cancel(false));
-		this.laterRepairs = LATER_REPAIRS.stream()
+		this.laterRepairs = delays.stream()
 			.<ScheduledFuture<?>>map(
 					(delay) -> this.thread.schedule(this::repairSoon, delay.toMillis(), TimeUnit.MILLISECONDS))
 			.toList();

@@ -120,6 +120,8 @@ public final class GuardedJoin extends DefaultNodeContext {
 		public void afterStart() {
 			super.afterStart();
 			IdleTimers.end(this.node.getNodeEngine());
+			this.node.getClusterService()
+				.addMembershipListener(new SlowHeartbeats(this.node.getNodeEngine(), SlowHeartbeats.LARGE_CLUSTER));
 		}
 
 		@Override

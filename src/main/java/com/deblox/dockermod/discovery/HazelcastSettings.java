@@ -32,8 +32,8 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 	public static final Duration SILENCE = Duration.ofSeconds(9);
 
 	private static final Map<String, String> PROPERTIES = Map.ofEntries(
-			// for hung processes: a killed one closes its connection. Each member sends
-			// them to each, so they are most of the work of a large, idle cluster
+			// for hung processes: a killed one closes its connection. SlowHeartbeats
+			// changes this in a large cluster
 			Map.entry("hazelcast.heartbeat.interval.seconds", "2"),
 			Map.entry("hazelcast.max.no.heartbeat.seconds", Long.toString(SILENCE.toSeconds())),
 			Map.entry("hazelcast.heartbeat.failuredetector.type", "deadline"),
@@ -60,8 +60,6 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			// work first
 			Map.entry("hazelcast.operation.priority.generic.thread.count", "0"),
 			Map.entry("hazelcast.operation.generic.thread.count", "3"),
-			// streams have their own connections
-			Map.entry("hazelcast.io.thread.count", "1"),
 			// the time for moving data to other members before this one stops
 			Map.entry("hazelcast.graceful.shutdown.max.wait", "3"),
 			// the comparison of backups. A write also finds a backup that has missed one.
