@@ -66,7 +66,6 @@ final class Growth {
 		addChange("join", afterJoin.since(beforeJoin).without(idle), nodes);
 		addChange("loss", loss.without(idle), nodes);
 		addIdle(idle, nodes);
-		measureReturn(guest, nodes, idle);
 		// comes last, because the removal of its containers would disturb the idle time
 		this.fleet.forget(guest);
 	}
@@ -82,19 +81,6 @@ final class Growth {
 		this.table.add("join: from there until all indexes are right, s", right - joined);
 		Time.pauseUntil(joined + AFTERMATH);
 		return joined;
-	}
-
-	/** The others already know the containers of a node that returns. */
-	private void measureReturn(SeparateNode guest, List<Node> nodes, Usage idle) throws IOException {
-		Usage before = Usage.read(nodes);
-		guest.launch();
-		guest.awaitReady();
-		new Indexes(this.fleet).await();
-		Time.pauseUntil(guest.members().since() + AFTERMATH);
-		this.table.add("return: each other node receives, MB",
-				Usage.read(nodes).since(before).without(idle).mean(nodes, Usage.Used::bytes) / 1e6);
-		guest.kill();
-		new Indexes(this.fleet, guest).await();
 	}
 
 	private void lose(SeparateNode guest) throws IOException {
