@@ -26,6 +26,7 @@ import com.hazelcast.internal.cluster.impl.VersionMismatchException;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.util.ByteArrayProcessor;
+import com.hazelcast.spi.impl.NodeEngineImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,9 +120,13 @@ public final class GuardedJoin extends DefaultNodeContext {
 		@Override
 		public void afterStart() {
 			super.afterStart();
-			IdleTimers.end(this.node.getNodeEngine());
-			this.node.getClusterService()
-				.addMembershipListener(new SlowHeartbeats(this.node.getNodeEngine(), SlowHeartbeats.LARGE_CLUSTER));
+			// a node that was refused comes here, too, and has no timers any more
+			if (this.node.getClusterService().isJoined() && this.node.isRunning()) {
+				NodeEngineImpl engine = this.node.getNodeEngine();
+				IdleTimers.end(engine);
+				engine.getClusterService()
+					.addMembershipListener(new SlowHeartbeats(engine, SlowHeartbeats.LARGE_CLUSTER));
+			}
 		}
 
 		@Override
