@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.settings.TemporaryStartException;
 import com.deblox.dockermod.transport.MemberConnections;
+import com.deblox.dockermod.transport.PacketBuffers;
 import com.deblox.dockermod.transport.RefusedHandshakeException;
 import com.deblox.dockermod.transport.StreamPort;
 import com.hazelcast.cluster.Address;
@@ -24,6 +25,9 @@ import com.hazelcast.internal.cluster.impl.JoinMessage;
 import com.hazelcast.internal.cluster.impl.JoinRequest;
 import com.hazelcast.internal.cluster.impl.VersionMismatchException;
 import com.hazelcast.internal.networking.ChannelInitializer;
+import com.hazelcast.internal.networking.InboundHandler;
+import com.hazelcast.internal.networking.OutboundHandler;
+import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.util.ByteArrayProcessor;
 import com.hazelcast.spi.impl.NodeEngineImpl;
@@ -133,6 +137,19 @@ public final class GuardedJoin extends DefaultNodeContext {
 		public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext context) {
 			return GuardedJoin.this.connections.secure(super.createChannelInitializerFn(context), context,
 					(address, reason) -> refused(this.node, address, reason));
+		}
+
+		@Override
+		public InboundHandler<?, ?>[] createInboundHandlers(EndpointQualifier qualifier, ServerConnection connection,
+				ServerContext context) {
+			return new InboundHandler<?, ?>[] {
+					PacketBuffers.decoder(connection, this.node.getNodeEngine().getPacketDispatcher()) };
+		}
+
+		@Override
+		public OutboundHandler<?, ?>[] createOutboundHandlers(EndpointQualifier qualifier, ServerConnection connection,
+				ServerContext context) {
+			return new OutboundHandler<?, ?>[] { PacketBuffers.encoder() };
 		}
 
 		@Override
