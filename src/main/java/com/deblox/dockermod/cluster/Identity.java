@@ -63,6 +63,14 @@ public final class Identity {
 		this.listeners.add(listener);
 	}
 
+	/**
+	 * Whether this node may serve, by the last comparison with the members.
+	 * @return whether it may
+	 */
+	public boolean isServing() {
+		return this.conflict == null;
+	}
+
 	@Nullable String conflict() {
 		return this.conflict;
 	}

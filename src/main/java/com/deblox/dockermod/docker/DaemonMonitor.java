@@ -28,15 +28,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Monitors the daemon: pings it each second, and at once after a request could not reach
- * it. The daemon is down when its socket refuses, or when it has answered nothing for a
- * long time. A slow daemon is up: requests wait for it.
+ * Monitors the daemon: pings it every three seconds, and at once after its events have
+ * ended or a request could not reach it. The daemon is down when its socket refuses, or
+ * when it has answered nothing for a long time. A slow daemon is up: requests wait for
+ * it.
  */
 public final class DaemonMonitor implements MeterBinder, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(DaemonMonitor.class);
 
-	private static final Duration INTERVAL = Duration.ofSeconds(1);
+	private static final Duration INTERVAL = Duration.ofSeconds(3);
 
 	private static final Duration INTERVAL_WHILE_DOWN = Duration.ofMillis(250);
 

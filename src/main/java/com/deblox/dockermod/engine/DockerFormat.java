@@ -1,9 +1,9 @@
 package com.deblox.dockermod.engine;
 
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,9 +17,7 @@ public final class DockerFormat {
 	/** The length of the ids that clients show. */
 	public static final int SHORT_ID = 12;
 
-	private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
-
-	private static final Pattern BEGINNING_OF_ID = Pattern.compile("[0-9a-f]{1,64}");
+	private static final int WHOLE_ID = 64;
 
 	private DockerFormat() {
 	}
@@ -50,7 +48,7 @@ public final class DockerFormat {
 	 * @return whether it is
 	 */
 	public static boolean isId(String text) {
-		return ID.matcher(text).matches();
+		return text.length() == WHOLE_ID && isIdOrBeginning(text);
 	}
 
 	/**
@@ -59,7 +57,14 @@ public final class DockerFormat {
 	 * @return whether it can
 	 */
 	public static boolean isIdOrBeginning(String reference) {
-		return BEGINNING_OF_ID.matcher(reference).matches();
+		// faster than a pattern, which counts for whole shards of the index
+		for (int i = 0; i < reference.length(); i++) {
+			char digit = reference.charAt(i);
+			if (!HexFormat.isHexDigit(digit) || Character.isUpperCase(digit)) {
+				return false;
+			}
+		}
+		return !reference.isEmpty() && reference.length() <= WHOLE_ID;
 	}
 
 	/**

@@ -1,7 +1,7 @@
 package com.deblox.dockermod.index;
 
 import java.io.InputStream;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,6 @@ import com.deblox.dockermod.rights.ContainerOwners;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -49,52 +48,42 @@ final class ContainerListReader {
 			if (parser.nextToken() != JsonToken.START_ARRAY) {
 				throw new StreamReadException(parser, "Not an array");
 			}
+			// most containers have one of a few texts
+			Map<String, StatusText> statuses = new HashMap<>();
 			while (parser.nextToken() != JsonToken.END_ARRAY) {
-				JsonNode container = parser.readValueAsTree();
-				ContainerEntry entry = entry(container, times);
-				entries.put(entry.id(), entry);
+				ListedContainer container = new ListedContainer(parser);
+				entries.put(container.id,
+						entry(container, statuses.computeIfAbsent(container.status, StatusText::parse), times));
 			}
 		}
 		return entries;
 	}
 
-	private ContainerEntry entry(JsonNode container, StateTimes times) {
-		String id = container.path("Id").asString("");
-		String state = container.path("State").asString("").intern();
-		long created = container.path("Created").asLong(0);
-		StatusText status = StatusText.parse(container.path("Status").asString(""));
-		return new ContainerEntry(id, this.node, names(container.path("Names")),
-				container.path("Image").asString("").intern(), state, status.health(), status.exitCode(),
-				times.since(id, state, created, status), labels(id, container.path("Labels")), created,
-				networks(container.path("NetworkSettings").path("Networks")), files(container.path("Mounts")));
+	private ContainerEntry entry(ListedContainer container, StatusText status, StateTimes times) {
+		String state = container.state.intern();
+		return new ContainerEntry(container.id, this.node, names(container), container.image.intern(), state,
+				status.health(), status.exitCode(), times.since(container.id, state, container.created, status),
+				labels(container), container.created, networks(container), files(container));
 	}
 
 	/** Leaves out the links of other containers, as in {@code /other/alias}. */
-	private static List<String> names(JsonNode names) {
-		List<String> own = new ArrayList<>();
-		for (JsonNode name : names) {
-			String text = name.asString("");
-			if (text.lastIndexOf('/') <= 0) {
-				own.add(DockerFormat.withoutSlash(text));
-			}
-		}
-		return List.copyOf(own);
+	private static List<String> names(ListedContainer container) {
+		container.names.removeIf((name) -> name.lastIndexOf('/') > 0);
+		container.names.replaceAll(DockerFormat::withoutSlash);
+		return List.copyOf(container.names);
 	}
 
-	private static List<String> networks(JsonNode networks) {
-		return shared(networks.propertyNames()
-			.stream()
-			.filter((name) -> !ContainerEntry.PREDEFINED_NETWORKS.contains(name))
-			.toList());
+	private static List<String> networks(ListedContainer container) {
+		container.networks.removeIf(ContainerEntry.PREDEFINED_NETWORKS::contains);
+		return shared(container.networks);
 	}
 
 	/** Nobody named a volume whose name is an id, so no other container means it. */
-	private static List<String> files(JsonNode mounts) {
-		return shared(mounts.valueStream().map((mount) -> switch (mount.path("Type").asString("")) {
-			case "bind" -> mount.path("Source").asString("");
-			case "volume" -> mount.path("Name").asString("");
-			default -> "";
-		})
+	private static List<String> files(ListedContainer container) {
+		if (container.mounts.isEmpty()) {
+			return List.of();
+		}
+		return shared(container.mounts.stream()
 			.map(ContainerEntry::indexed)
 			.filter((file) -> !file.isEmpty() && !DockerFormat.isId(file))
 			.distinct()
@@ -114,19 +103,11 @@ final class ContainerListReader {
 		return SHARED.computeIfAbsent(List.copyOf(names), (list) -> list);
 	}
 
-	private Map<String, String> labels(String id, JsonNode labels) {
-		Map<String, String> kept = new LinkedHashMap<>();
-		for (String label : ContainerEntry.LABELS) {
-			String value = labels.has(label) ? ContainerEntry.indexed(labels.path(label).asString("")) : null;
-			if (value != null && label.equals(Caller.OWNER)) {
-				// the label can come from the image
-				value = this.owners.ownerOf(id);
-			}
-			if (value != null) {
-				kept.put(label, value.intern());
-			}
-		}
-		return Map.copyOf(kept);
+	private Map<String, String> labels(ListedContainer container) {
+		// the label can come from the image
+		container.labels.computeIfPresent(Caller.OWNER, (label, claimed) -> this.owners.ownerOf(container.id));
+		container.labels.replaceAll((label, value) -> ContainerEntry.indexed(value).intern());
+		return Map.copyOf(container.labels);
 	}
 
 }

@@ -42,7 +42,7 @@ final class Repeater implements SmartLifecycle {
 	/** An exception would end the schedule. */
 	private void attempt(Runnable task) {
 		try {
-			if (this.identity.verify()) {
+			if (this.identity.isServing()) {
 				task.run();
 			}
 		}

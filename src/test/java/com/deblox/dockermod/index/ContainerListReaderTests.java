@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
@@ -55,6 +56,43 @@ class ContainerListReaderTests {
 		assertThat(read("[{\"Id\":\"a\",\"Labels\":{\"dockermod.owner\":\"mallory\"}}]").get("a")).isNotNull()
 			.extracting(ContainerEntry::owner)
 			.isNull();
+	}
+
+	@Test
+	void readTakesTheNetworksAndNoFieldOfAnInnerObject() {
+		assertThat(
+				read("""
+						[{"Id":"a","HostConfig":{"Id":"inner","State":"inner"},"State":"exited","NetworkSettings":
+						{"Networks":{"bridge":{"Aliases":["x"]},"shop":{"IPAMConfig":{"Networks":{"inner":{}}}},"db":null}}}]""")
+					.get("a"))
+			.isEqualTo(new ContainerEntry("a", NODE, List.of(), "", "exited", Map.of(), 0, List.of("shop", "db")));
+	}
+
+	@Test
+	void readWhenFieldsHaveOtherTypesKeepsItsPlace() {
+		long seed = System.nanoTime();
+		Random random = new Random(seed);
+		for (int i = 0; i < 2000; i++) {
+			String odd = "{%s,\"Id\":\"odd\",%s}".formatted(field(random, 3), field(random, 3));
+			assertThat(read("[" + odd + "," + CONTAINER + "]")).as("seed %d: %s", seed, odd)
+				.containsOnlyKeys("odd", "abc")
+				.containsAllEntriesOf(read("[" + CONTAINER + "]"));
+		}
+	}
+
+	private static String field(Random random, int depth) {
+		List<String> names = List.of("Image", "State", "Status", "Created", "Names", "Labels", "NetworkSettings",
+				"Networks", "Mounts", "Type", "Source", "dockermod.owner", "com.docker.compose.project");
+		return "\"" + names.get(random.nextInt(names.size())) + "\":" + value(random, depth);
+	}
+
+	private static String value(Random random, int depth) {
+		List<String> plain = List.of("null", "7", "1.5", "true", "\"bind\"", "[]", "{}");
+		return switch ((depth > 0) ? random.nextInt(3) : 0) {
+			case 0 -> plain.get(random.nextInt(plain.size()));
+			case 1 -> "[" + value(random, depth - 1) + "," + value(random, depth - 1) + "]";
+			default -> "{" + field(random, depth - 1) + "," + field(random, depth - 1) + "}";
+		};
 	}
 
 	@Test

@@ -1,0 +1,113 @@
+package com.deblox.dockermod.index;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/**
+ * The fields of one container in a daemon's list that the index needs. An idle node reads
+ * the whole list again and again, so this class skips all others, and builds no tree. A
+ * field that is missing, or of another type, is empty.
+ */
+final class ListedContainer {
+
+	String id = "";
+
+	String image = "";
+
+	String state = "";
+
+	String status = "";
+
+	long created;
+
+	final List<String> names = new ArrayList<>();
+
+	/** Those of {@link ContainerEntry#LABELS}. */
+	final Map<String, String> labels = new HashMap<>();
+
+	final List<String> networks = new ArrayList<>();
+
+	/** The sources of its binds, and the names of its volumes. */
+	final List<String> mounts = new ArrayList<>();
+
+	private final JsonParser parser;
+
+	/** Reads the value at which the parser stands. */
+	ListedContainer(JsonParser parser) {
+		this.parser = parser;
+		forEachField(this::read);
+	}
+
+	private void read(String field) {
+		switch (field) {
+			case "Id" -> this.id = text();
+			case "Image" -> this.image = text();
+			case "State" -> this.state = text();
+			case "Status" -> this.status = text();
+			case "Created" -> this.created = this.parser.getValueAsLong(0);
+			case "Names" -> forEachElement(() -> this.names.add(text()));
+			case "Labels" -> forEachField(this::readLabel);
+			case "NetworkSettings" -> forEachField(this::readNetworks);
+			case "Mounts" -> forEachElement(this::readMount);
+			default -> {
+				// the index does not need it
+			}
+		}
+	}
+
+	private void readLabel(String name) {
+		if (ContainerEntry.LABELS.contains(name)) {
+			this.labels.put(name, text());
+		}
+	}
+
+	private void readNetworks(String field) {
+		if (field.equals("Networks")) {
+			forEachField(this.networks::add);
+		}
+	}
+
+	private void readMount() {
+		Map<String, String> mount = new HashMap<>();
+		forEachField((field) -> mount.put(field, text()));
+		switch (mount.getOrDefault("Type", "")) {
+			case "bind" -> this.mounts.add(mount.getOrDefault("Source", ""));
+			case "volume" -> this.mounts.add(mount.getOrDefault("Name", ""));
+			default -> {
+				// no other container can mean it
+			}
+		}
+	}
+
+	private String text() {
+		return this.parser.getValueAsString("");
+	}
+
+	/** The reader gets each name, with the parser at its value, and need not read it. */
+	private void forEachField(Consumer<String> reader) {
+		if (this.parser.isExpectedStartObjectToken()) {
+			for (String name = this.parser.nextName(); name != null; name = this.parser.nextName()) {
+				this.parser.nextToken();
+				reader.accept(name);
+				this.parser.skipChildren();
+			}
+		}
+		this.parser.skipChildren();
+	}
+
+	private void forEachElement(Runnable reader) {
+		if (this.parser.isExpectedStartArrayToken()) {
+			while (this.parser.nextToken() != JsonToken.END_ARRAY) {
+				reader.run();
+				this.parser.skipChildren();
+			}
+		}
+	}
+
+}
