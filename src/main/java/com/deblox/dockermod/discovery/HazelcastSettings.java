@@ -31,14 +31,20 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 	 */
 	public static final Duration SILENCE = Duration.ofSeconds(9);
 
+	/** {@link SlowHeartbeats} replaces this interval in a large cluster. */
+	static final int HEARTBEAT_SECONDS = 2;
+
 	private static final Map<String, String> PROPERTIES = Map.ofEntries(
-			// for hung processes: a killed one closes its connection. SlowHeartbeats
-			// changes this in a large cluster
-			Map.entry("hazelcast.heartbeat.interval.seconds", "2"),
+			// for hung processes: a killed one closes its connection
+			Map.entry("hazelcast.heartbeat.interval.seconds", Integer.toString(HEARTBEAT_SECONDS)),
 			Map.entry("hazelcast.max.no.heartbeat.seconds", Long.toString(SILENCE.toSeconds())),
 			Map.entry("hazelcast.heartbeat.failuredetector.type", "deadline"),
 			// the oldest member removes one of two members that lose only each other
 			Map.entry("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "2"),
+			// after a pause of many members, several claim to be the oldest, and wait
+			// this long for each other. It is also the number of their attempts: with
+			// fewer than 25, they would give up a member that is only a heartbeat late
+			Map.entry("hazelcast.mastership.claim.timeout.seconds", "30"),
 			// the two parts of a split cluster merge within seconds
 			Map.entry("hazelcast.merge.first.run.delay.seconds", "3"),
 			Map.entry("hazelcast.merge.next.run.delay.seconds", "3"),

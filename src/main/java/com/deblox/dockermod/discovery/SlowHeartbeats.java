@@ -43,9 +43,9 @@ final class SlowHeartbeats implements InitialMembershipListener {
 		this.engine = engine;
 		this.large = large;
 		// another interval, or a shorter silence, is the choice of the user
-		this.isDone = new AtomicBoolean(
-				engine.getProperties().getSeconds(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS) != SECONDS - 1
-						|| engine.getProperties().getSeconds(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS) < 3 * SECONDS);
+		this.isDone = new AtomicBoolean(engine.getProperties()
+			.getSeconds(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS) != HazelcastSettings.HEARTBEAT_SECONDS
+				|| engine.getProperties().getSeconds(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS) < 3 * SECONDS);
 	}
 
 	@Override

@@ -22,7 +22,7 @@ class IdleTimersTests {
 
 	private final HazelcastInstance hazelcast = TestMembers.start("a", null);
 
-	private final NodeEngineImpl engine = ((HazelcastInstanceProxy) this.hazelcast).getOriginal().node.getNodeEngine();
+	private final NodeEngineImpl engine = engine(this.hazelcast);
 
 	@AfterEach
 	void terminate() {
@@ -31,9 +31,7 @@ class IdleTimersTests {
 
 	@Test
 	void memberHasNoPollerOfFuturesAndKeepsItsOtherTimers() throws Exception {
-		ScheduledThreadPoolExecutor tasks = IdleTimers.tasks(this.engine);
-		String timers = tasks.submit(() -> tasks.getQueue().toString()).get(30, TimeUnit.SECONDS);
-		assertThat(timers).contains("SplitBrainHandler").doesNotContain(IdleTimers.FUTURE_POLLER);
+		assertThat(timers(this.hazelcast)).contains("SplitBrainHandler").doesNotContain(IdleTimers.FUTURE_POLLER);
 		assertThat(Class.forName("com.hazelcast.spi.impl.executionservice.impl." + IdleTimers.FUTURE_POLLER))
 			.isAssignableTo(Runnable.class);
 	}
@@ -43,6 +41,15 @@ class IdleTimersTests {
 		await().until(IdleTimers.metrics(this.engine)::isTerminated);
 		assertThatNoException().isThrownBy(() -> this.engine.getMetricsRegistry()
 			.scheduleAtFixedRate(Thread::yield, 1, TimeUnit.SECONDS, ProbeLevel.INFO));
+	}
+
+	static NodeEngineImpl engine(HazelcastInstance member) {
+		return ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine();
+	}
+
+	static String timers(HazelcastInstance member) throws Exception {
+		ScheduledThreadPoolExecutor tasks = IdleTimers.tasks(engine(member));
+		return tasks.submit(() -> tasks.getQueue().toString()).get(30, TimeUnit.SECONDS);
 	}
 
 }

@@ -5,14 +5,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.cluster.TestMembers;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager;
-import com.hazelcast.spi.impl.NodeEngineImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -35,27 +31,19 @@ class SlowHeartbeatsTests {
 	@Test
 	void joinThatMakesTheClusterLargeReplacesTheTimerAndHeartbeatsGoOn() throws Exception {
 		HazelcastInstance first = this.members.getFirst();
-		first.getCluster().addMembershipListener(new SlowHeartbeats(engine(first), 2));
-		assertThat(timers(first)).contains(ClusterHeartbeatManager.class.getName()).doesNotContain("SlowHeartbeats");
+		first.getCluster().addMembershipListener(new SlowHeartbeats(IdleTimersTests.engine(first), 2));
+		assertThat(IdleTimersTests.timers(first)).contains(ClusterHeartbeatManager.class.getName())
+			.doesNotContain("SlowHeartbeats");
 		this.members.add(TestMembers.start("b", first));
 		await().atMost(Duration.ofSeconds(30))
-			.untilAsserted(() -> assertThat(timers(first)).contains("SlowHeartbeats")
+			.untilAsserted(() -> assertThat(IdleTimersTests.timers(first)).contains("SlowHeartbeats")
 				.doesNotContain(ClusterHeartbeatManager.class.getName()));
-		Object manager = engine(first).getNode().getClusterService().getClusterHeartbeatManager();
+		Object manager = IdleTimersTests.engine(first).getNode().getClusterService().getClusterHeartbeatManager();
 		Set<Object> beats = new HashSet<>();
 		await().atMost(Duration.ofSeconds(30)).until(() -> {
 			beats.add(ReflectionTestUtils.getField(manager, "lastHeartbeat"));
 			return beats.size() > 2;
 		});
-	}
-
-	private static NodeEngineImpl engine(HazelcastInstance member) {
-		return ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine();
-	}
-
-	private static String timers(HazelcastInstance member) throws Exception {
-		ScheduledThreadPoolExecutor tasks = IdleTimers.tasks(engine(member));
-		return tasks.submit(() -> tasks.getQueue().toString()).get(30, TimeUnit.SECONDS);
 	}
 
 }
