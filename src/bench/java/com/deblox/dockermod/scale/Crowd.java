@@ -64,6 +64,10 @@ final class Crowd {
 		return this.namespace;
 	}
 
+	long pid() {
+		return this.process.pid();
+	}
+
 	/** Returns a node of this process, which has not started. */
 	Node node(String name, String address, List<String> settings) {
 		return new Node(name, address, this.namespace) {
@@ -80,7 +84,7 @@ final class Crowd {
 
 			@Override
 			long pid() {
-				return Crowd.this.process.pid();
+				return Crowd.this.pid();
 			}
 
 		};

@@ -38,7 +38,7 @@ final class Faults {
 
 	private final List<Double> untilRight = new ArrayList<>();
 
-	private final List<Double> afterStarts = new ArrayList<>();
+	private final List<Double> untilServing = new ArrayList<>();
 
 	Faults(Fleet fleet, long seed) {
 		this.fleet = fleet;
@@ -130,7 +130,7 @@ final class Faults {
 		Indexes indexes = new Indexes(this.fleet);
 		double whole;
 		double right;
-		double started = healed;
+		double serving;
 		// a member can be removed after the healing, and a right index can go wrong again
 		do {
 			if (Time.now() - healed > Duration.ofMinutes(5).toSeconds()) {
@@ -138,14 +138,14 @@ final class Faults {
 			}
 			Time.await(this::missingMembers);
 			load.setChanging(false);
-			started = Math.max(started, awaitStarts());
-			right = indexes.await();
+			right = this.starting.isEmpty() ? indexes.await() : awaitStarts();
+			serving = Time.now();
 			whole = this.nodes.stream().mapToDouble((node) -> node.members().since()).reduce(healed, Math::max);
 		}
 		while (missingMembers() != null || indexes.difference() != null || whole > right);
 		this.untilWhole.add(whole - healed);
 		this.untilRight.add(right - whole);
-		this.afterStarts.add(right - Math.max(whole, started));
+		this.untilServing.add(serving - whole);
 		Out.progress("  the member list was whole after " + Out.number(whole - healed)
 				+ " s, and all indexes were right " + Out.number(right - whole) + " s later");
 		if (right - whole > AIM_SECONDS / 2) {
@@ -154,16 +154,22 @@ final class Faults {
 	}
 
 	/**
-	 * A node becomes a member in the middle of its start.
-	 * @return the moment at which the last new process served, or 0 if there is none
+	 * Waits until the new processes serve. A node becomes a member in the middle of its
+	 * start, and nobody sees its index until the end. So its first answer must be right.
+	 * @return the moment at which they had read the index, and all others were right
 	 */
 	private double awaitStarts() throws IOException {
-		double started = 0;
-		while (!this.starting.isEmpty()) {
-			this.starting.removeFirst().awaitReady();
-			started = Time.now();
+		double right = new Indexes(this.fleet).without(this.starting).await();
+		for (SeparateNode node : this.starting) {
+			right = Math.max(right, node.awaitIndex());
+			node.awaitReady();
+			String difference = new Indexes(this.fleet).without(this.starting).difference(node);
+			this.findings.check(difference == null, "new processes whose first index was right",
+					"new processes whose first index was wrong", String.valueOf(difference));
 		}
-		return started;
+		this.starting.clear();
+		new Indexes(this.fleet).await();
+		return right;
 	}
 
 	private @Nullable String missingMembers() {
@@ -187,9 +193,9 @@ final class Faults {
 				Probe.percentile(this.untilWhole, 100));
 		Out.figures("from there until all indexes are right, s", Probe.percentile(this.untilRight, 50),
 				Probe.percentile(this.untilRight, 100));
-		Out.figures("  without the rest of the starts of killed nodes, s", Probe.percentile(this.afterStarts, 50),
-				Probe.percentile(this.afterStarts, 100));
-		Out.figures("  of that, the comparison itself, s", check);
+		Out.figures("from there until killed nodes serve again, too, s", Probe.percentile(this.untilServing, 50),
+				Probe.percentile(this.untilServing, 100));
+		Out.figures("the comparison itself, part of both times, s", check);
 		Out.figures("healings beyond the aim of " + Out.number(AIM_SECONDS) + " s",
 				(double) this.untilRight.stream().filter((seconds) -> seconds > AIM_SECONDS).count());
 		Out.line("Faults: " + this.findings.faults() + ". The status 0 stands for no answer. DOCKERMOD_SEED="

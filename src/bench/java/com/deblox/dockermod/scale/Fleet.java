@@ -78,7 +78,7 @@ final class Fleet implements AutoCloseable {
 
 	/** A cluster of its own, for this many nodes. */
 	static Fleet apart(Lab lab, int containers, int size) throws IOException {
-		return new Fleet(lab, containers, "faults",
+		return new Fleet(lab, containers, "apart",
 				IntStream.rangeClosed(1, size).mapToObj((i) -> lab.address(FIRST_ADDRESS + i)).toList());
 	}
 
@@ -97,6 +97,10 @@ final class Fleet implements AutoCloseable {
 
 	StandIn daemonOf(Container container) {
 		return Objects.requireNonNull(this.daemons.get(container.node()));
+	}
+
+	Crowd firstCrowd() {
+		return this.crowds.getFirst();
 	}
 
 	/** Adds a node in a process of its own. The caller starts it. */

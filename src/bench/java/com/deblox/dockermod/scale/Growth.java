@@ -66,6 +66,7 @@ final class Growth {
 		addChange("join", afterJoin.since(beforeJoin).without(idle), nodes);
 		addChange("loss", loss.without(idle), nodes);
 		addIdle(idle, nodes);
+		comeBack(guest, nodes, idle);
 		// comes last, because the removal of its containers would disturb the idle time
 		this.fleet.forget(guest);
 	}
@@ -74,10 +75,10 @@ final class Growth {
 	private double join(SeparateNode guest, int size) throws IOException {
 		double launched = Time.now();
 		guest.launch();
-		Time.await(() -> (guest.members().size() == size) ? null : guest + " has no whole list of members");
-		double joined = guest.members().since();
+		double joined = guest.awaitMembers(size);
 		double right = new Indexes(this.fleet).await();
 		this.table.add("join: from the start to the whole member list, s", joined - launched);
+		this.table.add("join: from there until it has read the index, s", guest.awaitIndex() - joined);
 		this.table.add("join: from there until all indexes are right, s", right - joined);
 		Time.pauseUntil(joined + AFTERMATH);
 		return joined;
@@ -89,6 +90,19 @@ final class Growth {
 		double right = new Indexes(this.fleet, guest).await();
 		this.table.add("loss: until all indexes are right, s", right - killed);
 		Time.pauseUntil(right + AFTERMATH);
+	}
+
+	/** The others know its containers already. */
+	private void comeBack(SeparateNode guest, List<Node> nodes, Usage idle) throws IOException {
+		Usage before = Usage.read(nodes);
+		guest.launch();
+		double joined = guest.awaitMembers(nodes.size() + 1);
+		new Indexes(this.fleet).await();
+		Time.pauseUntil(joined + AFTERMATH);
+		this.table.add("return: each other node receives, MB",
+				Usage.read(nodes).since(before).without(idle).mean(nodes, Usage.Used::bytes) / 1e6);
+		guest.kill();
+		new Indexes(this.fleet, guest).await();
 	}
 
 	private void addChange(String change, Usage usage, List<Node> nodes) {

@@ -13,7 +13,8 @@ final class GrowthTable {
 
 	private static final List<Integer> FORECASTS = List.of(200, 1000);
 
-	private static final List<String> GROUPS = List.of("containers", "join", "loss", "check", "idle", "memory");
+	private static final List<String> GROUPS = List.of("containers", "join", "loss", "return", "check", "idle",
+			"memory");
 
 	private final List<Integer> sizes = new ArrayList<>();
 
@@ -47,7 +48,7 @@ final class GrowthTable {
 		Out.line(
 				"""
 						The last three columns continue a straight line through the row, with as many containers a node.
-						One more node joins the cluster of each size, and is then killed. Both count for 35 s, less the idle usage.
+						One more node joins the cluster of each size, is killed, and returns. Each counts for 35 s, less the idle usage.
 						Bytes are what the kernel received from other nodes: encrypted, and with the headers of TCP and IP.
 						Processor time leaves out Java's compilers, except for the new node, and includes the check of the index.
 						A lab host has a real engine without containers. It and the node with containers are separate processes.""");

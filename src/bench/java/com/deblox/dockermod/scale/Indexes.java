@@ -35,12 +35,20 @@ final class Indexes {
 
 	private final List<Node> lost;
 
+	private List<? extends Node> starting = List.of();
+
 	private @Nullable String lastDifference;
 
 	/** The indexes must show the lost nodes as lost, and still have their containers. */
 	Indexes(Fleet fleet, Node... lost) {
 		this.fleet = fleet;
 		this.lost = List.of(lost);
+	}
+
+	/** These nodes answer nothing yet, and the others may still show them as lost. */
+	Indexes without(List<? extends Node> starting) {
+		this.starting = List.copyOf(starting);
+		return this;
 	}
 
 	/**
@@ -65,10 +73,13 @@ final class Indexes {
 	}
 
 	private List<Node> living() {
-		return this.fleet.nodes().stream().filter((node) -> !this.lost.contains(node)).toList();
+		return this.fleet.nodes()
+			.stream()
+			.filter((node) -> !this.lost.contains(node) && !this.starting.contains(node))
+			.toList();
 	}
 
-	private @Nullable String difference(Node node) {
+	@Nullable String difference(Node node) {
 		try {
 			compareRecent(node);
 			List<Container> truth = this.fleet.containers();
@@ -100,6 +111,7 @@ final class Indexes {
 		JsonNode page = page(node, query.toString());
 		Map<String, String> states = new HashMap<>();
 		page.path("nodes").forEach((one) -> states.put(host(one), one.path("state").asString()));
+		this.starting.forEach((one) -> states.put(one.name(), "up"));
 		compare(this.fleet.nodes()
 			.stream()
 			.collect(Collectors.toMap(Node::name, (one) -> this.lost.contains(one) ? "lost" : "up")), states);

@@ -15,10 +15,13 @@ final class Scale {
 
 	private static final String FAULTS = "faults";
 
+	private static final String SEPARATE = "scale.separate";
+
 	private static final String TABLE = "scale.table";
 
 	/** The upgrade comes last, because it leaves the shared processes with full heaps. */
-	private static final List<String> PARTS = List.of(TABLE, "scale.burst", "scale.hang", "scale.upgrade");
+	private static final List<String> PARTS = List.of(TABLE, "scale.burst", "scale.hang", "scale.split",
+			"scale.upgrade");
 
 	/** With 47 stand-ins, this makes 100,000. */
 	private static final int CONTAINERS = 2128;
@@ -30,7 +33,11 @@ final class Scale {
 		List<String> names = Arrays.stream(arguments).filter((argument) -> !argument.equals(CHECK)).toList();
 		Callable<Boolean> run;
 		try {
-			run = names.equals(List.of(FAULTS)) ? faults() : scale(names);
+			run = switch (String.join(" ", names)) {
+				case FAULTS -> faults();
+				case SEPARATE -> separate();
+				default -> scale(names);
+			};
 		}
 		catch (IllegalArgumentException ex) {
 			Out.line(String.valueOf(ex.getMessage()));
@@ -47,7 +54,7 @@ final class Scale {
 	}
 
 	private static Callable<Boolean> faults() {
-		int size = Math.toIntExact(numbers("DOCKERMOD_SIZES", "10", 4, Fleet.MOST_NODES).getLast());
+		int size = fewNodes();
 		int containers = number("DOCKERMOD_CONTAINERS", 200, 20);
 		int seconds = number("DOCKERMOD_SECONDS", 600, 1);
 		long seed = numbers("DOCKERMOD_SEED", Long.toString(System.currentTimeMillis()), 0, Long.MAX_VALUE).getFirst();
@@ -58,11 +65,22 @@ final class Scale {
 		};
 	}
 
+	private static Callable<Boolean> separate() {
+		int size = fewNodes();
+		int containers = number("DOCKERMOD_CONTAINERS", 10_000, 20);
+		return () -> {
+			try (Fleet fleet = Fleet.apart(running(), containers, size)) {
+				new Separate(fleet).run(size);
+				return true;
+			}
+		};
+	}
+
 	private static Callable<Boolean> scale(List<String> names) {
 		for (String name : names) {
 			if (!name.equals("scale") && !PARTS.contains(name)) {
 				throw new IllegalArgumentException(
-						"'" + name + "' does not fit here. Use 'faults' alone, 'scale', or some of "
+						"'" + name + "' does not fit here. Use 'faults' or 'scale.separate' alone, 'scale', or some of "
 								+ String.join(", ", PARTS) + ".");
 			}
 		}
@@ -98,6 +116,7 @@ final class Scale {
 				case TABLE -> new Growth(fleet).run(sizes);
 				case "scale.upgrade" -> new Upgrade(fleet).run();
 				case "scale.burst" -> Burst.run(fleet);
+				case "scale.split" -> Split.run(fleet);
 				default -> new Hang(fleet).run();
 			}
 			Out.progress(part + " has ended");
@@ -113,6 +132,10 @@ final class Scale {
 		Lab lab = Lab.running();
 		Out.progress("The logs of the additional nodes are in " + lab.folder());
 		return lab;
+	}
+
+	private static int fewNodes() {
+		return Math.toIntExact(numbers("DOCKERMOD_SIZES", "10", 4, Fleet.MOST_NODES).getLast());
 	}
 
 	private static int number(String variable, int usual, int least) {

@@ -19,6 +19,8 @@ final class SeparateNode extends Node {
 	/** Hazelcast logs this at each change of its list of members. */
 	private static final Pattern MEMBERS = Pattern.compile("Members \\{size:(\\d+),");
 
+	private static final String HAS_READ = "This node has read the index";
+
 	private final List<String> settings;
 
 	private List<String> options = List.of();
@@ -26,6 +28,8 @@ final class SeparateNode extends Node {
 	private volatile @Nullable Process process;
 
 	private volatile Members members = new Members(0, 0);
+
+	private volatile double hasRead;
 
 	SeparateNode(String name, String address, Namespace namespace, List<String> settings) {
 		super(name, address, namespace);
@@ -48,10 +52,14 @@ final class SeparateNode extends Node {
 		arguments.addAll(0, this.options);
 		arguments.addAll(this.settings);
 		this.members = new Members(0, Time.now());
+		this.hasRead = 0;
 		this.process = JavaProcess.start(namespace(), arguments, (line) -> {
 			Matcher matcher = MEMBERS.matcher(line);
 			if (matcher.find()) {
 				this.members = new Members(Integer.parseInt(matcher.group(1)), Time.now());
+			}
+			if (line.contains(HAS_READ)) {
+				this.hasRead = Time.now();
 			}
 		});
 	}
@@ -84,8 +92,20 @@ final class SeparateNode extends Node {
 		Lab.run("kill -s " + signal + " " + pid());
 	}
 
+	/** Returns the moment at which the node had this many members. */
+	double awaitMembers(int size) throws IOException {
+		Time.await(() -> (this.members.size() == size) ? null : name() + " has no whole list of members");
+		return this.members.since();
+	}
+
 	Members members() {
 		return this.members;
+	}
+
+	/** Returns the moment at which the newest process had read all containers. */
+	double awaitIndex() throws IOException {
+		Time.await(() -> (this.hasRead > 0) ? null : name() + " has not read the index");
+		return this.hasRead;
 	}
 
 	/**

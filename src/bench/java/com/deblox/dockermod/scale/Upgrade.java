@@ -56,6 +56,7 @@ final class Upgrade {
 			Out.figures("  the stops, s", stops);
 			Out.figures("  after the last start, s", begin + whole - ready);
 			Out.figures("the whole, as a multiple of the starts", whole / sum);
+			Out.figures("  of the stops and the starts", whole / (stops + sum));
 			Out.figures("one start: the median and the longest, s", Probe.percentile(starts, 50),
 					Probe.percentile(starts, 100));
 		}

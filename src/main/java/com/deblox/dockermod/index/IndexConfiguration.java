@@ -10,6 +10,8 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -22,6 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IndexProperties.class)
 class IndexConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(IndexConfiguration.class);
 
 	@Bean
 	HazelcastConfigCustomizer containerEntryOnTheWire() {
@@ -43,7 +47,9 @@ class IndexConfiguration {
 
 	@Bean
 	ContainerIndex containerIndex(ShardedMap<ContainerEntry> containers, Clock clock) {
-		return new ContainerIndex(containers, clock);
+		ContainerIndex index = new ContainerIndex(containers, clock);
+		logger.info("This node has read the index of the cluster: {} containers", index.all().size());
+		return index;
 	}
 
 	@Bean
