@@ -597,6 +597,24 @@
 				<package.skip>true</package.skip>
 			</properties>
 		</profile>
+		<!-- two processes share the test classes, each with a lab of its own: DOCKERMOD_LAB, with 1 or 2 after it (script/test) -->
+		<profile>
+			<id>two-labs</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<configuration>
+							<forkCount>2</forkCount>
+							<environmentVariables>
+								<DOCKERMOD_LAB>${env.DOCKERMOD_LAB}${surefire.forkNumber}</DOCKERMOD_LAB>
+							</environmentVariables>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<!-- the suites on real Docker hosts (script/cluster) -->
 		<profile>
 			<id>lab</id>

@@ -6,8 +6,10 @@ APPLICATIONS=$STATE/application
 AOT_CACHE=application.aot
 JAVA_OPTIONS=$CLONE/src/main/dist/jvm.options
 
-# If two labs start at the same time, the second one waits for the build of the first.
+# If two labs start at the same time, the second one waits for the build of the first. With DOCKERMOD_LAB_BUILT, it builds
+# nothing: a test that repairs its lab must not replace the jar that another test reads.
 build_application() {
+  [[ -z ${DOCKERMOD_LAB_BUILT-} ]] || return 0
   mkdir -p "$CLONE/target"
   (
     flock 9

@@ -1,14 +1,15 @@
 # shellcheck shell=bash disable=SC2034 # the other files use these
-# The name of the lab, and the paths of its files. DOCKERMOD_LAB chooses the lab, so the tests (dmt) do not disturb a cluster
-# that somebody uses (dm).
+# The name of the lab, and the paths of its files. DOCKERMOD_LAB chooses the lab, so the tests (dmt1 and dmt2) do not disturb a
+# cluster that somebody uses (dm).
 
 LAB=${DOCKERMOD_LAB:-dm}
 # The name is a part of the names of links, which the kernel limits to 15 characters.
-[[ $LAB =~ ^[a-z]{1,8}$ ]] || die "DOCKERMOD_LAB is '$LAB'; use one to eight lower-case letters."
+[[ $LAB =~ ^[a-z]{1,8}[1-9]?$ ]] || die "DOCKERMOD_LAB is '$LAB'; use one to eight lower-case letters, and at most one digit after them."
 
 case $LAB in
   dm) SUBNET=10.77.0 ;;
   dmt) SUBNET=10.78.0 ;;
+  dmt[1-9]) SUBNET=10.78.${LAB#dmt} ;;
   *) SUBNET=10.$((79 + $(cksum <<<"$LAB" | cut -d' ' -f1) % 170)).0 ;;
 esac
 
