@@ -128,6 +128,7 @@ public final class GuardedJoin extends DefaultNodeContext {
 			if (this.node.getClusterService().isJoined() && this.node.isRunning()) {
 				NodeEngineImpl engine = this.node.getNodeEngine();
 				IdleTimers.end(engine);
+				SteadyPartitions.install(engine);
 				engine.getClusterService()
 					.addMembershipListener(new SlowHeartbeats(engine, SlowHeartbeats.LARGE_CLUSTER));
 			}

@@ -31,6 +31,9 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 	 */
 	public static final Duration SILENCE = Duration.ofSeconds(9);
 
+	/** The most backups that a map has. */
+	static final int BACKUPS = 2;
+
 	/** {@link SlowHeartbeats} replaces this interval in a large cluster. */
 	static final int HEARTBEAT_SECONDS = 2;
 
@@ -115,7 +118,7 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			.setScriptingEnabled(false)
 			.setConsoleEnabled(false)
 			.setDataAccessEnabled(false);
-		config.addMapConfig(map("*", 2));
+		config.addMapConfig(map("*", BACKUPS));
 		// this map is large, and each node restores its part after a loss
 		config.addMapConfig(map("containers", 1));
 		serialization(config);
