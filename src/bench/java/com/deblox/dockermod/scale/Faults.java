@@ -138,7 +138,8 @@ final class Faults {
 			}
 			Time.await(this::missingMembers);
 			load.setChanging(false);
-			right = this.starting.isEmpty() ? indexes.await() : awaitStarts();
+			right = this.starting.isEmpty() ? indexes.await() : indexes.awaitStarts(this.starting, this.findings);
+			this.starting.clear();
 			serving = Time.now();
 			whole = this.nodes.stream().mapToDouble((node) -> node.members().since()).reduce(healed, Math::max);
 		}
@@ -151,25 +152,6 @@ final class Faults {
 		if (right - whole > AIM_SECONDS / 2) {
 			Out.progress("  the last difference: " + indexes.lastDifference());
 		}
-	}
-
-	/**
-	 * Waits until the new processes serve. A node becomes a member in the middle of its
-	 * start, and nobody sees its index until the end. So its first answer must be right.
-	 * @return the moment at which they had read the index, and all others were right
-	 */
-	private double awaitStarts() throws IOException {
-		double right = new Indexes(this.fleet).without(this.starting).await();
-		for (SeparateNode node : this.starting) {
-			right = Math.max(right, node.awaitIndex());
-			node.awaitReady();
-			String difference = new Indexes(this.fleet).without(this.starting).difference(node);
-			this.findings.check(difference == null, "new processes whose first index was right",
-					"new processes whose first index was wrong", String.valueOf(difference));
-		}
-		this.starting.clear();
-		new Indexes(this.fleet).await();
-		return right;
 	}
 
 	private @Nullable String missingMembers() {

@@ -35,7 +35,8 @@ final class Indexes {
 
 	private final List<Node> lost;
 
-	private List<? extends Node> starting = List.of();
+	/** These nodes answer nothing yet, and the others need not list them as up. */
+	private Set<String> starting = Set.of();
 
 	private @Nullable String lastDifference;
 
@@ -45,10 +46,25 @@ final class Indexes {
 		this.lost = List.of(lost);
 	}
 
-	/** These nodes answer nothing yet, and the others may still show them as lost. */
-	Indexes without(List<? extends Node> starting) {
-		this.starting = List.copyOf(starting);
-		return this;
+	/**
+	 * Waits until new processes serve, and all indexes show this. A node becomes a member
+	 * in the middle of its start, and nobody sees its index until the end. So its first
+	 * answer must be right.
+	 * @return the moment at which they had read the index, and all others were right
+	 */
+	double awaitStarts(List<SeparateNode> nodes, Findings findings) throws IOException {
+		this.starting = nodes.stream().map(Node::name).collect(Collectors.toSet());
+		double right = await();
+		for (SeparateNode node : nodes) {
+			right = Math.max(right, node.awaitIndex());
+			node.awaitReady();
+			String difference = difference(node);
+			findings.check(difference == null, "new processes whose first index was right",
+					"new processes whose first index was wrong", String.valueOf(difference));
+		}
+		this.starting = Set.of();
+		await();
+		return right;
 	}
 
 	/**
@@ -75,11 +91,11 @@ final class Indexes {
 	private List<Node> living() {
 		return this.fleet.nodes()
 			.stream()
-			.filter((node) -> !this.lost.contains(node) && !this.starting.contains(node))
+			.filter((node) -> !this.lost.contains(node) && !this.starting.contains(node.name()))
 			.toList();
 	}
 
-	@Nullable String difference(Node node) {
+	private @Nullable String difference(Node node) {
 		try {
 			compareRecent(node);
 			List<Container> truth = this.fleet.containers();
@@ -111,7 +127,7 @@ final class Indexes {
 		JsonNode page = page(node, query.toString());
 		Map<String, String> states = new HashMap<>();
 		page.path("nodes").forEach((one) -> states.put(host(one), one.path("state").asString()));
-		this.starting.forEach((one) -> states.put(one.name(), "up"));
+		this.starting.forEach((name) -> states.put(name, "up"));
 		compare(this.fleet.nodes()
 			.stream()
 			.collect(Collectors.toMap(Node::name, (one) -> this.lost.contains(one) ? "lost" : "up")), states);
@@ -137,7 +153,10 @@ final class Indexes {
 				found.put(host(one), one.path("running").asLong() + " of " + one.path("containers").asLong());
 			}
 		}
-		compare(counts(truth), found);
+		Map<String, String> counts = new HashMap<>(counts(truth));
+		// a new node is not listed yet, and its last containers stand for all
+		counts.keySet().removeIf((name) -> this.starting.contains(name) && !found.containsKey(name));
+		compare(counts, found);
 	}
 
 	private static Map<String, String> counts(List<Container> truth) {

@@ -70,8 +70,7 @@ final class Scale {
 		int containers = number("DOCKERMOD_CONTAINERS", 10_000, 20);
 		return () -> {
 			try (Fleet fleet = Fleet.apart(running(), containers, size)) {
-				new Separate(fleet).run(size);
-				return true;
+				return new Separate(fleet).run(size);
 			}
 		};
 	}

@@ -22,11 +22,14 @@ final class Separate {
 
 	private final Map<String, List<Double>> figures = new LinkedHashMap<>();
 
+	private final Findings findings = new Findings();
+
 	Separate(Fleet fleet) {
 		this.fleet = fleet;
 	}
 
-	void run(int size) throws IOException {
+	/** Returns whether the first index of each new process was right. */
+	boolean run(int size) throws IOException {
 		while (this.fleet.nodes().size() < size - 1) {
 			this.fleet.addSeparate().withFewCompilations().start();
 		}
@@ -45,22 +48,21 @@ final class Separate {
 			new Indexes(this.fleet, guest).await();
 			this.fleet.forget(guest);
 		}
+		this.findings.print();
 		Out.row(size + " nodes, " + ROUNDS + " rounds", List.of("median", "most"));
 		this.figures
 			.forEach((name, values) -> Out.figures(name, Probe.percentile(values, 50), Probe.percentile(values, 100)));
 		Out.line("The times of a join and a return count from the whole list of members.");
+		return this.findings.faults() == 0;
 	}
 
 	private void start(String change, SeparateNode guest) throws IOException {
 		Time.pause(SETTLING);
 		guest.launch();
 		double whole = guest.awaitMembers(this.fleet.nodes().size());
-		guest.awaitReady();
-		double serves = Time.now();
-		double right = new Indexes(this.fleet).await();
-		add(change + ": until the node has read the index, s", guest.awaitIndex() - whole);
-		add(change + ": until it serves, s", serves - whole);
+		double right = new Indexes(this.fleet).awaitStarts(List.of(guest), this.findings);
 		add(change + ": until all indexes are right, s", right - whole);
+		add(change + ": until the node serves, too, s", Time.now() - whole);
 	}
 
 	private void lose(SeparateNode guest) throws IOException {
