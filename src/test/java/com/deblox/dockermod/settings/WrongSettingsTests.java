@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.DockerModApplication;
-import com.deblox.dockermod.cluster.TestMembers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.type.AnnotationMetadata;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -344,9 +347,8 @@ class WrongSettingsTests {
 	}
 
 	private static Throwable start(SpringApplication application, String... settings) {
-		List<String> arguments = new ArrayList<>(
-				List.of("--dockermod.docker.host=unix:///nonexistent", "--dockermod.socket=", "--server.port=0",
-						TestMembers.ANY_PORT, "--" + ENDPOINT + "=http://localhost/"));
+		List<String> arguments = new ArrayList<>(List.of("--dockermod.docker.host=unix:///nonexistent",
+				"--dockermod.socket=", "--server.port=0", "--" + ENDPOINT + "=http://localhost/"));
 		for (String setting : settings) {
 			// a setting that is given twice has both values
 			String name = setting.substring(0, setting.indexOf('=') + 1);
@@ -368,6 +370,23 @@ class WrongSettingsTests {
 		SpringApplication application = new SpringApplication(SettingsAlone.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		return application;
+	}
+
+	/** Found by no scan of the whole application. */
+	@ConfigurationPropertiesScan("com.deblox.dockermod")
+	@Import({ SettingsConfiguration.class, SecurityIncluded.class })
+	static class SettingsAlone {
+
+	}
+
+	/** By its name, since it is of its package only. */
+	static class SecurityIncluded implements ImportSelector {
+
+		@Override
+		public String[] selectImports(AnnotationMetadata metadata) {
+			return new String[] { "com.deblox.dockermod.security.SecurityConfiguration" };
+		}
+
 	}
 
 	private static Set<String> settings() throws IOException {
