@@ -50,8 +50,6 @@
 		<deb.maintainer>DockerMod maintainers &lt;maintainers@dockermod.invalid&gt;</deb.maintainer>
 		<!-- packed files get the time of the commit, because Java identifies a jar by its time and size -->
 		<project.build.outputTimestamp>${build.time}</project.build.outputTimestamp>
-		<!-- the processes that run the tests on real hosts, each with a lab -->
-		<lab.count>1</lab.count>
 	</properties>
 
 	<dependencies>
@@ -599,26 +597,6 @@
 				<package.skip>true</package.skip>
 			</properties>
 		</profile>
-		<!-- two processes share the classes on real hosts, each with a lab of its own: DOCKERMOD_LAB, with 1 or 2 after it (script/test) -->
-		<profile>
-			<id>two-labs</id>
-			<properties>
-				<lab.count>2</lab.count>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<environmentVariables>
-								<DOCKERMOD_LAB>${env.DOCKERMOD_LAB}${surefire.forkNumber}</DOCKERMOD_LAB>
-							</environmentVariables>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 		<!-- the suites on real Docker hosts (script/cluster) -->
 		<profile>
 			<id>lab</id>
@@ -635,7 +613,6 @@
 									<goal>test</goal>
 								</goals>
 								<configuration>
-									<forkCount>${lab.count}</forkCount>
 									<groups>lab</groups>
 									<excludedGroups>long</excludedGroups>
 								</configuration>
@@ -660,7 +637,6 @@
 									<goal>test</goal>
 								</goals>
 								<configuration>
-									<forkCount>${lab.count}</forkCount>
 									<groups>long</groups>
 									<excludedGroups combine.self="override"/>
 								</configuration>

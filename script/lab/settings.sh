@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034 # the other files use these
-# The name of the lab, and the paths of its files. DOCKERMOD_LAB chooses the lab, so the tests (dmt1 and dmt2) do not disturb a
-# cluster that somebody uses (dm).
+# The name of the lab, and the paths of its files. DOCKERMOD_LAB chooses the lab, so the tests (dmt) do not disturb a cluster
+# that somebody uses (dm).
 
 LAB=${DOCKERMOD_LAB:-dm}
 # The name is a part of the names of links, which the kernel limits to 15 characters.

@@ -62,7 +62,8 @@ class ContainerStateLabTests extends LabTests {
 			Engine engine = lab.engine(name);
 			engine.start(engine.post("/containers/create?name=on-" + name, PUBLISHES).json().path("Id").asString());
 		}
-		String message = "{\"action\": \"create-raw-container\", \"name\": \"web\", \"body\": " + PUBLISHES + "}";
+		// the nodes remember where the containers of other tests had their names
+		String message = "{\"action\": \"create-raw-container\", \"name\": \"shown\", \"body\": " + PUBLISHES + "}";
 		JsonNode preview = node1.send("POST", "/cluster/placement", message).json();
 		assertThat(preview.path("nodes")).hasSize(1);
 		assertThat(preview.at("/nodes/0/dockerInstance").asString()).isEqualTo("node2");
