@@ -24,12 +24,14 @@ services:
       SERVER_ADDRESS: ${ADDRESS:?the address of this host at which it is served}
       DOCKERMOD_SECURITY_SECRETFILE: /run/secrets/secret
       DOCKERMOD_SECURITY_TOKENFILE: /run/secrets/token
+      # without it, revoked tokens are valid again after all nodes have stopped
+      CACHE_DIRECTORY: /var/lib/dockermod
     volumes:
       - /var/run/docker.sock:/var/run/docker.sock
       # show the node which requests on loopback come from other containers
       - /sys/fs/cgroup:/sys/fs/cgroup:ro
       - socket:/run/dockermod
-      # the files of compose projects, and the audit records
+      # compose files, failover records, revoked tokens and the audit: back it up (docs/operate.md)
       - state:/var/lib/dockermod
       - ./secret:/run/secrets/secret:ro
       - ./token:/run/secrets/token:ro

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A small file in which a node stores what nobody else knows after all nodes have
- * stopped. It has a line for each entry, and may be lost. Thread-safe.
+ * stopped. It has a line for each entry. docs/operate.md lists all files. Thread-safe.
  */
 public final class CacheFile {
 
