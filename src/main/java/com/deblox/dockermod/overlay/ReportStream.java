@@ -39,7 +39,8 @@ final class ReportStream extends ProducedStream {
 	@Override
 	protected byte @Nullable [] next() {
 		boolean isNew = this.signal.await(() -> this.isClosed || !this.report.get().equals(this.sent), HEARTBEAT);
-		if (this.isClosed) {
+		// an interrupted thread cannot wait, and would send heartbeats without a pause
+		if (this.isClosed || Thread.currentThread().isInterrupted()) {
 			return null;
 		}
 		String line = "";

@@ -89,6 +89,17 @@ class ReportTests {
 		}
 	}
 
+	@Test
+	void streamWhenItsThreadIsInterruptedEnds() throws IOException {
+		try (ReportStream lines = new ReportStream(() -> Report.NONE, this.changes)) {
+			Thread.currentThread().interrupt();
+			assertThat(lines.readNBytes(1000)).hasSizeLessThan(1000);
+		}
+		finally {
+			Thread.interrupted();
+		}
+	}
+
 	private Report randomReport() {
 		List<Segment> segments = new ArrayList<>();
 		for (int network = 0; network < 3; network++) {
