@@ -40,13 +40,13 @@
 		<error-prone.version>2.52.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
-		<!-- takes most of the compiler's time; -Derror-prone=-nowarn leaves it out -->
-		<error-prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:InvalidParam:OFF -Xep:FutureReturnValueIgnored:OFF
-			-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
 		<!-- -Dpackage.skip leaves out the Debian package -->
 		<package.skip>false</package.skip>
 		<!-- -Dpage.skip leaves out the web page, which needs Node.js to be built -->
 		<page.skip>false</page.skip>
+		<!-- the tags of the tests that need more than a JDK; script/test runs them -->
+		<excludedGroups>lab,package,release-image,release-site,release-service,release-bytes,release-faults,release-upgrade</excludedGroups>
+		<test.reports>${project.build.directory}/surefire-reports</test.reports>
 		<deb.maintainer>DockerMod maintainers &lt;maintainers@dockermod.invalid&gt;</deb.maintainer>
 		<!-- packed files get the time of the commit, because Java identifies a jar by its time and size -->
 		<project.build.outputTimestamp>${build.time}</project.build.outputTimestamp>
@@ -290,6 +290,7 @@
 					</execution>
 				</executions>
 			</plugin>
+			<!-- script/test calls the goals of these two linters -->
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
@@ -300,14 +301,6 @@
 						<testSourceDirectory>src/bench/java</testSourceDirectory>
 					</testSourceDirectories>
 				</configuration>
-				<executions>
-					<execution>
-						<phase>validate</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -329,14 +322,6 @@
 					</testSourceDirectories>
 					<consoleOutput>true</consoleOutput>
 				</configuration>
-				<executions>
-					<execution>
-						<phase>validate</phase>
-						<goals>
-							<goal>check</goal>
-						</goals>
-					</execution>
-				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -346,22 +331,8 @@
 					<failOnWarning>true</failOnWarning>
 					<compilerArgs>
 						<arg>-Xlint:all,-processing,-serial,-classfile</arg>
-						<arg>-XDcompilePolicy=simple</arg>
-						<arg>--should-stop=ifError=FLOW</arg>
-						<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-						<arg>${error-prone}</arg>
 					</compilerArgs>
 					<annotationProcessorPaths>
-						<path>
-							<groupId>com.google.errorprone</groupId>
-							<artifactId>error_prone_core</artifactId>
-							<version>${error-prone.version}</version>
-						</path>
-						<path>
-							<groupId>com.uber.nullaway</groupId>
-							<artifactId>nullaway</artifactId>
-							<version>${nullaway.version}</version>
-						</path>
 						<path>
 							<groupId>org.springframework.boot</groupId>
 							<artifactId>spring-boot-configuration-processor</artifactId>
@@ -399,8 +370,11 @@
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
 					<!-- the fast compiler: most tests end before the other one is worth its time -->
-					<argLine>--enable-native-access=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1</argLine>
-					<excludedGroups>lab,long</excludedGroups>
+					<argLine>--enable-native-access=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1
+						-XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms600m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+					<redirectTestOutputToFile>true</redirectTestOutputToFile>
+					<reportsDirectory>${test.reports}</reportsDirectory>
+					<runOrder>alphabetical</runOrder>
 					<trimStackTrace>true</trimStackTrace>
 				</configuration>
 			</plugin>
@@ -597,51 +571,44 @@
 				<package.skip>true</package.skip>
 			</properties>
 		</profile>
-		<!-- the suites on real Docker hosts (script/cluster) -->
+		<!-- only the jar: no bill of materials, no Java runtime, no package -->
 		<profile>
-			<id>lab</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>lab</id>
-								<phase>integration-test</phase>
-								<goals>
-									<goal>test</goal>
-								</goals>
-								<configuration>
-									<groups>lab</groups>
-									<excludedGroups>long</excludedGroups>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
+			<id>jar</id>
+			<properties>
+				<cyclonedx.skip>true</cyclonedx.skip>
+				<maven.antrun.skip>true</maven.antrun.skip>
+				<package.skip>true</package.skip>
+			</properties>
 		</profile>
+		<!-- Error Prone and the null checks, which take longer than the compiler itself -->
 		<profile>
-			<id>long</id>
+			<id>lint</id>
 			<build>
 				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>long</id>
-								<phase>integration-test</phase>
-								<goals>
-									<goal>test</goal>
-								</goals>
-								<configuration>
-									<groups>long</groups>
-									<excludedGroups combine.self="override"/>
-								</configuration>
-							</execution>
-						</executions>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<compilerArgs combine.children="append">
+								<arg>-XDcompilePolicy=simple</arg>
+								<arg>--should-stop=ifError=FLOW</arg>
+								<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+								<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:InvalidParam:OFF -Xep:FutureReturnValueIgnored:OFF
+									-XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+							</compilerArgs>
+							<annotationProcessorPaths combine.children="append">
+								<path>
+									<groupId>com.google.errorprone</groupId>
+									<artifactId>error_prone_core</artifactId>
+									<version>${error-prone.version}</version>
+								</path>
+								<path>
+									<groupId>com.uber.nullaway</groupId>
+									<artifactId>nullaway</artifactId>
+									<version>${nullaway.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
 					</plugin>
 				</plugins>
 			</build>

@@ -14,6 +14,9 @@ jobs:
       contents: read
     steps:
       - uses: actions/checkout@v5
+        with:
+          # the tests of an upgrade build earlier commits
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -21,7 +24,8 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: script/release
+      # the tests of a release start Docker hosts, which needs root
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" script/release
       - uses: actions/upload-artifact@v5
         with:
           name: ${{ matrix.runner }}

@@ -2,7 +2,8 @@
 # Builds the DockerMod that the nodes run from this clone, and unpacks each build once, because a jar that contains jars
 # starts more slowly. Each build has its own directory, so running nodes keep their files.
 
-APPLICATIONS=$STATE/application
+# All labs share it, and it outlives them: the same jar needs no second cache.
+APPLICATIONS=/var/cache/dockermod-lab/applications
 AOT_CACHE=application.aot
 JAVA_OPTIONS=$CLONE/src/main/dist/jvm.options
 
@@ -29,10 +30,7 @@ build_if_changed() {
     return 0
   fi
   need_node
-  # Builds only the jar. script/test runs the linters and the tests, and builds the Debian package.
-  "$CLONE/mvnw" -f "$CLONE/pom.xml" --batch-mode --quiet -Dstyle.color=never -Dmaven.test.skip -Dspring-javaformat.skip -Dcheckstyle.skip \
-    -Dpackage.skip package </dev/null ||
-    die "The build failed: see the messages above."
+  maven --quiet -Pjar -Dmaven.test.skip package || die "The build failed: see the messages above."
   echo "$sources $(digest_of "$JAR")" >"$built"
 }
 
@@ -41,39 +39,55 @@ digest_of_sources() {
 }
 
 digest_of() {
-  sha256sum "$1" | cut -c1-16
+  cat "$@" | md5sum | cut -c1-16
 }
 
-# Prints the directory of the newest unpacked build. Changed Java options need a new directory.
+# Prints the directory of the newest unpacked build. Changed Java options and another JDK need a new directory.
 application_folder() {
   local jar folder
   jar=$(<"$STATE/clone")/target/dockermod.jar
   [[ -e $jar ]] || die "There is no $jar: build it with ./mvnw -DskipTests package."
-  folder=$APPLICATIONS/$(digest_of "$jar")-$(digest_of "$JAVA_OPTIONS")
+  folder=$APPLICATIONS/$(digest_of "$jar" "$JAVA_OPTIONS" "$(jdk)/release")
+  mkdir -p "$APPLICATIONS"
   if [[ ! -e $folder ]]; then
     (
       flock 8
-      [[ -e $folder ]] || unpack "$jar" "$folder"
-    ) 8>"$STATE/application.lock" || exit 1
+      [[ -e $folder ]] || { remove_old_applications && unpack "$jar" "$JAVA_OPTIONS" "$folder"; }
+    ) 8>"$APPLICATIONS.lock" || exit 1
   fi
+  touch "$folder"
+  start_faster "$folder" >&2
   echo "$folder"
 }
 
+# unpack JAR JAVA_OPTIONS FOLDER. The caller holds a lock.
 unpack() {
-  local part java
+  local java
   java=$(jdk)/bin/java || exit 1
-  part=$(mktemp -d "$STATE/unpack.XXXXXX")
-  "$java" -Djarmode=tools -jar "$1" extract --force --destination "$part" >/dev/null ||
-    die "$1 could not be unpacked."
-  cp "$JAVA_OPTIONS" "$part"
-  mkdir -p "$APPLICATIONS"
-  mv "$part" "$2"
-  start_faster "$2"
+  rm -rf "$3.part"
+  "$java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$1" extract --destination "$3.part" >/dev/null || die "$1 could not be unpacked."
+  cp "$2" "$3.part" && mv "$3.part" "$3"
 }
 
-# Without the cache, nodes only start more slowly.
+# Keeps the three builds that were used last, and those that a process runs.
+remove_old_applications() {
+  local folder
+  for folder in $(find "$APPLICATIONS" -mindepth 1 -maxdepth 1 -printf '%T@ %p\n' | sort -rn | tail -n +4 | cut -d' ' -f2); do
+    grep -qszF -f <(echo "$folder/") /proc/[0-9]*/cmdline || rm -rf "$folder"
+  done
+}
+
+# Without the cache, nodes only start more slowly. To make it takes longer than a few starts, so DOCKERMOD_LAB_NO_CACHE makes none.
 start_faster() {
-  JAVA=$(jdk)/bin/java "$CLONE/src/main/dist/aot-cache" "$1" "$1/$AOT_CACHE" || progress "nodes start slower" >&2
+  [[ -z ${DOCKERMOD_LAB_NO_CACHE-} && ! -e $1/$AOT_CACHE && ! -e $1/$AOT_CACHE.failed ]] || return 0
+  progress "making Java's AOT cache, with which nodes start faster (once for each build)"
+  JAVA=$(jdk)/bin/java "$CLONE/src/main/dist/aot-cache" "$1" "$1/$AOT_CACHE" || progress "nodes start slower"
+}
+
+# Maven ends before Java's optimizing compiler is worth its time.
+maven() {
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS-}" \
+    env -C "$CLONE" ./mvnw --batch-mode --no-transfer-progress -Dstyle.color=never "$@" </dev/null
 }
 
 jdk() {

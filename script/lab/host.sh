@@ -13,7 +13,7 @@ host_on() {
   progress "$host: the engine answers"
   [[ $upto == node ]] || return 0
   signal CONT "$(folder_of "$host")/node.pid" || true
-  node_pid "$host" >/dev/null || launch_node "$host"
+  node_pid "$host" >/dev/null || { progress "$host: starting DockerMod" && launch_node "$host"; }
   await_node "$host"
   progress "$host: DockerMod is ready"
 }

@@ -2,13 +2,14 @@
 # Starts and stops the whole lab.
 
 cluster_up() {
-  local count='' upto=node argument
+  local count='' upto=node renew=false argument build
   for argument; do
     case $argument in
       --no-nodes) upto=engine ;;
+      --renew) renew=true ;;
       *)
         [[ $argument =~ ^([1-9]|1[0-9]|20)$ ]] ||
-          refuse "up accepts the number of hosts, 1 to 20, and --no-nodes, but not '$argument'."
+          refuse "up accepts the number of hosts, 1 to 20, --no-nodes and --renew, but not '$argument'."
         count=$argument
         ;;
     esac
@@ -16,6 +17,10 @@ cluster_up() {
   exec 9>"$LOCK"
   flock -n 9 || { say "Another script/cluster up is running; waiting for it." && flock 9; }
   claim_lab "$count"
+  if [[ $renew == true ]]; then
+    build_application
+    on_all_hosts stop_outdated_node "Not every node of the older build has stopped: see above."
+  fi
   # the nodes notice the repaired engines and links a little later
   if [[ $upto == node ]] && all_hosts_are_whole && all_see_each_other >/dev/null 2>&1; then
     say "The cluster is already up ($(<"$STATE/hosts") hosts)."
@@ -24,14 +29,20 @@ cluster_up() {
   fi
   # it says at once what to install
   [[ $upto == engine ]] || jdk >/dev/null
+  [[ $upto == engine ]] || need_node
+  trap 'interrupted' INT TERM
+  # The build needs the processors, and the downloads mostly wait.
+  if [[ $upto == node ]]; then build_application && application_folder >/dev/null; fi 9>&- &
+  build=$!
   need_engine_packages
   need_todays_docker
-  [[ $upto == engine ]] || build_application
-  trap 'interrupted' INT TERM
-  prepare_lab "$upto"
-  hosts_on "$upto"
+  prepare_lab
+  wait "$build"
+  progress "starting the hosts"
+  on_all_hosts "host_on $upto" "Not every host came up: see above; script/cluster down clears it all away."
   trap - INT TERM
   [[ $upto == node ]] || return 0
+  progress "waiting until the nodes see each other"
   await_cluster
   progress "all $(<"$STATE/hosts") nodes see each other"
   print_first_steps
@@ -63,15 +74,13 @@ prepare_lab() {
   make_docker_config
   make_images
   switch_on
-  # Once, before all hosts need it at the same time.
-  [[ $1 == engine ]] || application_folder >/dev/null
 }
 
-# Starts all hosts at the same time. Each reports its own progress and errors.
-hosts_on() {
+# Runs the function $1 for all hosts at the same time. Each reports its own progress and errors.
+on_all_hosts() {
   local hosts
   mapfile -t hosts < <(host_names)
-  at_once "host_on $1" "Not every host came up: see above; script/cluster down clears it all away." "${hosts[@]}"
+  at_once "$1" "$2" "${hosts[@]}"
 }
 
 # Ctrl-C does not reach the background processes of a script.

@@ -17,22 +17,20 @@ node_is_ready() {
   ask --max-time 2 "$(node_url "$1")/actuator/health/readiness"
 }
 
-# Starts the process with the given arguments. DOCKERMOD_LAB_BUILD is the directory of another build than this clone's, which
-# starts without Java's cache, and with the fast compiler: to make a cache takes longer than a few starts without it.
+# Starts the process with the given arguments. DOCKERMOD_LAB_BUILD is the directory of another build than this clone's.
 launch_node() {
   local host=$1 folder application java faster=() user limit
   shift
   folder=$(folder_of "$host")
-  if [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
-    application=$DOCKERMOD_LAB_BUILD
-    faster=(-XX:TieredStopAtLevel=1)
-  else
-    application=$(application_folder) || exit 1
+  application=${DOCKERMOD_LAB_BUILD:-$(application_folder)} || exit 1
+  if [[ -e $application/$AOT_CACHE ]]; then
     faster=("-XX:AOTCache=$application/$AOT_CACHE")
-    # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it.
-    [[ -z ${DOCKERMOD_LAB_SHORT_LIVED-} ]] ||
-      faster+=(-XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
+  elif [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
+    faster=(-XX:TieredStopAtLevel=1)
   fi
+  # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it.
+  [[ -z ${DOCKERMOD_LAB_SHORT_LIVED-} ]] ||
+    faster+=(-XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
   # These are variables, because an older build refuses unknown settings in its file. The users greedy and hungry have limits.
@@ -78,6 +76,13 @@ stop_node() {
   await 30 not pid_in "$file" && return
   kill_process "$file"
   die_with_log "${file%.pid}.log" "$host did not stop within 30 s and was killed."
+}
+
+stop_outdated_node() {
+  local pid application
+  pid=$(node_pid "$1") || return 0
+  application=$(application_folder) || exit 1
+  grep -qszF "$application/" "/proc/$pid/cmdline" || { progress "$1: stopping the node of an older build" && stop_node "$1"; }
 }
 
 kill_node() {

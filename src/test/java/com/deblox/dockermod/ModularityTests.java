@@ -24,11 +24,11 @@ class ModularityTests {
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\|[^|]*\\|([^|]*)\\|$");
 
-	private final ApplicationModules modules = ApplicationModules.of(DockerModApplication.class);
+	private static final ApplicationModules MODULES = ApplicationModules.of(DockerModApplication.class);
 
 	@Test
 	void packagesUseOnlyDeclaredDependencies() {
-		this.modules.verify();
+		MODULES.verify();
 	}
 
 	@Test
@@ -60,7 +60,7 @@ class ModularityTests {
 
 	private Set<String> names() {
 		Set<String> names = new TreeSet<>();
-		this.modules.forEach((module) -> names.add(module.getIdentifier().toString()));
+		MODULES.forEach((module) -> names.add(module.getIdentifier().toString()));
 		assertThat(names).contains("engine", "docker", "cluster", "index", "routing");
 		return names;
 	}

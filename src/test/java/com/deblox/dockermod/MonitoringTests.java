@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.cluster.TestMembers;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,7 +67,8 @@ class MonitoringTests {
 
 	@BeforeAll
 	static void start() {
-		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", "--dockermod.node.name=watched",
+		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
+				"--dockermod.node.name=watched",
 				"--dockermod.cluster-address=monitoring" + ProcessHandle.current().pid(), "--dockermod.socket=",
 				"--dockermod.docker.host=unix:///nonexistent/docker.sock", "--dockermod.security.token=" + CALLER,
 				"--dockermod.security.metrics-token=" + METRICS);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -75,9 +76,9 @@ class PersonalAccessTests {
 	@BeforeAll
 	static void start() throws IOException {
 		int port = TestSocketUtils.findAvailableTcpPort();
-		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", "--dockermod.node.name=node1",
-				"--dockermod.join=false", "--dockermod.socket=", "--dockermod.tls.port=" + port,
-				"--dockermod.cluster-address=personal" + ProcessHandle.current().pid(),
+		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
+				"--dockermod.node.name=node1", "--dockermod.join=false", "--dockermod.socket=",
+				"--dockermod.tls.port=" + port, "--dockermod.cluster-address=personal" + ProcessHandle.current().pid(),
 				"--dockermod.docker.host=unix:///nonexistent/docker.sock", "--dockermod.security.token=" + ADMIN,
 				"--dockermod.security.secret-file=" + Files.writeString(home.resolve("secret"), SECRET));
 		plain = "http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port");

@@ -91,7 +91,7 @@ class NodeNameInLogsTests {
 	@Test
 	void startWhenFormatIsEcsWritesOnlyJsonWithoutSecrets() {
 		ChildProcess node = ChildProcess.runUntil("Started DockerModApplication", DockerModApplication.class, JSON,
-				"--server.port=0", "--dockermod.socket=",
+				"--server.port=0", TestMembers.ANY_PORT, "--dockermod.socket=",
 				"--dockermod.cluster-address=logs-" + ProcessHandle.current().pid(),
 				"--dockermod.security.token=a-token-of-the-test", "--dockermod.docker.host=unix:///nowhere/docker.sock",
 				"--dockermod.templates=" + Path.of("templates").toAbsolutePath());

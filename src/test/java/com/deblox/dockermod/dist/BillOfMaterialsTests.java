@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The bill of materials beside the jar that was built, and in it.
  */
-@Tag("lab")
+@Tag("package")
 class BillOfMaterialsTests {
 
 	private static final Path JAR = Path.of("target/dockermod.jar");

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The Debian package by Debian's own rules. What it does otherwise, and why, is in
  * {@code src/main/deb/lintian-overrides}.
  */
-@Tag("long")
+@Tag("release-service")
 class PackageRulesTests {
 
 	@Test

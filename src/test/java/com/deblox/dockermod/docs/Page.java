@@ -39,7 +39,7 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 	 * @param line the line of the page that its first line is, from 1
 	 * @param language its language; {@code sh} is what is run
 	 * @param place where it is run if it is ({@code lab}, {@code debian}, {@code clone},
-	 * {@code image}, with {@code , long} where that takes its time); empty if nobody says
+	 * {@code image}); empty if nobody says
 	 * @param hosts the hosts that it is for; none for the first one
 	 * @param text its lines
 	 */

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The site that is made of the pages, as a browser would load it.
  */
-@Tag("long")
+@Tag("release-site")
 class SiteTests {
 
 	private static final Path SITE = Path.of("target", "site");

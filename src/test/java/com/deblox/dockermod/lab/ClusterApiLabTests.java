@@ -8,7 +8,6 @@ import java.util.Set;
 
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -44,7 +43,6 @@ class ClusterApiLabTests extends LabTests {
 			.isEqualTo(200);
 	}
 
-	@Tag("long")
 	@Test
 	void drainWhenNetworkSplitsAndNodeRestartsStaysInForce() {
 		breaks("cut", "node3");

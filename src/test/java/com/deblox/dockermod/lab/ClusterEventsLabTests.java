@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.api.ServerSentEvents.Event;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests the events of the cluster at every node.
  */
-@Tag("long")
 class ClusterEventsLabTests extends LabTests {
 
 	private static final Map<String, String> KINDS = Map.of("create", "created", "start", "started", "pause", "paused",

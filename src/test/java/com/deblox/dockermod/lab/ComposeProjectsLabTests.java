@@ -9,7 +9,6 @@ import java.util.Set;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Compose projects stay whole, and where their files are, whichever nodes the client
  * uses.
  */
-@Tag("long")
 class ComposeProjectsLabTests extends LabTests {
 
 	/** The services start at the same time, and one mounts a folder of the host. */

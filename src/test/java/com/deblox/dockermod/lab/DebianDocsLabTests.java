@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The pages that begin on a Debian that has Docker and nothing else, followed word for
  * word on two of them.
  */
-@Tag("long")
+@Tag("release-service")
 class DebianDocsLabTests {
 
 	private static final String PLACE = "debian";

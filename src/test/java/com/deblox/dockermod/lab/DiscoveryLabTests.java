@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * How nodes find each other on hosts that have Docker's bridge and one of a user's own,
  * where no file says which address is meant.
  */
-@Tag("long")
 class DiscoveryLabTests extends LabTests {
 
 	private static final String NETWORK = """

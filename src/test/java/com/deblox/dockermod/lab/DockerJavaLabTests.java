@@ -22,7 +22,6 @@ import com.github.dockerjava.api.model.StreamType;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Containers of all nodes in docker-java on one node's socket, and on another's port: all
  * that it can do with them, from create to remove.
  */
-@Tag("long")
 class DockerJavaLabTests extends LabTests {
 
 	private DockerClient docker = DockerJava.onSocket(lab.socket("node1"));

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.lab.Http.Answer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The ordinary docker command on any node: what it shows of the whole cluster.
  */
-@Tag("long")
 class DockerListsLabTests extends LabTests {
 
 	@TempDir

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.docs.Page;
 import com.deblox.dockermod.docs.PageRun;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,51 +46,21 @@ class DocsLabTests extends LabTests {
 	@ParameterizedTest
 	@MethodSource
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
-		runOnAHost(page, "lab");
-	}
-
-	static Stream<Page> commandsOfLongHostPagesSucceed() {
-		return Page.run("lab, long");
-	}
-
-	@Tag("long")
-	@ParameterizedTest
-	@MethodSource
-	void commandsOfLongHostPagesSucceed(Page page) throws Exception {
 		assumeTrue(!page.path().endsWith("compose.md") || Lab.hasLandlock());
-		runOnAHost(page, "lab, long");
-	}
-
-	private static void runOnAHost(Page page, String place) throws Exception {
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
-			.run(page.commands(place));
+			.run(page.commands("lab"));
 	}
 
 	static Stream<Page> commandsOfClonePagesSucceed() {
 		return Page.run("clone");
 	}
 
+	/** The addresses are those of the lab that one gets without choosing. */
 	@ParameterizedTest
 	@MethodSource
 	void commandsOfClonePagesSucceed(Page page) throws Exception {
-		runInAClone(page, "clone");
-	}
-
-	static Stream<Page> commandsOfLongClonePagesSucceed() {
-		return Page.run("clone, long");
-	}
-
-	@Tag("long")
-	@ParameterizedTest
-	@MethodSource
-	void commandsOfLongClonePagesSucceed(Page page) throws Exception {
-		runInAClone(page, "clone, long");
-	}
-
-	/** The addresses are those of the lab that one gets without choosing. */
-	private void runInAClone(Page page, String place) throws Exception {
 		breaks("env");
-		new PageRun(page, PAGE_SECONDS).as(DocsLabTests::inThisLab).run(page.commands(place));
+		new PageRun(page, PAGE_SECONDS).as(DocsLabTests::inThisLab).run(page.commands("clone"));
 	}
 
 	private static String inThisLab(String line) {

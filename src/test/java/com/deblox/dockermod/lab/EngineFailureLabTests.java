@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.lab.Http.Answer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A Docker daemon fails, its node does not.
  */
-@Tag("long")
 class EngineFailureLabTests extends LabTests {
 
 	@ParameterizedTest

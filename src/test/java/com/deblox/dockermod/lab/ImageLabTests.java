@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
  * Nodes in containers of the Dockerfile's image, one on each host with its daemon's
  * socket.
  */
-@Tag("long")
+@Tag("release-image")
 class ImageLabTests extends LabTests {
 
 	private static final String CACHE = "/var/cache/dockermod/application.aot";

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A tag means the image that got it last, whichever nodes and builders the clients use.
  */
-@Tag("long")
 class ImageTagsLabTests extends LabTests {
 
 	private static final List<String> TAGS = List.of("live:1", "live:2", "base:1", "app:1");

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * However much goes through a node, it takes no memory for it.
  */
-@Tag("long")
 class LargeStreamsLabTests extends LabTests {
 
 	private static final long SIZE = 2L * 1024 * 1024 * 1024;

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Nodes of different builds: what may run together does, and what may not says so.
  */
-@Tag("long")
 class MixedBuildsLabTests extends LabTests {
 
 	private static final String HAZELCAST = "5.6.0";
@@ -73,7 +71,7 @@ class MixedBuildsLabTests extends LabTests {
 	}
 
 	@Test
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-upgrade")
 	void startWhenWireGenerationDiffersIsRefusedUntilAllNodesChange() throws IOException {
 		Path next = build("next").change("transport/NodeHandshake.java", "GENERATION = 2;", "GENERATION = 3;").make();
 		isRefused(next, "The node at ", "speaks wire generation 2, and this node 3: they do not mix. Stop all nodes",

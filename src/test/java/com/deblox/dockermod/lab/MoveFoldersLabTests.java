@@ -9,7 +9,6 @@ import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The folders and files of a host move with their containers, and never replace other
  * files. At the path {@link #OWN}, the third host has other contents than the first two.
  */
-@Tag("long")
 class MoveFoldersLabTests extends LabTests {
 
 	private static final Path OWN = lab.folder().resolve("own");

@@ -8,7 +8,6 @@ import java.util.List;
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Moves empty a host, and cope with a target whose disk is full, or whose daemon crashes.
  */
-@Tag("long")
 class MoveHostsLabTests extends LabTests {
 
 	private static final Path VOLUMES = lab.folder().resolve("node2/docker/volumes");

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A network has one id in every answer of every node, and a prune knows the containers of
  * all hosts.
  */
-@Tag("long")
 class NetworkIdLabTests extends LabTests {
 
 	private static final String SLEEPER = "sleeper";

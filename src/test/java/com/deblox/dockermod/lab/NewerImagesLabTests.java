@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -44,8 +43,7 @@ class NewerImagesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("long")
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-faults")
 	void checkKnowsBothImageStores() {
 		lab.run("kill-host", "node3");
 		try {
@@ -70,8 +68,7 @@ class NewerImagesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("long")
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-faults")
 	void labelOfAUserUpdatesAtTheTimeAndStopsAtTheFirstFailure() {
 		try {
 			for (String node : Lab.NODES) {

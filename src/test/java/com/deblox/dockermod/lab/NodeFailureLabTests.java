@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.lab.Http.Answer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A node, its host or its link fails; the others go on and say what they lack.
  */
-@Tag("long")
 class NodeFailureLabTests extends LabTests {
 
 	/**

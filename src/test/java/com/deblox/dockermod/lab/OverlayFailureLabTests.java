@@ -7,7 +7,6 @@ import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,7 +26,6 @@ import static org.awaitility.Awaitility.await;
 /**
  * A network that spans three hosts, while nodes, daemons, links and hosts fail.
  */
-@Tag("long")
 class OverlayFailureLabTests extends LabTests {
 
 	@BeforeEach

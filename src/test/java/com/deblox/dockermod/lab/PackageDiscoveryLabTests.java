@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code docs/install.md} shows for each way to find others; the name is one of a DNS
  * server.
  */
-@Tag("long")
+@Tag("release-service")
 class PackageDiscoveryLabTests {
 
 	private static final Lab lab = Lab.running();

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The life of the Debian package: reinstalled, upgraded, removed, and where nothing may
  * be started.
  */
-@Tag("long")
+@Tag("release-service")
 class PackageLifeLabTests {
 
 	private static final String SETTINGS = "etc/dockermod/application.yaml";

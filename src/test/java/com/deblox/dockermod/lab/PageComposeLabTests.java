@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -25,7 +24,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * The nodes run the real compose for the web page.
  */
-@Tag("long")
 class PageComposeLabTests extends LabTests {
 
 	private static final String PATH = "/cluster/projects/paged/";

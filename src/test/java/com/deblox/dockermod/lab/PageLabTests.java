@@ -3,7 +3,6 @@ package com.deblox.dockermod.lab;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +25,6 @@ class PageLabTests extends LabTests {
 		run("list");
 	}
 
-	@Tag("long")
 	@ParameterizedTest
 	@ValueSource(strings = { "crowd", "streams", "create", "compose", "objects", "safety", "everyone", "failures",
 			"updates", "moves" })

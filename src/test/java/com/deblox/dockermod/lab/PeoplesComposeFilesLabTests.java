@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Whole compose files with the patterns that people use. Each container has the same
  * settings through any node as on a plain daemon.
  */
-@Tag("long")
 class PeoplesComposeFilesLabTests extends LabTests {
 
 	private static final Path FILES = Path.of("src/test/resources/clients/compose/people");

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The files of a release, and the versions of builds between two releases.
  */
-@Tag("long")
+@Tag("release-bytes")
 class ReleaseLabTests {
 
 	/** The other clone is in another directory, time zone and umask. */
@@ -34,7 +33,7 @@ class ReleaseLabTests {
 
 	private static final String VERSION = """
 			cd "$1"
-			./mvnw -B -q -Dcheckstyle.skip -Dspring-javaformat.skip -Dcyclonedx.skip generate-resources
+			./mvnw -B -q -Pjar generate-resources
 			cat target/classes/META-INF/build-info.properties
 			""";
 
@@ -55,7 +54,6 @@ class ReleaseLabTests {
 	}
 
 	@Test
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
 	void releaseWhenMadeInTwoClonesHasSameBytes() throws Exception {
 		Assumptions.assumeTrue(run("git status --porcelain").isEmpty(), "this build has changes without a commit");
 		this.lab.run("base-image", "node1");

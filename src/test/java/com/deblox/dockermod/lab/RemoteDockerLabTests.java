@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.security.Authority;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The docker command with BuildKit and compose, on another machine than the node.
  * BuildKit sends no token, so it needs a client certificate or ssh.
  */
-@Tag("long")
 class RemoteDockerLabTests extends LabTests {
 
 	private static final Path CLIENTS = Path.of("src", "test", "resources", "clients").toAbsolutePath();

@@ -31,7 +31,7 @@ import static org.awaitility.Awaitility.await;
  * log. {@code DOCKERMOD_FAULTS} is the number of faults (2), and {@code DOCKERMOD_SEED}
  * repeats a run. The report is also in {@code target/restart-faults-SEED.log}.
  */
-@Tag("long")
+@Tag("series")
 class RestartFaultLabTests extends LabTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(RestartFaultLabTests.class);

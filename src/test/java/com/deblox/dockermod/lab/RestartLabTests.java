@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -29,7 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Containers that restart on another host. A failure takes half a minute, so one test
  * checks many containers in a single one.
  */
-@Tag("long")
 class RestartLabTests extends LabTests {
 
 	private static final String LOST = "node3";
@@ -237,7 +235,7 @@ class RestartLabTests extends LabTests {
 	}
 
 	@Test
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-faults")
 	void restartsOfNodesAndOfADaemonMoveNothing() {
 		for (String host : Lab.NODES) {
 			run("simple-" + host, SIMPLE, host, "");
@@ -269,7 +267,7 @@ class RestartLabTests extends LabTests {
 	}
 
 	@Test
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-faults")
 	void killedNodeKeepsAContainerOfTheSimplePromiseForAMinute() {
 		run("simple", SIMPLE, LOST, "");
 		Instant killed = Instant.now();
@@ -282,7 +280,7 @@ class RestartLabTests extends LabTests {
 	}
 
 	@Test
-	@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+	@Tag("release-faults")
 	void onlyHostThatReturnsAfterAllWereOffRunsTheContainersOfTheSimplePromise() {
 		run("strong", STRONG, LOST, "");
 		Lab.NODES.forEach((host) -> run("simple-" + host, SIMPLE, host, "-e FIRST=" + host));

@@ -9,7 +9,6 @@ import java.util.Base64;
 import java.util.List;
 
 import com.deblox.dockermod.lab.Http.Answer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests attacks from outside.
  */
-@Tag("long")
 class SafetyLabTests extends LabTests {
 
 	private static final String LIST = "{\"action\": \"list-containers\"}";

@@ -21,8 +21,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * The installed node as a service of a real systemd.
  */
-@Tag("long")
-@Tag("lab")
+@Tag("release-service")
 class ServiceLabTests {
 
 	private static final String PING = "curl --silent --fail http://127.0.0.1:8080/_ping";

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What systemd does for a node that is killed, hangs or cannot start, and what the
  * sandbox leaves a node to do.
  */
-@Tag("long")
+@Tag("release-service")
 class ServiceWatchLabTests {
 
 	private static DebianHost host;

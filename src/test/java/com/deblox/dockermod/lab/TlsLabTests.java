@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.security.Keytool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Nodes that serve with TLS, by Spring's own settings: the docker command verifies them,
  * and they each other.
  */
-@Tag("long")
 class TlsLabTests extends LabTests {
 
 	@TempDir

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Http.Answer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -18,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Each node accepts the token of a person at once, and none does after its revocation.
  */
-@Tag("long")
 class TokensLabTests extends LabTests {
 
 	@Test

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * daemon or the caller is killed at a random moment of each. {@code DOCKERMOD_SEED}
  * repeats a run.
  */
-@Tag("long")
-@EnabledIfEnvironmentVariable(named = "DOCKERMOD_SERIES", matches = ".+")
+@Tag("release-faults")
 class UpdateCrashLabTests extends LabTests {
 
 	private static final int UPDATES = 20;

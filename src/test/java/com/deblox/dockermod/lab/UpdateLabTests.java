@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An update replaces a container, or leaves it as it was.
  */
-@Tag("long")
 class UpdateLabTests extends LabTests {
 
 	/** Stops at once, and is healthy after a second. */

@@ -10,7 +10,6 @@ import java.util.List;
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A user tries to get what belongs to somebody else, or to the host: with each operation
  * of Docker's API, and with each field of a new container.
  */
-@Tag("long")
 class UserAttacksLabTests extends LabTests {
 
 	private static final Path ATTACKS = Path.of("src", "test", "resources", "rights");

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Sha256;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * the first need {@code DOCKERMOD_LAB_BUILDER}: a file from
  * {@code docker save moby/buildkit:rootless}.
  */
-@Tag("long")
 class UserBuildsLabTests extends LabTests {
 
 	private static final String IMAGE = System.getenv().getOrDefault("DOCKERMOD_LAB_BUILDER", "");

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.DockerModApplication;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TestMembers;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.observability.Observations;
@@ -32,7 +33,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.http.MediaType;
-import org.springframework.test.util.TestSocketUtils;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -77,7 +77,7 @@ public final class SignInNode {
 	/** Starts a whole node without a daemon. The caller stops it. */
 	public static SignInNode whole(int tlsPort) {
 		return new SignInNode(DockerModApplication.class, "--dockermod.node.name=node1", "--dockermod.join=false",
-				"--dockermod.tls.port=" + tlsPort, "--dockermod.members.port=" + TestSocketUtils.findAvailableTcpPort(),
+				"--dockermod.tls.port=" + tlsPort, TestMembers.ANY_PORT,
 				"--dockermod.cluster-address=sign-in" + ProcessHandle.current().pid(),
 				"--dockermod.docker.host=unix:///nonexistent/docker.sock");
 	}

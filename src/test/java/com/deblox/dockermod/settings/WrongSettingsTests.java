@@ -22,16 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.ImportSelector;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
-import org.springframework.core.type.AnnotationMetadata;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -184,7 +179,7 @@ class WrongSettingsTests {
 	@CsvSource(delimiter = '|', textBlock = WRONG)
 	void startWhenASettingIsWrongEndsWithOneSentence(String setting, String value, String sentence,
 			CapturedOutput output) throws IOException {
-		assertRefused(settingsAlone(), setting, value, sentence, output);
+		assertRefused(SettingsAlone.application(), setting, value, sentence, output);
 	}
 
 	@ParameterizedTest
@@ -198,7 +193,7 @@ class WrongSettingsTests {
 	@CsvSource(delimiter = '|', textBlock = UNKNOWN)
 	void startWhenASettingIsUnknownEndsWithOneSentence(String setting, String value, String sentence,
 			CapturedOutput output) throws IOException {
-		assertRefused(settingsAlone(), setting, value, sentence, output);
+		assertRefused(SettingsAlone.application(), setting, value, sentence, output);
 	}
 
 	@Test
@@ -347,8 +342,9 @@ class WrongSettingsTests {
 	}
 
 	private static Throwable start(SpringApplication application, String... settings) {
-		List<String> arguments = new ArrayList<>(List.of("--dockermod.docker.host=unix:///nonexistent",
-				"--dockermod.socket=", "--server.port=0", "--" + ENDPOINT + "=http://localhost/"));
+		List<String> arguments = new ArrayList<>(
+				List.of("--dockermod.docker.host=unix:///nonexistent", "--dockermod.socket=", "--server.port=0",
+						"--dockermod.join=false", "--" + ENDPOINT + "=http://localhost/"));
 		for (String setting : settings) {
 			// a setting that is given twice has both values
 			String name = setting.substring(0, setting.indexOf('=') + 1);
@@ -363,30 +359,6 @@ class WrongSettingsTests {
 	/** A whole node, which takes a second to be refused. */
 	private static SpringApplication node() {
 		return new SpringApplication(DockerModApplication.class);
-	}
-
-	/** The parts of a node that read our settings, and nothing else. */
-	private static SpringApplication settingsAlone() {
-		SpringApplication application = new SpringApplication(SettingsAlone.class);
-		application.setWebApplicationType(WebApplicationType.NONE);
-		return application;
-	}
-
-	/** Found by no scan of the whole application. */
-	@ConfigurationPropertiesScan("com.deblox.dockermod")
-	@Import({ SettingsConfiguration.class, SecurityIncluded.class })
-	static class SettingsAlone {
-
-	}
-
-	/** By its name, since it is of its package only. */
-	static class SecurityIncluded implements ImportSelector {
-
-		@Override
-		public String[] selectImports(AnnotationMetadata metadata) {
-			return new String[] { "com.deblox.dockermod.security.SecurityConfiguration" };
-		}
-
 	}
 
 	private static Set<String> settings() throws IOException {

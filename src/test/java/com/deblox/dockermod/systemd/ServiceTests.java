@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.cluster.TestMembers;
 import org.apache.catalina.connector.Connector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +41,7 @@ class ServiceTests {
 	void start() throws Throwable {
 		String path = this.folder.resolve("notify").toString();
 		this.receiver = new Receiver(path);
-		this.node = SpringApplication.run(DockerModApplication.class, "--server.port=0",
+		this.node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
 				"--dockermod.cluster-address=service" + ProcessHandle.current().pid(), "--dockermod.node.name=served",
 				"--dockermod.socket=" + this.folder.resolve("docker.sock"),
 				"--dockermod.security.token=a-token-that-is-long",

@@ -1,0 +1,70 @@
+# shellcheck shell=bash
+# Compiles and lints the sources for the tests.
+
+# Maven's own check compiles all sources if one has changed. With this option, it compiles those that are newer than their classes.
+ONLY_CHANGES=(-Dmaven.compiler.useIncrementalCompilation=false)
+
+# Error Prone is a part of the compiler, so this also makes all classes anew.
+lint() {
+  has shellcheck || ((EUID != 0)) || ! has apt-get || install_packages shellcheck
+  need_node
+  remove_classes
+  begin 'compiler, Error Prone and null checks' quietly compiler maven -Pjar,lint test-compile
+  phase 'format and Checkstyle' quietly checkstyle maven spring-javaformat:validate checkstyle:check
+  phase shellcheck check_scripts
+  phase 'types and tests of the web page' check_page
+  finish
+}
+
+check_scripts() {
+  local scripts
+  has shellcheck || { skip 'the check of the scripts' shellcheck && return; }
+  mapfile -t scripts < <(find script -type f \( -name '*.sh' -o ! -name '*.*' \))
+  shellcheck -x "${scripts[@]}" src/main/dist/{aot-cache,guard} src/main/deb/dockermod src/main/deb/control/{postinst,prerm,postrm} \
+    src/main/resources/{completion,copy}.sh src/test/resources/{docs,emulator}/*.sh src/test/resources/clients/docker/*.sh .ci/run
+}
+
+check_page() {
+  { has node && has npm; } || { skip 'the web page' 'Node.js and npm' && return; }
+  quietly page script/build-page --check
+}
+
+skip() {
+  [[ ${CI-} != true ]] || die "This machine lacks $2, for $1. With CI=true, this is a failure."
+  say "Skipped $1: install $2."
+}
+
+# The labs run this jar, and build no other one while the tests read it.
+build_package() {
+  need_node
+  quietly package maven "${ONLY_CHANGES[@]}" -DskipTests "$@" package
+  export DOCKERMOD_LAB_BUILT=1
+}
+
+remove_classes() {
+  rm -rf target/{classes,test-classes,maven-status}
+}
+
+# Removes the classes whose source has changed or is gone, and the classes that use them, so that Maven compiles both. A class file
+# names each class that it uses, also for a constant.
+remove_outdated_classes() {
+  local changed class
+  mkdir -p target/{classes,test-classes}
+  changed=$(changed_classes target/classes src/main/java && changed_classes target/test-classes src/test/java src/bench/java)
+  [[ -n $changed ]] || return 0
+  LC_ALL=C grep -rlF --include='*.class' -f <(echo "$changed") target/{classes,test-classes} | sed 's/[$.].*//' | sort -u |
+    while read -r class; do
+      printf '%s\0' "$class".class "$class"\$*.class
+    done | xargs -0 rm -f
+}
+
+# changed_classes CLASSES SOURCES... prints names like com/deblox/dockermod/Start.
+changed_classes() {
+  local class sources
+  find "$1" -name '*.class' ! -name '*$*' -printf '%P\n' | while read -r class; do
+    for sources in "${@:2}"; do
+      [[ ! -e $sources/${class%.class}.java || $sources/${class%.class}.java -nt $1/$class ]] || continue 2
+    done
+    echo "${class%.class}"
+  done
+}

@@ -1,0 +1,71 @@
+# shellcheck shell=bash
+# The labs of the tests. They are apart from the lab that a person uses, and from those of other clones.
+
+# The tests restart the nodes often: see lab/node.sh.
+export DOCKERMOD_LAB_SHORT_LIVED=1
+
+TEST_LABS=(dmt dmtb dmtc dmtd)
+
+# Takes the lab that this clone has already, or else the first one that no other clone has.
+choose_labs() {
+  local lab owner
+  need_engines
+  FIRST_LAB=
+  for lab in "${TEST_LABS[@]}"; do
+    owner=$(owner_of "$lab")
+    if [[ $owner == "$CLONE" || (-z $FIRST_LAB && ! -d $owner) ]]; then
+      FIRST_LAB=$lab
+    fi
+  done
+  [[ -n $FIRST_LAB ]] || die "Other clones have the labs ${TEST_LABS[*]}: run script/test down in one of them."
+  SECOND_LAB=${FIRST_LAB}2
+}
+
+owner_of() {
+  cat "/var/tmp/$1-lab/clone" 2>/dev/null || true
+}
+
+need_engines() {
+  ((EUID == 0)) || refuse "The tests on real engines need root: run this command with sudo."
+  has apt-get || has dockerd || refuse "The tests on real engines need dockerd, and there is no apt-get to install it: install Docker."
+  unshare --net --uts true 2>/dev/null || refuse "The tests on real engines need network namespaces: use a machine that allows them."
+}
+
+# Removes the labs of earlier runs now, and those of this run at its end.
+use_fresh_labs() {
+  labs_down
+  # shellcheck disable=SC2034 # phases.sh uses it
+  CLEAN_UP=labs_down
+}
+
+labs_down() {
+  local lab
+  for lab in "$FIRST_LAB" "$SECOND_LAB"; do
+    [[ $(owner_of "$lab") != "$CLONE" ]] || DOCKERMOD_LAB=$lab script/cluster down
+  done
+}
+
+# Before the labs start, because only one apt-get can run at a time.
+need_lab_programs() {
+  need_engine_packages
+  need_registry_package
+  need_debootstrap
+  need_perl
+  need_clients
+  need_prometheus
+  [[ ${1-} != lintian ]] || need_lintian
+}
+
+# test_in_lab LAB OPTION... REPORT names the reports, if the name of the lab does not.
+test_in_lab() {
+  local -x DOCKERMOD_LAB=$1
+  local report=${REPORT-$1}
+  shift
+  quietly "$report-up" script/cluster up --renew
+  script/cluster registry
+  surefire "$report" "$@" || { keep_lab_logs "$report"; return 1; }
+}
+
+keep_lab_logs() {
+  (cd "/var/tmp/$DOCKERMOD_LAB-lab" && mkdir -p "$RESULTS/$1" && cp --parents node*/*.log "$RESULTS/$1") || true
+}

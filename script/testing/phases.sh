@@ -1,0 +1,75 @@
+# shellcheck shell=bash
+# The phases of a run, their times, and the end of the run.
+
+# The logs and reports of the last run.
+RESULTS=$CLONE/target/test-results
+RUNNING=()
+CLEAN_UP=:
+
+# Runs the function $1 as a whole run of tests.
+run() {
+  mkdir -p "$CLONE/target"
+  rm -rf "$RESULTS"
+  mkdir "$RESULTS"
+  trap 'exit 130' INT TERM
+  trap 'end_run $?' EXIT
+  "$@"
+}
+
+end_run() {
+  local pid
+  trap '' INT TERM
+  for pid in "${RUNNING[@]}"; do
+    kill_tree "$pid"
+  done
+  "$CLEAN_UP"
+  print_slowest_classes
+  [[ ! -e $RESULTS/phases ]] || { say 'Phases (some run at the same time):' && cat "$RESULTS/phases"; }
+  if (($1 == 0)); then
+    say "Passed in $SECONDS s."
+  elif (($1 != 2)); then
+    say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
+  fi
+}
+
+# Ctrl-C does not reach the background processes of a script.
+kill_tree() {
+  local children child
+  children=$(pgrep -P "$1") || true
+  kill "$1" 2>/dev/null || true
+  for child in $children; do
+    kill_tree "$child"
+  done
+}
+
+# phase NAME COMMAND... Do not add || to this call: then bash would continue a function after a failed command.
+phase() {
+  local name=$1 began=$SECONDS
+  shift
+  progress "$name"
+  "$@"
+  printf '%4d s  %s\n' $((SECONDS - began)) "$name" >>"$RESULTS/phases"
+}
+
+# Begins a phase in the background.
+begin() {
+  phase "$@" &
+  RUNNING+=($!)
+}
+
+# Waits for all phases in the background, and fails if one of them has failed.
+finish() {
+  local pid status=0
+  for pid in "${RUNNING[@]}"; do
+    wait "$pid" || status=1
+  done
+  RUNNING=()
+  return $status
+}
+
+# quietly LOG COMMAND... prints the output of a command only if it fails.
+quietly() {
+  local log=$RESULTS/$1.log
+  shift
+  "$@" >"$log" 2>&1 </dev/null || { cat "$log" && return 1; }
+}

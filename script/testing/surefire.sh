@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# Runs test classes with Maven's Surefire, and prints what a person needs of its output.
+
+# The fast tests also wait, so they get more processes than a small machine has processors.
+# shellcheck disable=SC2034 # script/test uses it
+FAST_PROCESSES=3
+
+# surefire NAME OPTION... Runs with different names can overlap.
+surefire() {
+  local name=$1
+  shift
+  maven -Dtest.reports="$RESULTS/$name" -DtempDir="surefire-$name" -DfailIfNoTests "$@" surefire:test 2>&1 |
+    tee "$RESULTS/$name.log" | print_progress "$name" || { print_failures "$name"; return 1; }
+  print_skipped "$name"
+}
+
+# A line for each class that fails or runs in a lab, for every 50 other classes, and for the totals.
+print_progress() {
+  local line classes=0 class='Time elapsed: ([0-9]+).* -- in .*\.(.*)'
+  while IFS= read -r line; do
+    if [[ $line =~ $class ]]; then
+      classes=$((classes + 1))
+      if [[ $line == *'<<<'* ]]; then
+        progress "$1: FAILED ${BASH_REMATCH[2]}"
+      elif [[ $line == *LabTests ]]; then
+        progress "$1: ${BASH_REMATCH[2]} (${BASH_REMATCH[1]} s)"
+      elif ((classes % 50 == 0)); then
+        progress "$1: $classes classes"
+      fi
+    elif [[ $line == *'] Tests run: '* ]]; then
+      say "$line"
+    fi
+  done
+}
+
+print_failures() {
+  local report
+  for report in "$RESULTS/$1"/*Tests.txt; do
+    grep -qs '<<<' "$report" || continue
+    [[ ! -s ${report%.txt}-output.txt ]] || print_end "${report%.txt}-output.txt" 100
+    cut -c 1-2000 "$report"
+  done
+  # Also the errors of the compiler, and of a process that has crashed.
+  grep -E -m 60 '^\[ERROR\] .|^\[WARNING\] /|^  (symbol|location):' "$RESULTS/$1.log" | cut -c 1-500 || print_end "$RESULTS/$1.log" 40
+}
+
+print_end() {
+  say "--- the end of ${1#"$CLONE"/}"
+  tail -n "$2" "$1" | cut -c 1-500
+}
+
+# Each class with skipped tests, and the reason.
+print_skipped() {
+  awk '/<skipped/ {
+    class = FILENAME; sub(/\.xml$/, "", class); sub(/.*\./, "", class)
+    sub(/.*(Assumption failed: |TestAbortedException: |message=")/, ""); sub(/" *(\/?>|type=).*/, "")
+    print "Skipped in " class ": " $0
+  }' "$RESULTS/$1"/TEST-*.xml | sort -u
+}
+
+print_slowest_classes() {
+  local classes
+  classes=$(sed -n 's/.*Time elapsed: \([0-9.]*\) s.* -- in .*\.dockermod\./\1 /p' "$RESULTS"/*.log 2>/dev/null | LC_ALL=C sort -rn) || true
+  [[ $classes == *$'\n'* ]] || return 0
+  say 'The slowest classes:'
+  awk 'NR <= 20 { printf "%4d s  %s\n", $1, $2 }' <<<"$classes"
+}
