@@ -69,6 +69,7 @@ class ImageLabTests extends LabTests {
 		assertThat(nodes.getFirst().send("POST", "/cluster/projects/node2/down").text())
 			.contains("itself runs in the project");
 		startsWithTheCacheOfTheImage();
+		keepsItsFilesInABackup();
 		assertThat(this.image.stop("node3")).isEqualTo("143");
 	}
 
@@ -85,6 +86,17 @@ class ImageLabTests extends LabTests {
 	private void awaitHealthy(String name) {
 		await(120)
 			.untilAsserted(() -> assertThat(this.image.inspect(name, "{{.State.Health.Status}}")).isEqualTo("healthy"));
+	}
+
+	private void keepsItsFilesInABackup() throws IOException {
+		this.image.exec("node1", "dockermod token create leaver --role viewer");
+		this.image.exec("node1", "dockermod token revoke leaver");
+		await(30).until(() -> this.image.exec("node1", "ls /var/lib/dockermod").contains("revoked-tokens")
+				&& this.image.exec("node1", "grep -rh . /var/lib/dockermod/audit").contains("DELETE"));
+		this.image.restoreFromBackup("node1");
+		awaitHealthy("node1");
+		// no other node has these records
+		assertThat(this.image.exec("node1", "grep -rh . /var/lib/dockermod/audit")).contains("DELETE");
 	}
 
 	private void startsWithTheCacheOfTheImage() {

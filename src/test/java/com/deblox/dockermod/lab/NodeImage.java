@@ -86,6 +86,13 @@ record NodeImage(Lab lab, Path folder) {
 		return new Node(name, this.lab.node(name).uri(), Files.readString(own.resolve("token")).strip());
 	}
 
+	/** Backs a node up, removes it with its volumes, and restores it. */
+	void restoreFromBackup(String name) throws IOException {
+		follow(6, name, of(name));
+		run("DOCKER_BUILDKIT=0", name, of(name), "docker compose down --volumes");
+		follow(7, name, of(name));
+	}
+
 	/** Returns the output of a command in the node's container. */
 	String exec(String name, String command) {
 		return sh(docker(name) + " exec " + container(name) + " " + command).strip();

@@ -1,0 +1,103 @@
+package com.deblox.dockermod.docs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The page about backups names each file that a node stores, and the image keeps them.
+ * The names come from the sources, so a new file fails here until the page has it.
+ */
+class StoredFilesTests {
+
+	private static final Path ROOT = Path.of("src/main/java/com/deblox/dockermod");
+
+	private static final Map<String, String> sources = new TreeMap<>();
+
+	@BeforeAll
+	static void readSources() throws IOException {
+		try (Stream<Path> files = Files.walk(ROOT)) {
+			for (Path file : files.filter(Files::isRegularFile).toList()) {
+				sources.put(ROOT.relativize(file).toString(), Files.readString(file));
+			}
+		}
+	}
+
+	@Test
+	void backupSectionNamesEachStoredFile() throws IOException {
+		List<String> stored = new ArrayList<>();
+		sources.forEach((file, source) -> stored.addAll(storedBy(file, source)));
+		assertThat(stored).as("one file of each kind").contains("leases", "revoked-tokens", "restarts.key", "secret");
+		List<String> named = find("(?m)^\\| (`[^|]+)", backupSection()).flatMap((cell) -> find("`([^`/]+)/?`", cell))
+			.toList();
+		assertThat(named).as("the table of files in docs/operate.md").containsAll(stored);
+	}
+
+	@Test
+	void onlyKnownClassesChooseTheirOwnPath() {
+		Pattern ownPath = Pattern.compile("new CacheFile\\(|\"(STATE|CACHE)_DIRECTORY\"|\\.remembered\\(\\)");
+		assertThat(sources.entrySet()).filteredOn((source) -> ownPath.matcher(source.getValue()).find())
+			.extracting(Map.Entry::getKey)
+			.as("use CacheFile.named or ofState, so that this test finds the name of the file")
+			.isSubsetOf("audit/AuditConfiguration.java", "discovery/CacheFile.java",
+					"discovery/DiscoveryConfiguration.java", "discovery/MemberMemory.java", "leases/Guard.java");
+	}
+
+	@Test
+	void imageWhenStartedAsDocumentedHasBothFoldersOnAVolume() throws IOException {
+		String dockerfile = Files.readString(Path.of("Dockerfile"));
+		String run = find("(docker run -d[^`]+)", Files.readString(Path.of("docs/image.md"))).findFirst().orElseThrow();
+		for (String start : List.of(run, Files.readString(Path.of("compose.yaml")))) {
+			List<String> volumes = find("(?:-v|-) [\\w-]+:(/\\S+)", start).toList();
+			for (String variable : List.of("STATE_DIRECTORY", "CACHE_DIRECTORY")) {
+				assertThat(find(variable + "(?:=|: )(\\S+)", dockerfile + start)).as("%s of %s", variable, start)
+					.isNotEmpty()
+					.isSubsetOf(volumes);
+			}
+		}
+	}
+
+	private static List<String> storedBy(String file, String source) {
+		if (file.endsWith("/DurableMaps.java")) {
+			// its callers have the names
+			return List.of();
+		}
+		if (file.endsWith("/ClusterFolder.java")) {
+			return find("\\.resolve\\(\"([^\"]+)\"", source).toList();
+		}
+		Stream<String> plain = firstArguments("CacheFile\\s*\\.(?:named|ofState)", source);
+		Stream<String> sealed = find("DurableMaps (\\w+)", source)
+			.flatMap((maps) -> firstArguments(maps + "\\s*\\.open", source))
+			.flatMap((name) -> Stream.of(name, name + ".key"));
+		return Stream.concat(plain, sealed).toList();
+	}
+
+	/** Resolves literals and constants. Anything else stays, so the page lacks it. */
+	private static Stream<String> firstArguments(String method, String source) {
+		return find(method + "\\(\\s*([^,]+),", source).map((argument) -> {
+			String constant = "String " + Pattern.quote(argument) + " = ([^;]+);";
+			return find(constant, source).findFirst().orElse(argument).replace("\"", "");
+		});
+	}
+
+	private static String backupSection() throws IOException {
+		String page = Files.readString(Path.of("docs/operate.md"));
+		return find("(?s)\n## Backup\n(.*?)(?:\n## |\\z)", page).findFirst().orElseThrow();
+	}
+
+	private static Stream<String> find(String regex, String text) {
+		return Pattern.compile(regex).matcher(text).results().map((match) -> match.group(1));
+	}
+
+}
