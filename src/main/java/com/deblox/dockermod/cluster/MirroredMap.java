@@ -177,8 +177,11 @@ public final class MirroredMap<V> {
 		this.repair.run(isRemembered);
 	}
 
-	/** Reads some entries of the shared map again. */
-	void reload(Set<String> keys) {
+	/**
+	 * Reads some entries of the shared map again.
+	 * @param keys their keys
+	 */
+	public void reload(Set<String> keys) {
 		this.order.reload(keys);
 	}
 

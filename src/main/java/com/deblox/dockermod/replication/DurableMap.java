@@ -12,6 +12,7 @@ import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A map of the cluster that each node has in memory and in a {@link SealedFile}, so one
- * node is enough to keep it. The newest value of a key wins. Thread-safe.
+ * node is enough to keep it. The newest value of a key wins, and all nodes choose the
+ * same one of two values with equal times. Thread-safe.
  *
  * @param <V> the type of the values, whose JSON is the format between nodes and on disks
  */
@@ -101,7 +103,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 	}
 
 	/**
-	 * Stores a value, and waits until all nodes have it.
+	 * Stores a value, and waits until all nodes have it, or a newer one.
 	 * @param value the value
 	 * @return whether it is on the disk of this node
 	 */
@@ -109,7 +111,8 @@ public final class DurableMap<V extends DurableMap.Value> {
 		String json = JsonMapper.shared().writeValueAsString(value);
 		learn(json);
 		boolean isOnDisk = save();
-		this.map.put(value.key(), json);
+		offer(value.key(), json, this.map.get(value.key()), true);
+		this.map.reload(Set.of(value.key()));
 		this.barrier.written(List.of(value.key()));
 		this.barrier.await();
 		return isOnDisk;
@@ -122,7 +125,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 		}
 		synchronized (this.newest) {
 			V known = this.newest.get(value.key());
-			if (known != null && known.changed() >= value.changed()) {
+			if (known != null && !isNewer(value, json, known, this.texts.getOrDefault(value.key(), ""))) {
 				return false;
 			}
 			this.texts.put(value.key(), json);
@@ -198,21 +201,41 @@ public final class DurableMap<V extends DurableMap.Value> {
 		removeExpired();
 		Map<String, String> own = Map.copyOf(this.texts);
 		Map<String, String> shared = own.isEmpty() ? Map.of() : this.map.shared().getAll(own.keySet());
-		own.forEach((key, json) -> {
-			String there = shared.get(key);
-			if (there == null) {
-				this.map.shared().putIfAbsent(key, json);
-			}
-			else if (!there.equals(json) && isNewer(json, there)) {
-				this.map.shared().replace(key, there, json);
-			}
-		});
+		own.forEach((key, json) -> offer(key, json, shared.get(key), false));
 	}
 
-	private boolean isNewer(String json, String other) {
+	/**
+	 * Writes a value to the shared map, unless that has a newer one. It tries again if
+	 * another node writes in between, because no later repair would see the difference.
+	 */
+	private void offer(String key, String json, @Nullable String expected, boolean replacesUnreadable) {
+		IMap<String, String> shared = this.map.shared();
+		String there = expected;
+		while (there == null || (!there.equals(json) && replaces(json, there, replacesUnreadable))) {
+			if ((there != null) ? shared.replace(key, there, json) : shared.putIfAbsent(key, json) == null) {
+				return;
+			}
+			there = shared.get(key);
+		}
+	}
+
+	private boolean replaces(String json, String other, boolean replacesUnreadable) {
 		V own = parse(json);
 		V theirs = parse(other);
-		return own != null && theirs != null && own.changed() > theirs.changed();
+		return (own != null && theirs != null) ? isNewer(own, json, theirs, other) : replacesUnreadable;
+	}
+
+	/**
+	 * Orders all values of a key, and must stay the same in later versions. It compares
+	 * the texts of the writers, which are equal on all nodes. At equal times the longer
+	 * one wins, so that a deletion loses against content.
+	 */
+	private static boolean isNewer(Value value, String json, Value other, String otherJson) {
+		if (value.changed() != other.changed()) {
+			return value.changed() > other.changed();
+		}
+		return (json.length() != otherJson.length()) ? json.length() > otherJson.length()
+				: json.compareTo(otherJson) > 0;
 	}
 
 	MirroredMap<String> mirror() {
