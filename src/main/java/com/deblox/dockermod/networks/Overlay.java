@@ -1,5 +1,6 @@
 package com.deblox.dockermod.networks;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -98,6 +99,21 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 		catch (IllegalArgumentException ex) {
 			return null;
 		}
+	}
+
+	/**
+	 * Whether a text is one IPv6 address of the network.
+	 * @param text any text
+	 * @return whether it is
+	 */
+	public boolean hasAddress6(String text) {
+		byte[] first = prefix6(this.subnet6);
+		byte[] address = text.matches("[\\p{XDigit}:.]+") ? prefix6(text + "/0") : null;
+		if (first == null || address == null) {
+			return false;
+		}
+		int length = Integer.parseInt(this.subnet6.substring(this.subnet6.indexOf('/') + 1));
+		return new BigInteger(1, first).xor(new BigInteger(1, address)).bitLength() <= 128 - length;
 	}
 
 	/**

@@ -108,6 +108,17 @@ public record Subnet(long first, int length) {
 	}
 
 	/**
+	 * Whether a text is exactly one address of this subnet, as this class prints it.
+	 * Other programs read a leading zero as the mark of an octal number.
+	 * @param text any text
+	 * @return whether it is safe to pass on as an address
+	 */
+	public boolean hasAddress(String text) {
+		Subnet other = parse(text);
+		return other != null && contains(other) && other.address(0).equals(text);
+	}
+
+	/**
 	 * Divides this subnet.
 	 * @param length the length of the parts
 	 * @return the parts

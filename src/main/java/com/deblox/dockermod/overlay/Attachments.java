@@ -7,12 +7,13 @@ import java.util.Set;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.networks.Overlay;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes the specs that put a container into an overlay, and refuses an address that
- * belongs to another host.
+ * Changes the specs that put a container into an overlay, and refuses an address that is
+ * not in the network, or belongs to another host.
  *
  * @param local the overlays of this host
  * @param neighbours the other hosts
@@ -51,6 +52,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, Directory directo
 
 	/** Changes the spec of one endpoint. */
 	void changeEndpoint(JsonNode endpoint, LocalNetwork network) {
+		checkAddresses(endpoint, network);
 		Aliases.hide(endpoint);
 		String address = Segment.Endpoint.fixedAddress(endpoint);
 		if (address.isEmpty()) {
@@ -67,6 +69,25 @@ record Attachments(LocalSegments local, Neighbours neighbours, Directory directo
 				throw taken(address, network, "a container on " + neighbour.name() + " has it");
 			}
 		}
+	}
+
+	/** Docker 20.10 stores any text for a container that does not run. */
+	private void checkAddresses(JsonNode endpoint, LocalNetwork network) {
+		Overlay overlay = network.overlay();
+		String address = Segment.Endpoint.fixedAddress(endpoint);
+		if (!address.isEmpty() && !overlay.subnet().hasAddress(address)) {
+			throw invalid("IPv4Address (--ip)", network, overlay.subnet().toString());
+		}
+		String address6 = endpoint.path("IPAMConfig").path("IPv6Address").asString("");
+		if (!address6.isEmpty() && !overlay.hasAddress6(address6)) {
+			throw invalid("IPv6Address (--ip6)", network, overlay.subnet6());
+		}
+	}
+
+	private EngineException invalid(String field, LocalNetwork network, String subnet) {
+		return new EngineException(ErrorCode.BAD_REQUEST, this.directory.self(),
+				"The " + field + " is not an address of the network " + network.name() + ": leave it out, or "
+						+ (subnet.isEmpty() ? "create the network with --ipv6" : "choose one in " + subnet));
 	}
 
 	private EngineException taken(String address, LocalNetwork network, String reason) {

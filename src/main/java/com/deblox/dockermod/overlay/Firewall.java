@@ -45,7 +45,7 @@ final class Firewall {
 	 * @param serves whether this node answers questions, as long as its sockets exist
 	 * @param saved the output of {@code iptables-save}
 	 */
-	private static List<String> script(Wiring wiring, boolean serves, String saved) {
+	static List<String> script(Wiring wiring, boolean serves, String saved) {
 		List<String> script = new ArrayList<>();
 		for (Chain chain : List.of(new Chain("mangle", "PREROUTING", arriving(wiring)),
 				new Chain("mangle", "POSTROUTING", leaving()), new Chain("filter", "INPUT", accepted(wiring)),

@@ -167,6 +167,7 @@ final class Kernel {
 			.filter((entry) -> entry.path("ifname").asString("").equals(linkOf(network))
 					&& entry.path("mac").asString("").equals(everybody))
 			.map((entry) -> entry.path("dst").asString(""))
+			.filter(Wiring::isAddress)
 			.collect(Collectors.toSet());
 		List<String> wanted = network.hosts()
 			.stream()

@@ -22,7 +22,8 @@ record LocalNetwork(String name, String idOfDaemon, int mtu, String project, Ove
 	/** Reads a network of the daemon, or returns {@code null} if it is no overlay. */
 	static @Nullable LocalNetwork of(JsonNode network) {
 		Overlay overlay = Overlay.of(network);
-		if (overlay == null) {
+		// the id becomes the name of the bridge in rules and commands
+		if (overlay == null || !DockerFormat.isId(network.path("Id").asString(""))) {
 			return null;
 		}
 		return new LocalNetwork(network.path("Name").asString(""), network.path("Id").asString(""),

@@ -212,10 +212,12 @@ final class Overlays implements AutoCloseable {
 			.map((other) -> other.report().segment(network.id()))
 			.filter(Objects::nonNull)
 			.map(Segment::gateway)
+			.filter((gateway) -> gateway != null && network.overlay().subnet().hasAddress(gateway))
 			.findFirst()
 			.orElse("");
 		return new Wiring.Network(network,
 				others.stream()
+					.filter((other) -> !other.address().isUnresolved())
 					.map((other) -> new Wiring.Host(other.name().value(), other.address().getAddress().getHostAddress(),
 							other.report().key()))
 					.toList(),

@@ -55,7 +55,7 @@ record PeerWire(PeerStreams streams) implements Neighbour.Wire {
 					(int) timeout.toMillis());
 			return true;
 		}
-		catch (IOException ex) {
+		catch (IOException | IllegalArgumentException ex) {
 			// a missing route or host has another exception
 			return ex instanceof ConnectException;
 		}

@@ -1,11 +1,18 @@
 package com.deblox.dockermod.overlay;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import com.deblox.dockermod.networks.Subnet;
 
 /**
  * The state that the kernel needs for the overlays of this host. The kernel then moves
  * their packets without the node.
+ * <p>
+ * Its texts become the input of {@code iptables-restore}, {@code ip} and {@code bridge}.
+ * They come from the daemon, from peers and from a file, so the constructors leave out
+ * each value that does not parse. The other values still apply.
  *
  * @param address the address of this host
  * @param networks its overlays
@@ -23,6 +30,13 @@ record Wiring(String address, List<Network> networks) {
 
 	/** The reserved addresses that hosts have in the tunnel. */
 	static final String TUNNEL_ADDRESSES = "240.0.0.0/4";
+
+	private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
+
+	/** Whether a text is one IPv4 address. */
+	static boolean isAddress(String text) {
+		return new Subnet(0, 0).hasAddress(text);
+	}
 
 	/** Returns the address of a host in the tunnel. So nobody has to assign them. */
 	static String inTunnel(String address) {
@@ -54,6 +68,13 @@ record Wiring(String address, List<Network> networks) {
 	 */
 	record Network(LocalNetwork local, List<Host> hosts, String substitute, List<String> fixed) {
 
+		Network {
+			Subnet subnet = local.overlay().subnet();
+			hosts = hosts.stream().filter((host) -> isAddress(host.address())).toList();
+			substitute = subnet.hasAddress(substitute) ? substitute : "";
+			fixed = fixed.stream().filter(subnet::hasAddress).toList();
+		}
+
 		boolean isEncrypted() {
 			return this.local.overlay().encrypted();
 		}
@@ -73,6 +94,11 @@ record Wiring(String address, List<Network> networks) {
 	 * @param key its public key, or an empty text if it has not sent one
 	 */
 	record Host(String name, String address, String key) {
+
+		Host {
+			key = (key != null && KEY.matcher(key).matches()) ? key : "";
+		}
+
 	}
 
 }

@@ -53,6 +53,36 @@ class MixedEnginesLabTests extends LabTests {
 	}
 
 	@Test
+	void textThatTheOlderEngineStoresAsAnAddressIsRefusedAndMakesNoRule() {
+		try {
+			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " --subnet 10.51.0.0/24 net");
+			OverlayLab.docker("create --network net -e constraint:node==node1 busybox");
+			OverlayLab.docker("create --network net -e constraint:node==node3 busybox");
+			for (String text : List.of("10.51.0.99 -m comment --comment marker", "300.1.1.1")) {
+				String id = OverlayLab.docker("create -e constraint:node==node3 busybox");
+				String endpoint = "{\"IPAMConfig\":{\"IPv4Address\":\"" + text + "\"}}";
+				String connect = "{\"Container\":\"" + id + "\",\"EndpointConfig\":" + endpoint + "}";
+				assertThat(node1.send("POST", "/networks/net/connect", connect).status()).isEqualTo(400);
+				assertThat(node1.send("POST", "/containers/create", """
+						{"Image":"busybox","Env":["constraint:node==node3"],"HostConfig":{"NetworkMode":"net"},
+						"NetworkingConfig":{"EndpointsConfig":{"net":%s}}}""".formatted(endpoint)).status())
+					.isEqualTo(400);
+				assertThat(lab.engine("node3").post("/networks/net/connect", connect).status()).isEqualTo(200);
+			}
+			// the removal of an overlay makes the node read all containers again
+			OverlayLab.docker("network create --label " + OverlayLab.LABEL + " other");
+			OverlayLab.docker("rm " + OverlayLab.docker("create --network other -e constraint:node==node3 busybox"));
+			OverlayLab.docker("network rm other");
+			OverlayLab.docker("create --network net --ip 10.51.0.100 -e constraint:node==node3 busybox");
+			await(30).untilAsserted(() -> assertThat(OverlayLab.remains("node3")).contains("-s 10.51.0.100/32")
+				.doesNotContain("marker"));
+		}
+		finally {
+			OverlayLab.clear();
+		}
+	}
+
+	@Test
 	void containerMovesBetweenTheEngines() {
 		MoveLab.checkThereAndBack("node3");
 	}
