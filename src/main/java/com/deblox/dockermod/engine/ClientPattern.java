@@ -1,6 +1,5 @@
 package com.deblox.dockermod.engine;
 
-import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
 import com.google.re2j.Pattern;
@@ -8,20 +7,20 @@ import com.google.re2j.Pattern;
 /**
  * A regular expression from a client, in the syntax of
  * <a href="https://github.com/google/re2/wiki/Syntax">RE2</a>. A search takes time in
- * proportion to the text, so no expression can hold a processor for long. Thread-safe.
+ * proportion to the length of the text and to {@link #size()}. Thread-safe.
  */
 public final class ClientPattern {
 
-	/** The longest expression, with its repetitions written out. */
-	private static final int MAX_SIZE = 2000;
-
-	/** A repetition of a character or, after a parenthesis, of a group. */
-	private static final java.util.regex.Pattern COUNTS = java.util.regex.Pattern.compile("(\\)?)\\{(\\d*),?(\\d*)}");
+	/** The greatest {@link #weight()} of the expressions of one request: about 2 MB. */
+	public static final int MAX_WEIGHT = 30_000;
 
 	private final Pattern pattern;
 
-	private ClientPattern(Pattern pattern) {
+	private final long weight;
+
+	private ClientPattern(Pattern pattern, long weight) {
 		this.pattern = pattern;
+		this.weight = weight;
 	}
 
 	/**
@@ -31,35 +30,33 @@ public final class ClientPattern {
 	 * @throws PatternSyntaxException if the expression is wrong or too large
 	 */
 	public static ClientPattern compile(String expression) {
-		if (size(expression) > MAX_SIZE) {
-			throw new PatternSyntaxException("it is too large: use lower numbers of repetitions", expression, -1);
-		}
+		long weight = PatternCost.of(expression).weight();
 		try {
-			return new ClientPattern(Pattern.compile(expression));
+			return new ClientPattern(Pattern.compile(expression), weight);
 		}
 		catch (com.google.re2j.PatternSyntaxException ex) {
 			throw new PatternSyntaxException(ex.getDescription(), expression, ex.getIndex());
 		}
-	}
-
-	/** Assumes that each repeated group contains the ones before. */
-	private static double size(String expression) {
-		double characters = expression.length();
-		double groups = 1;
-		for (Matcher counts = COUNTS.matcher(expression); counts.find();) {
-			double most = Math.max(1, Math.max(number(counts.group(2)), number(counts.group(3))));
-			if (counts.group(1).isEmpty()) {
-				characters += most;
-			}
-			else {
-				groups *= most;
-			}
+		catch (StackOverflowError ex) {
+			// the compiler is recursive, and shares no state with other threads
+			throw new PatternSyntaxException(PatternCost.TOO_LARGE, expression, -1);
 		}
-		return characters * groups;
 	}
 
-	private static double number(String digits) {
-		return digits.isEmpty() ? 0 : Double.parseDouble(digits);
+	/**
+	 * Measures the work of a search.
+	 * @return the most steps for one character of the text
+	 */
+	public int size() {
+		return this.pattern.programSize();
+	}
+
+	/**
+	 * Measures the memory of this pattern, and the work of compiling it.
+	 * @return a number up to {@link #MAX_WEIGHT}
+	 */
+	public long weight() {
+		return this.weight;
 	}
 
 	/**
@@ -67,7 +64,7 @@ public final class ClientPattern {
 	 * @param text the text
 	 * @return whether a part of it matches
 	 */
-	public boolean isIn(String text) {
+	public boolean isIn(CharSequence text) {
 		return this.pattern.matcher(text).find();
 	}
 

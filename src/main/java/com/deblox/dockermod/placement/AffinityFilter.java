@@ -8,6 +8,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.ImageReference;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
@@ -27,6 +29,9 @@ final class AffinityFilter implements PlacementFilter {
 	private static final String CONTAINER = "container";
 
 	private static final String IMAGE = "image";
+
+	/** The work of all affinities for one node: about a second in the worst case. */
+	private static final long MAX_STEPS = 100_000_000;
 
 	private final List<Expression> affinities;
 
@@ -103,7 +108,7 @@ final class AffinityFilter implements PlacementFilter {
 		};
 	}
 
-	private static boolean isMet(Expression affinity, byte[] list) {
+	private boolean isMet(Expression affinity, byte[] list) {
 		List<String> values = new ArrayList<>();
 		try {
 			for (JsonNode item : JsonMapper.shared().readTree(list)) {
@@ -126,7 +131,20 @@ final class AffinityFilter implements PlacementFilter {
 		catch (JacksonException ex) {
 			return false;
 		}
+		checkWork(affinity, values);
 		return affinity.allows(values);
+	}
+
+	/** Clients choose the values, too: names and labels can be very long. */
+	private void checkWork(Expression affinity, List<String> values) {
+		long characters = values.stream().mapToLong(String::length).sum();
+		long patterns = this.affinities.stream().filter((one) -> !one.isExact()).count();
+		if (!affinity.isExact() && characters * affinity.pattern().size() * patterns > MAX_STEPS) {
+			throw new EngineException(ErrorCode.BAD_REQUEST, null,
+					"The affinity " + affinity.text() + " would take too long for the " + characters
+							+ " characters of names or labels on a node: "
+							+ "use an exact value, or fewer and simpler patterns");
+		}
 	}
 
 }

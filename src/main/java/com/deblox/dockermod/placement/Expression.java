@@ -62,7 +62,10 @@ record Expression(String text, String key, boolean isNegated, boolean isSoft, St
 							+ "\" cannot exclude nodes: write constraint:node!=NAME, or name the allowed nodes as in"
 							+ " whitelist:node==node1|node2");
 		}
-		String any = Arrays.stream(names.value().split("\\|")).map(Pattern::quote).collect(Collectors.joining("|"));
+		String any = Arrays.stream(names.value().split("\\|"))
+			.distinct()
+			.map(Pattern::quote)
+			.collect(Collectors.joining("|"));
 		return new Expression(text, "node", false, names.isSoft(), names.value(),
 				ClientPattern.compile("\\A(?:" + any + ")\\z"));
 	}

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.engine.ClientPattern;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import tools.jackson.core.JacksonException;
@@ -29,11 +30,26 @@ public record PlacementRules(List<Expression> constraints, List<Expression> affi
 	 */
 	private static final Pattern PASSING = Pattern.compile("container==[0-9a-f]{64}");
 
-	/** Reads the rules, those in labels first. Throws if the syntax of one is wrong. */
+	/** Reads the rules, those in labels first. Throws if they are wrong or too large. */
 	static PlacementRules of(JsonNode spec) {
-		List<Expression> constraints = new ArrayList<>(parse("constraint", Kind.CONSTRAINTS, spec));
-		expressions(spec, Kind.WHITELISTS).stream().map(Expression::ofWhitelist).forEach(constraints::add);
-		return new PlacementRules(constraints, parse("affinity", Kind.AFFINITIES, spec));
+		PlacementRules rules = new PlacementRules(new ArrayList<>(), new ArrayList<>());
+		long weight = 0;
+		for (Kind kind : Kind.values()) {
+			for (String text : expressions(spec, kind)) {
+				Expression rule = switch (kind) {
+					case CONSTRAINTS -> Expression.parse("constraint", text);
+					case AFFINITIES -> Expression.parse("affinity", text);
+					case WHITELISTS -> Expression.ofWhitelist(text);
+				};
+				weight += rule.pattern().weight();
+				if (weight > ClientPattern.MAX_WEIGHT) {
+					throw new EngineException(ErrorCode.BAD_REQUEST, null, "The constraints and affinities are too "
+							+ "large together: use fewer rules, or simpler regular expressions");
+				}
+				((kind == Kind.AFFINITIES) ? rules.affinities : rules.constraints).add(rule);
+			}
+		}
+		return rules;
 	}
 
 	/**
@@ -63,10 +79,6 @@ public record PlacementRules(List<Expression> constraints, List<Expression> affi
 				env.remove(i);
 			}
 		}
-	}
-
-	private static List<Expression> parse(String name, Kind kind, JsonNode spec) {
-		return expressions(spec, kind).stream().map((text) -> Expression.parse(name, text)).toList();
 	}
 
 	private static List<String> expressions(JsonNode spec, Kind kind) {

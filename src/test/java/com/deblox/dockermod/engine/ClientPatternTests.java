@@ -1,8 +1,10 @@
 package com.deblox.dockermod.engine;
 
+import java.util.concurrent.FutureTask;
 import java.util.regex.PatternSyntaxException;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +39,36 @@ class ClientPatternTests {
 	@ValueSource(strings = { "((a{100}){100}){100}", "(x{1000}){1000}", "(a" })
 	void compileWhenExpressionIsWrongOrTooLargeThrows(String expression) {
 		assertThatExceptionOfType(PatternSyntaxException.class).isThrownBy(() -> ClientPattern.compile(expression));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a{300}\\Q\\E{300}", "a{300}(?i){300}", "(a{300})\\Q\\E{300}", "^{1000}^{900}" })
+	void compileWhenRepetitionsAreHiddenOrTooDeepThrows(String expression) {
+		assertThatExceptionOfType(PatternSyntaxException.class).isThrownBy(() -> ClientPattern.compile(expression))
+			.withMessageContaining("too large");
+	}
+
+	@Test
+	void compileWhenSearchWouldKeepMegabytesOfCapturesThrows() {
+		assertThatExceptionOfType(PatternSyntaxException.class)
+			.isThrownBy(() -> ClientPattern.compile("(.)".repeat(300) + ".{1000}"));
+	}
+
+	@ParameterizedTest
+	@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+	@ValueSource(strings = { "(?i)\\x{1c80}", "(?i:[\\x{80}-\\x{ffff}])" })
+	void compileWhenCaseCannotBeIgnoredThrows(String expression) {
+		assertThatExceptionOfType(PatternSyntaxException.class).isThrownBy(() -> ClientPattern.compile(expression))
+			.withMessageContaining("U+1C80");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a.{0,500}b.{0,500}c.{0,500}", "(\\w+ ?){1,100}", "(?:a?){1000}", "(?i)[а-я\\pL]+",
+			"(?i)[\\t-\\x{10ffff}]", "(?i:A)|\\x{1c80}", "(?i)A(?-i:[\\x{80}-\\x{ffff}])?", "a|[^x]{1000}" })
+	void isInWhenExpressionIsNearALimitWorksWithTheStackOfANode(String expression) throws Exception {
+		FutureTask<Boolean> search = new FutureTask<>(() -> ClientPattern.compile(expression).isIn("abc"));
+		Thread.ofPlatform().stackSize(512 * 1024L).start(search);
+		assertThat(search.get()).isTrue();
 	}
 
 	@Test

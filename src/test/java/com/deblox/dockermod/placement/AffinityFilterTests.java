@@ -42,6 +42,23 @@ class AffinityFilterTests {
 	}
 
 	@Test
+	void candidatesWhenLargePatternMeetsLongLabelThrowsBadRequest() {
+		for (FakeDocker docker : this.cluster.dockers()) {
+			docker.engine()
+				.answers(
+						(request) -> request.path().toString().contains("filters")
+								? answer(docker, docker == this.cluster.dockerA,
+										"\"Labels\":{\"type\":\"" + "a".repeat(200_000) + "\"}")
+								: docker.execute(request));
+		}
+		assertThat(candidates("affinity:type==a*").all()).containsExactly(RoutingCluster.A);
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> candidates("affinity:type==/.{1000}b/"))
+			.withMessageContaining("would take too long")
+			.extracting(EngineException::errorCode)
+			.isEqualTo(ErrorCode.BAD_REQUEST);
+	}
+
+	@Test
 	void candidatesWhenNoNodeMeetsTheAffinitySaysWhy() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> candidates("affinity:container==nowhere"))
 			.withMessageContaining("a: the affinity container==nowhere is not met; b: ");

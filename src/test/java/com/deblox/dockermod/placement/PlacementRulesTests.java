@@ -1,6 +1,7 @@
 package com.deblox.dockermod.placement;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -17,6 +18,24 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for {@link PlacementRules}.
  */
 class PlacementRulesTests {
+
+	@Test
+	void ofWhenRulesAreTooLargeTogetherThrowsBadRequest() {
+		ObjectNode spec = spec("{}");
+		IntStream.range(0, 200).forEach((i) -> spec.withArrayProperty("Env").add("constraint:node!=host-" + i));
+		assertThat(PlacementRules.of(spec).constraints()).hasSize(200);
+		IntStream.range(0, 30).forEach((i) -> spec.withArrayProperty("Env").add("affinity:a==/.{1000}/"));
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> PlacementRules.of(spec))
+			.withMessageContaining("too large together")
+			.extracting(EngineException::errorCode)
+			.isEqualTo(ErrorCode.BAD_REQUEST);
+	}
+
+	@Test
+	void ofReadsAWhitelistWithManyEmptyNames() {
+		ObjectNode spec = spec("{\"Env\": [\"whitelist:node==" + "|".repeat(505) + "a\"]}");
+		assertThat(PlacementRules.of(spec).constraints().getFirst().allows(List.of("a"))).isTrue();
+	}
 
 	@Test
 	void ofReadsLabelsAndVariables() {
