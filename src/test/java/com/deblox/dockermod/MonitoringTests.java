@@ -19,14 +19,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.TestMembers;
+import com.deblox.dockermod.released.ReleasedNodeContract;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +41,7 @@ import static org.awaitility.Awaitility.await;
  * A whole node, without its daemon, as those see it who watch it: what it exports, what
  * is written about that, and who may read it.
  */
-class MonitoringTests {
+class MonitoringTests implements ReleasedNodeContract {
 
 	private static final String CALLER = "a-token-of-callers";
 
@@ -66,12 +69,16 @@ class MonitoringTests {
 	private static ConfigurableApplicationContext node;
 
 	@BeforeAll
-	static void start() {
+	static void start(@TempDir Path state, @TempDir Path guard) throws IOException {
+		// Without this file, a witness answers only after the time of a lease.
+		Files.createFile(state.resolve("leases"));
 		node = SpringApplication.run(DockerModApplication.class, "--server.port=0", TestMembers.ANY_PORT,
 				"--dockermod.node.name=watched",
 				"--dockermod.cluster-address=monitoring" + ProcessHandle.current().pid(), "--dockermod.socket=",
 				"--dockermod.docker.host=unix:///nonexistent/docker.sock", "--dockermod.security.token=" + CALLER,
-				"--dockermod.security.metrics-token=" + METRICS);
+				"--dockermod.security.metrics-token=" + METRICS,
+				"--dockermod.members.remembered=" + state.resolve("members"),
+				"--dockermod.restart.guard-folder=" + guard);
 		send("POST", "/", CALLER, "{\"action\":\"list-nodes\"}");
 		// there is no metric of garbage collections before the first one
 		await().until(() -> {
@@ -84,6 +91,16 @@ class MonitoringTests {
 	@AfterAll
 	static void stop() {
 		node.close();
+	}
+
+	@Override
+	public ApplicationContext node() {
+		return node;
+	}
+
+	@Override
+	public String metrics() {
+		return scrape();
 	}
 
 	@Test

@@ -1,0 +1,69 @@
+package com.deblox.dockermod.audit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.observability.AuditRecord;
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+
+/** A search finds the records that a release has stored, and the other way round. */
+class ReleasedAuditTests {
+
+	@Test
+	void searchByUserAndProjectFindsTheRecord(@TempDir Path root) throws IOException {
+		for (Sample sample : Released.samples("audit")) {
+			Path folder = Files.createTempDirectory(root, "audit");
+			for (Map.Entry<String, JsonNode> file : sample.json().required("written").properties()) {
+				Files.writeString(folder.resolve(file.getKey()), file.getValue().asString());
+			}
+			AuditQuery query = AuditQuery.of(DockerPath.parse(sample.text("query")));
+			sample.assertKept("answer",
+					new FileSearch(new NodeName("node1"), query, 100_000)
+						.run(folder, Deadline.in(Duration.ofMinutes(9)))
+						.toString());
+		}
+	}
+
+	@Test
+	void recordKeepsItsFileAndFields(@TempDir Path root) throws IOException {
+		for (Sample sample : Released.samples("audit")) {
+			Path folder = Files.createTempDirectory(root, "audit");
+			AuditRecord record = JsonMapper.shared()
+				.readerFor(AuditRecord.class)
+				.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+				.readValue(sample.text("values"));
+			new AuditFolder(folder, 1_000_000, Released.CLOCK).append(Series.of(record),
+					RecordJson.of(record, record.subjects())
+						.map((json) -> new AuditFolder.Line(Released.CLOCK.millis(), json.toString()))
+						.toList());
+			ObjectNode today = JsonMapper.shared().createObjectNode();
+			for (String name : sample.json().required("written").propertyNames()) {
+				today.put(name, Files.readString(folder.resolve(name)));
+			}
+			sample.assertWritten(today.toString());
+		}
+	}
+
+	@Test
+	void noteOnLostRecordsKeepsItsFields() throws IOException {
+		Released.assertFormat("audit-loss",
+				(text) -> Objects.requireNonNull(Loss.read(JsonMapper.shared().readTree(text))),
+				(loss) -> loss.toJson().toString());
+	}
+
+}

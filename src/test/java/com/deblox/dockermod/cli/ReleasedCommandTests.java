@@ -1,0 +1,71 @@
+package com.deblox.dockermod.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import com.deblox.dockermod.released.Inventory;
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The command keeps the released flags, and reads the files of released commands. */
+class ReleasedCommandTests {
+
+	@Test
+	void commandsAndFlagsExist(@TempDir Path home) throws IOException {
+		Released.assertListed("commands",
+				Inventory.commands("dockermod", new DockerModCommand(environment(home)).commandLine()));
+	}
+
+	@Test
+	void invitationKeepsItsFormat() throws IOException {
+		Released.assertFormat("invitation", Invitation::parse, Invitation::text);
+	}
+
+	@Test
+	void loginFileKeepsItsPlaceAndFormat(@TempDir Path home) throws IOException {
+		LoginFile file = new LoginFile(environment(home));
+		Released.assertFile("login", Files.createDirectory(home.resolve(".dockermod")).resolve("login.json"),
+				() -> Objects.requireNonNull(file.read()), file::write);
+	}
+
+	@Test
+	void clusterFileKeepsItsSettings(@TempDir Path folder) throws IOException {
+		for (Sample sample : Released.samples("cluster-yaml")) {
+			ClusterSettings settings = sample
+				.read((text) -> ClusterSettings.read(Files.writeString(folder.resolve("cluster.yaml"), text)));
+			assertThat(settings.yaml(Path.of("/secret"), Path.of("/token"), Path.of("/members")).lines())
+				.as(sample.origin())
+				.containsSubsequence(sample.written().lines().filter((line) -> !line.startsWith("#")).toList());
+		}
+	}
+
+	@Test
+	void backupCountsAsWhole() throws IOException {
+		for (Path file : Released.files("backup.tar.gz")) {
+			try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+				byte[] tar = in.readAllBytes();
+				ArchiveEnd end = new ArchiveEnd();
+				end.inspect(tar, tar.length);
+				assertThat(end.isReached()).as("%s", file).isTrue();
+			}
+		}
+	}
+
+	private static CliEnvironment environment(Path home) {
+		return new CliEnvironment(Map.of("HOME", home.toString()), InputStream.nullInputStream(),
+				OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), false, home.resolve("docker.sock"),
+				Released.CLOCK);
+	}
+
+}

@@ -1,0 +1,29 @@
+package com.deblox.dockermod.discovery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+
+/** A node finds the members that a release has remembered. */
+class ReleasedMembersTests {
+
+	@Test
+	void fileKeepsItsLines(@TempDir Path folder) throws IOException {
+		for (Sample sample : Released.samples("members")) {
+			Path file = Files.writeString(folder.resolve("members"), sample.written());
+			MemberMemory memory = new MemberMemory(file, Released.CLOCK);
+			sample.read((text) -> memory.addresses());
+			Files.delete(file);
+			memory.note(Set.of());
+			sample.assertWritten(Files.readString(file));
+		}
+	}
+
+}

@@ -1,0 +1,35 @@
+package com.deblox.dockermod.overlay;
+
+import java.io.IOException;
+import java.util.Objects;
+
+import org.junit.jupiter.api.Test;
+
+import com.deblox.dockermod.networks.Overlay;
+import com.deblox.dockermod.networks.OverlayHost;
+import com.deblox.dockermod.released.Released;
+
+/** The released labels, messages and stored neighbours of overlays. */
+class ReleasedOverlayTests {
+
+	@Test
+	void networkKeepsItsLabelsAndAddresses() throws IOException {
+		Released.assertLabels("overlay-network", (network) -> Objects.requireNonNull(Overlay.of(network)),
+				(overlay, spec) -> {
+					overlay.writeLabels(spec);
+					overlay.writeSettings(spec);
+				});
+	}
+
+	@Test
+	void messagesKeepTheirFields() throws IOException {
+		Released.assertRecord("overlay-report", Report.class);
+		Released.assertRecord("overlay-host", OverlayHost.class);
+	}
+
+	@Test
+	void storedNeighbourKeepsItsFields() throws IOException {
+		Released.assertRecord("neighbours", Neighbours.Stored.class);
+	}
+
+}

@@ -1,0 +1,53 @@
+package com.deblox.dockermod.released;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.engine.Operations;
+import com.deblox.dockermod.events.EventKind;
+
+/** Each name that a release offered to users or to other nodes still exists. */
+class ReleasedNamesTests {
+
+	@Test
+	void settingsExist() throws IOException {
+		Released.assertListed("settings", Inventory.settings());
+	}
+
+	@Test
+	void parametersAndFieldsOfTheApiExist() throws IOException {
+		Released.assertListed("api", Inventory.api());
+	}
+
+	@Test
+	void operationsOfDockerAndBetweenNodesExist() throws IOException {
+		Released.assertListed("operations",
+				Operations.all()
+					.stream()
+					.filter((operation) -> !operation.rule().equals("refused"))
+					.map(Operation::name));
+	}
+
+	@Test
+	void eventsExist() throws IOException {
+		Released.assertListed("events", Stream.of(EventKind.values()).map(EventKind::label));
+	}
+
+	@Test
+	void errorCodesBetweenNodesExist() throws IOException {
+		Released.assertListed("error-codes", Stream.of(ErrorCode.values()).map(ErrorCode::name));
+	}
+
+	@Test
+	void labelsHeadersAndPrefixesAreInTheCode() throws Exception {
+		Path classes = Path.of(DockerModApplication.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+		Released.assertListed("constants", Inventory.constants(classes));
+	}
+
+}

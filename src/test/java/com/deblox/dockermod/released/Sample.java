@@ -1,0 +1,89 @@
+package com.deblox.dockermod.released;
+
+import java.util.Base64;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.springframework.util.function.ThrowingFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Something that a release wrote, with the values that it stands for.
+ *
+ * @param origin the file and line of the sample
+ * @param json the content of that line
+ */
+public record Sample(String origin, JsonNode json) {
+
+	/**
+	 * The fields that are gone without harm. 8654da69 writes {@code bridge} and never
+	 * reads it. It needs {@code checksRights} on the wire, where it is always true.
+	 */
+	private static final Set<String> RETIRED = Set.of("fields/dockermod.checkup/bridge", "values/checksRights");
+
+	public String written() {
+		return text("written");
+	}
+
+	public String text(String field) {
+		JsonNode value = this.json.required(field);
+		return value.isString() ? value.stringValue() : value.toString();
+	}
+
+	public byte[] bytes(String field) {
+		return Base64.getDecoder().decode(text(field));
+	}
+
+	/** Reads the sample, and asserts that the result has the released values. */
+	public <T> T read(ThrowingFunction<String, T> reader) {
+		T value = reader.apply(written(),
+				(message, ex) -> new IllegalStateException(this.origin + " is no longer readable: " + message, ex));
+		assertKept("values", FieldValues.of(value).toString());
+		return value;
+	}
+
+	public void assertWritten(String today) {
+		assertKept("written", today);
+	}
+
+	/**
+	 * Asserts that today's text equals a field of the sample. JSON objects may have more
+	 * fields, because released readers ignore them.
+	 */
+	public void assertKept(String field, String today) {
+		JsonNode released = this.json.required(field);
+		assertKept(field, released,
+				released.isString() ? StringNode.valueOf(today) : JsonMapper.shared().readTree(today));
+	}
+
+	private void assertKept(String path, JsonNode released, JsonNode today) {
+		if (released.isObject() && today.isObject()) {
+			released.forEachEntry((name, value) -> assertKept(path + "/" + name, value, today.path(name)));
+		}
+		else if (released.isArray() && today.isArray() && released.size() == today.size()) {
+			for (int i = 0; i < released.size(); i++) {
+				assertKept(path + "/" + i, released.path(i), today.path(i));
+			}
+		}
+		else if (holdsObject(released) && holdsObject(today)) {
+			assertKept(path, objects(released), objects(today));
+		}
+		else if (!RETIRED.contains(path)) {
+			assertThat(today.toString()).as("%s, %s", this.origin, path).isEqualTo(released.toString());
+		}
+	}
+
+	private static boolean holdsObject(JsonNode text) {
+		return text.stringValue("").startsWith("{\"");
+	}
+
+	/** Parses a label or a file, which has one JSON object a line. */
+	private static JsonNode objects(JsonNode text) {
+		return JsonMapper.shared().readTree(text.stringValue().lines().collect(Collectors.joining(",", "[", "]")));
+	}
+
+}

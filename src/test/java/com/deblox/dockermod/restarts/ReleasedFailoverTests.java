@@ -1,0 +1,47 @@
+package com.deblox.dockermod.restarts;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.zip.InflaterInputStream;
+
+import org.junit.jupiter.api.Test;
+
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+
+/** The released records, labels and messages of failover. */
+class ReleasedFailoverTests {
+
+	@Test
+	void recordsKeepTheirFields() throws IOException {
+		Released.assertRecord("failover-copy", Copy.class);
+		Released.assertRecord("failover-order", Dispatch.Order.class);
+	}
+
+	@Test
+	void labelsKeepTheirFormat() throws IOException {
+		Released.assertLabels("failover-labels", (spec) -> Objects.requireNonNull(Mark.of(spec.path("Labels"))),
+				Mark::write);
+	}
+
+	@Test
+	void packedPartsKeepTheirFormat() throws IOException {
+		assertPacked("failover-spec", Blueprint.class);
+		assertPacked("failover-files", InitialFiles.class);
+	}
+
+	private static <T> void assertPacked(String format, Class<T> type) throws IOException {
+		for (Sample sample : Released.samples(format)) {
+			T value = sample.read((text) -> Packing.unpack(text, type));
+			try (InputStream today = new InflaterInputStream(
+					new ByteArrayInputStream(Base64.getDecoder().decode(Packing.pack(value))))) {
+				sample.assertKept("unpacked", new String(today.readAllBytes(), StandardCharsets.UTF_8));
+			}
+		}
+	}
+
+}

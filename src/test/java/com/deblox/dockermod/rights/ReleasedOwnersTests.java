@@ -1,0 +1,21 @@
+package com.deblox.dockermod.rights;
+
+import java.io.IOException;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+import com.deblox.dockermod.engine.FakeEngine;
+import com.deblox.dockermod.released.Released;
+
+/** The containers that a release has created keep their owners. */
+class ReleasedOwnersTests {
+
+	@Test
+	void ownerKeepsItsFieldAndLabel() throws IOException {
+		VerifiedOwners owners = new VerifiedOwners(new FakeEngine("node1"));
+		Released.assertLabels("owner", (container) -> List.of(owners.remember(container)),
+				(owner, spec) -> VerifiedOwners.write(owner.getFirst(), spec));
+	}
+
+}

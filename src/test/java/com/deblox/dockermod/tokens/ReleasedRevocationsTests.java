@@ -1,0 +1,22 @@
+package com.deblox.dockermod.tokens;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.released.Released;
+
+/** A revoked token stays revoked after an upgrade, and after a rollback. */
+class ReleasedRevocationsTests {
+
+	@Test
+	void fileKeepsItsLines(@TempDir Path folder) throws IOException {
+		Path path = folder.resolve("revoked-tokens");
+		RevocationFile file = new RevocationFile(new CacheFile(path));
+		Released.assertFile("revoked-tokens", path, file::read, file::write);
+	}
+
+}
