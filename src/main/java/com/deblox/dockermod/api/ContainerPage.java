@@ -10,15 +10,17 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
-import com.deblox.dockermod.cluster.Node;
-import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.index.ContainerEntry;
-import com.deblox.dockermod.restarts.RestartStatus;
-import com.deblox.dockermod.restarts.Restarts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.index.Trait;
+import com.deblox.dockermod.restarts.RestartStatus;
+import com.deblox.dockermod.restarts.Restarts;
 
 /**
  * One page of the containers that match a query.
@@ -123,6 +125,7 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 		putIfKnown(out, "owner", container.owner());
 		ObjectNode labels = out.putObject("labels");
 		container.labels().forEach(labels::put);
+		labels.remove(Trait.KEY);
 		out.put("created", container.created());
 		if (restart != null) {
 			out.set("reschedule", RestartsController.summarize(restart));

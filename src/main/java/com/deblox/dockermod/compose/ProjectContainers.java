@@ -9,6 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import tools.jackson.databind.JsonNode;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFilters;
@@ -26,7 +28,6 @@ import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.recreation.OwnContainer;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.PlaceClaims;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the containers of a compose project that a caller may change.
@@ -120,13 +121,20 @@ final class ProjectContainers {
 			.toList();
 		EngineRequest list = DockerFilters.of(get(DockerPath.of("containers", "json").with("all", true), context))
 			.add("label", Labels.PROJECT + "=" + project.name())
-			.add("label", "com.docker.compose.oneoff=False")
+			.add("label", Labels.ONE_OFF + "=False")
 			.write();
 		return this.cluster.executeOn(nodes, list)
 			.stream()
+			.filter((response) -> !isUnavailable(response))
 			.flatMap(ProjectContainers::rows)
 			.collect(Collectors.groupingBy((row) -> row.path("Labels").path(Labels.SERVICE).asString(""), TreeMap::new,
 					Collectors.toList()));
+	}
+
+	/** Compose does not see the containers of such a host either. */
+	private boolean isUnavailable(NodeResponse response) {
+		return !this.cluster.self().equals(response.node()) && response instanceof NodeResponse.Failed failed
+				&& failed.failure().errorCode().isHostUnavailable();
 	}
 
 	private static Stream<JsonNode> rows(NodeResponse response) {

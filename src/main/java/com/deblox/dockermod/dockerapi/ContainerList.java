@@ -10,6 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
@@ -19,9 +24,6 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.routing.JsonSlice;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 
 /**
  * {@code GET /containers/json}: merges the containers of all nodes, the newest first. If
@@ -53,7 +55,7 @@ final class ContainerList implements Engine {
 		AgeFilter ages = AgeFilter.of(request, this.requests);
 		Locations.ProjectCopy copy = this.projects.of(request);
 		return new ResponseMerger(this.requests.cluster()).merge(ages.strip(request, limit), ContainerList::read,
-				(parts) -> merge(parts, ages, limit, copy));
+				(parts) -> merge(parts, ages, limit, copy, this.projects.superseded(request)));
 	}
 
 	private static int limit(@Nullable String text) {
@@ -77,11 +79,12 @@ final class ContainerList implements Engine {
 	}
 
 	private byte[] merge(List<ResponseMerger.Part<List<Row>>> parts, AgeFilter ages, int limit,
-			Locations.@Nullable ProjectCopy copy) {
+			Locations.@Nullable ProjectCopy copy, Predicate<String> isHidden) {
 		List<Row> rows = new ArrayList<>();
 		parts.forEach((part) -> part.content()
 			.stream()
 			.filter((row) -> ages.accepts(row.id, row.created) && (copy == null || row.isIn(copy)))
+			.filter((row) -> !isHidden.test(row.id))
 			.forEach(rows::add));
 		rows.sort(Comparator.comparingLong((Row row) -> row.created).reversed());
 		if (limit < rows.size()) {

@@ -2,6 +2,10 @@ package com.deblox.dockermod.dockerapi;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
 import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
@@ -11,6 +15,7 @@ import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.provisioning.ContainerCreator;
 import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.restarts.ComposeDeploys;
 import com.deblox.dockermod.rights.ImageNames;
 import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
@@ -18,9 +23,6 @@ import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.OpenStreams;
 import com.deblox.dockermod.web.ShutdownFilter;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 /**
  * The beans of this package.
@@ -71,11 +73,11 @@ class DockerApiConfiguration {
 
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
-			RoleRights rights, OpenStreams streams, Observations observations) {
+			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);
-		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
-				new DockerApiFilter(paths, routes, versions, new RequestReader(), rights, streams, observations));
+		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(new DockerApiFilter(paths,
+				routes.behind(deploys), versions, new RequestReader(), rights, streams, observations));
 		registration.setOrder(AFTER_SECURITY);
 		return registration;
 	}

@@ -1,13 +1,16 @@
 package com.deblox.dockermod.dockerapi;
 
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.Locations;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Restricts lists and prunes to what the filter {@code label} of a client means. If hosts
@@ -40,6 +43,17 @@ record ProjectFilter(Locations locations, NodeName self) {
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Returns the test for the ids that the list of a project leaves out. Compose would
+	 * count the old container of a returning host, and could remove its successor.
+	 */
+	Predicate<String> superseded(EngineRequest request) {
+		boolean isOfProject = DaemonJson.names(DaemonJson.readParameter(request, "filters").path("label"))
+			.stream()
+			.anyMatch((label) -> label.startsWith(LABEL));
+		return (id) -> isOfProject && this.locations.isSuperseded(id);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.Operation;
@@ -77,6 +78,20 @@ final class RouteTable {
 		for (String operation : List.of("POST /build", "POST /session", "POST /grpc")) {
 			this.handlers.computeIfPresent(operation,
 					(name, daemon) -> (request) -> (request.caller().isAdmin() ? daemon : builders).execute(request));
+		}
+		return this;
+	}
+
+	/**
+	 * Puts a filter before the handlers that it concerns.
+	 * @param filter the filter
+	 * @return this table
+	 */
+	RouteTable behind(EngineFilter filter) {
+		for (Operation operation : Operations.all()) {
+			if (filter.concerns(operation)) {
+				this.handlers.put(operation.name(), filter.before(handler(operation)));
+			}
 		}
 		return this;
 	}

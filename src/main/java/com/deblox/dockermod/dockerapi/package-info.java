@@ -1,8 +1,8 @@
 /**
  * The Docker Engine API for the whole cluster: routes, merged answers, streams.
  */
-@ApplicationModule(allowedDependencies = { "builds", "provisioning", "placement", "routing", "index", "rights",
-		"images", "networks", "cluster", "web", "observability", "security", "docker", "engine" })
+@ApplicationModule(allowedDependencies = { "builds", "restarts", "provisioning", "placement", "routing", "index",
+		"rights", "images", "networks", "cluster", "web", "observability", "security", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.dockerapi;
 

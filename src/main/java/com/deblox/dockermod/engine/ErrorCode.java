@@ -101,6 +101,14 @@ public enum ErrorCode {
 	}
 
 	/**
+	 * Whether the node is lost, or its daemon is down.
+	 * @return {@code false} also if they are only slow
+	 */
+	public boolean isHostUnavailable() {
+		return this == NODE_LOST || this == NODE_LEFT || this == ENGINE_DOWN;
+	}
+
+	/**
 	 * The time after which the caller should try again.
 	 * @return the time, or {@code null} if another attempt would fail, too
 	 */

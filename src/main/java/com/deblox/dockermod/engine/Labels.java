@@ -15,6 +15,9 @@ public final class Labels {
 	/** The name of the service in the compose project. */
 	public static final String SERVICE = "com.docker.compose.service";
 
+	/** {@code True} for a container of {@code compose run}, else {@code False}. */
+	public static final String ONE_OFF = "com.docker.compose.oneoff";
+
 	/**
 	 * The node on which the compose project of a container or a network was begun.
 	 * Objects that were created past the cluster do not have it.

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A container in the index that all nodes share. It has neither the environment nor the
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param exitCode the exit code of a container that has ended, or {@code null}
  * @param since when it got its state, in seconds since 1970; 0 if this is not known
  * @param labels those of its labels that are in {@link #LABELS}. The owner among them is
- * verified
+ * verified. A container of compose also has its {@link Trait}s here
  * @param created when it was created, in seconds since 1970
  * @param networks the names of its networks, without those that every daemon has
  * @param files the folders and files of the host that it mounts, and its named volumes,

@@ -10,10 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The index of containers and their nodes, as this node knows it. It may be stale: the
@@ -71,8 +72,8 @@ public final class ContainerIndex {
 	}
 
 	/**
-	 * Sets the test for containers that have restarted on another host. Their names mean
-	 * the newer copies.
+	 * Sets the test for containers that have restarted on another host, or that compose
+	 * has replaced there. Their names mean the newer copies.
 	 * @param isSuperseded gets a whole or a short id, and must not block
 	 */
 	public void setSuperseded(Predicate<String> isSuperseded) {
@@ -80,7 +81,7 @@ public final class ContainerIndex {
 	}
 
 	/**
-	 * Whether a container has restarted on another host.
+	 * Whether a container has restarted, or was replaced, on another host.
 	 * @param id its whole or short id
 	 * @return whether it has
 	 */

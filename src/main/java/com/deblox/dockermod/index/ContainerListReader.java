@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import com.deblox.dockermod.engine.Caller;
-import com.deblox.dockermod.engine.DockerFormat;
-import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.rights.ContainerOwners;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.json.JsonMapper;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.rights.ContainerOwners;
 
 /**
  * Reads the answer to {@code GET /containers/json} one container at a time, so that long
@@ -106,6 +107,9 @@ final class ContainerListReader {
 	private Map<String, String> labels(ListedContainer container) {
 		// the label can come from the image
 		container.labels.computeIfPresent(Caller.OWNER, (label, claimed) -> this.owners.ownerOf(container.id));
+		if (container.isOfCompose) {
+			container.labels.put(Trait.KEY, Trait.write(container.traits));
+		}
 		container.labels.replaceAll((label, value) -> ContainerEntry.indexed(value).intern());
 		return Map.copyOf(container.labels);
 	}

@@ -1,13 +1,19 @@
 package com.deblox.dockermod.index;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+
+import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.Labels;
 
 /**
  * The fields of one container in a daemon's list that the index needs. An idle node reads
@@ -15,6 +21,9 @@ import tools.jackson.core.JsonToken;
  * field that is missing, or of another type, is empty.
  */
 final class ListedContainer {
+
+	/** An operator of a placement rule, without the sign of a preference. */
+	private static final Pattern HARD_RULE = Pattern.compile("[=!]=(?!~)");
 
 	String id = "";
 
@@ -36,6 +45,11 @@ final class ListedContainer {
 	/** The sources of its binds, and the names of its volumes. */
 	final List<String> mounts = new ArrayList<>();
 
+	final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+
+	/** Whether compose has created it. */
+	boolean isOfCompose;
+
 	private final JsonParser parser;
 
 	/** Reads the value at which the parser stands. */
@@ -54,6 +68,8 @@ final class ListedContainer {
 			case "Names" -> forEachElement(() -> this.names.add(text()));
 			case "Labels" -> forEachField(this::readLabel);
 			case "NetworkSettings" -> forEachField(this::readNetworks);
+			case "Ports" ->
+				forEachElement(() -> forEachField((name) -> note(Trait.PUBLISHED_PORT, name.equals("PublicPort"))));
 			case "Mounts" -> forEachElement(this::readMount);
 			default -> {
 				// the index does not need it
@@ -65,17 +81,45 @@ final class ListedContainer {
 		if (ContainerEntry.LABELS.contains(name)) {
 			this.labels.put(name, text());
 		}
+		switch (name) {
+			case Labels.ONE_OFF -> {
+				this.isOfCompose = true;
+				note(Trait.ONE_OFF, text().equals("True"));
+			}
+			case "com.docker.swarm.constraints", "com.docker.swarm.whitelists" ->
+				note(Trait.CONSTRAINT, HARD_RULE.matcher(text()).find());
+			case "com.docker.swarm.affinities" -> note(Trait.AFFINITY, HARD_RULE.matcher(text()).find());
+			default -> {
+				// no trait depends on it
+			}
+		}
+	}
+
+	private void note(Trait trait, boolean isPresent) {
+		if (isPresent) {
+			this.traits.add(trait);
+		}
 	}
 
 	private void readNetworks(String field) {
 		if (field.equals("Networks")) {
-			forEachField(this.networks::add);
+			forEachField((network) -> {
+				this.networks.add(network);
+				forEachField(this::readEndpoint);
+			});
+		}
+	}
+
+	private void readEndpoint(String field) {
+		if (field.equals("IPAMConfig")) {
+			forEachField((name) -> note(Trait.FIXED_ADDRESS, name.endsWith("Address") && !text().isEmpty()));
 		}
 	}
 
 	private void readMount() {
 		Map<String, String> mount = new HashMap<>();
 		forEachField((field) -> mount.put(field, text()));
+		note(Trait.ANONYMOUS_VOLUME, DockerFormat.isId(mount.getOrDefault("Name", "")));
 		switch (mount.getOrDefault("Type", "")) {
 			case "bind" -> this.mounts.add(mount.getOrDefault("Source", ""));
 			case "volume" -> this.mounts.add(mount.getOrDefault("Name", ""));

@@ -12,17 +12,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+
+import com.hazelcast.cluster.Member;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
-import com.hazelcast.cluster.Member;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The usage of each owner on all hosts. Any thread may read it from memory.
@@ -46,11 +48,16 @@ public final class ClusterUsage {
 
 	private final Clock clock;
 
-	ClusterUsage(Limits limits, NavigableMap<String, Use> uses, Supplier<List<Node>> nodes, Clock clock) {
+	/** Whether another container has taken the place of the one with an id. */
+	private final Predicate<String> isSuperseded;
+
+	ClusterUsage(Limits limits, NavigableMap<String, Use> uses, Supplier<List<Node>> nodes, Clock clock,
+			Predicate<String> isSuperseded) {
 		this.limits = limits;
 		this.uses = uses;
 		this.nodes = nodes;
 		this.clock = clock;
+		this.isSuperseded = isSuperseded;
 	}
 
 	Map<Limit, Long> limitsOf(String owner) {
@@ -77,7 +84,8 @@ public final class ClusterUsage {
 			.collect(Collectors.toSet());
 		List<Use> found = new ArrayList<>();
 		this.uses.subMap(Use.prefix(owner), Use.prefix(owner) + Character.MAX_VALUE).forEach((key, use) -> {
-			if (present.contains(use.node()) && counts.test(key, use)) {
+			if (present.contains(use.node()) && counts.test(key, use) && !(use.kind() == Limit.CONTAINERS
+					&& !Use.isClaim(key, use) && this.isSuperseded.test(use.id()))) {
 				found.add(use);
 			}
 		});

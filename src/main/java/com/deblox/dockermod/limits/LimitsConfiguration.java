@@ -3,18 +3,20 @@ package com.deblox.dockermod.limits;
 import java.time.Clock;
 import java.util.Map;
 
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 /**
  * The beans of this package.
@@ -42,8 +44,8 @@ class LimitsConfiguration {
 	}
 
 	@Bean
-	ClusterUsage clusterUsage(Limits limits, ShardedMap<Use> uses, Nodes nodes, Clock clock) {
-		return new ClusterUsage(limits, uses.all(), nodes::all, clock);
+	ClusterUsage clusterUsage(Limits limits, ShardedMap<Use> uses, Nodes nodes, Clock clock, ContainerIndex index) {
+		return new ClusterUsage(limits, uses.all(), nodes::all, clock, index::isSuperseded);
 	}
 
 	@Bean

@@ -2,7 +2,8 @@
  * The limits of users and groups: what each owner uses on all hosts, and the refusal of
  * more.
  */
-@ApplicationModule(allowedDependencies = { "rights", "replication", "cluster", "docker", "settings", "engine" })
+@ApplicationModule(
+		allowedDependencies = { "index", "rights", "replication", "cluster", "docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.limits;
 

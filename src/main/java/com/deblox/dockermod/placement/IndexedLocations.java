@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
@@ -17,8 +20,6 @@ import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.routing.PlaceClaims;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Finds volumes and compose projects in the index that all nodes share.
@@ -79,6 +80,11 @@ final class IndexedLocations implements Locations {
 	public @Nullable ContainerEntry container(String reference, Caller caller) {
 		List<ContainerEntry> found = this.containers.find(reference, 2, caller);
 		return (found.size() == 1) ? found.getFirst() : null;
+	}
+
+	@Override
+	public boolean isSuperseded(String id) {
+		return this.containers.isSuperseded(id);
 	}
 
 	@Override

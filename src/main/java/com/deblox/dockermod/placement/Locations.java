@@ -2,14 +2,15 @@ package com.deblox.dockermod.placement;
 
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Knows the nodes of volumes and compose projects, for the requests of Docker's own API.
@@ -89,6 +90,14 @@ public interface Locations {
 	 * @param container the container
 	 */
 	void removedContainer(ContainerEntry container);
+
+	/**
+	 * Whether a container on another host has taken the place of a container, whose own
+	 * host is about to remove it.
+	 * @param id the id of the container
+	 * @return whether one has
+	 */
+	boolean isSuperseded(String id);
 
 	/**
 	 * Finds the node of a volume.

@@ -2,7 +2,10 @@ package com.deblox.dockermod.placement;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -10,7 +13,6 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The ties of a container to the hosts of its compose project. If all its networks span
@@ -48,6 +50,11 @@ record ProjectTies(@Nullable NodeName home, @Nullable ContainerEntry replaced, @
 		if (replaced == null || replaced.files() == null || !replaced.files().stream().allMatch(properties::isShared)) {
 			return toHome(home, replaced);
 		}
+		if (canDoWithout(home, order, chosen, volumes, properties)) {
+			// as after a failover: the port stays with the container until the home is
+			// back
+			return toHome(home, replaced);
+		}
 		// a service that gets its first folder or port comes home
 		if (needsHome && !replaced.node().equals(home) && order.volumes().stream().anyMatch(DockerFormat::isId)
 				&& chosen.stream().anyMatch((node) -> node.name().equals(home))) {
@@ -57,6 +64,13 @@ record ProjectTies(@Nullable NodeName home, @Nullable ContainerEntry replaced, @
 							+ replaced.node() + " to its environment, or give up their data with --renew-anon-volumes");
 		}
 		return toHome(home, null);
+	}
+
+	/** Whether the home is unavailable, and the order needs none of its files. */
+	private static boolean canDoWithout(NodeName home, ContainerOrder order, List<Node> chosen, VolumeFilter volumes,
+			PlacementProperties properties) {
+		return order.hostPaths().stream().allMatch(properties::isShared) && volumes.allowsAll()
+				&& chosen.stream().anyMatch((node) -> node.name().equals(home) && node.state() != NodeState.UP);
 	}
 
 	/** A changed service keeps its hosts, which have its image, if they can take it. */

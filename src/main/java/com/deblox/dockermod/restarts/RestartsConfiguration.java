@@ -3,28 +3,6 @@ package com.deblox.dockermod.restarts;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
-import com.deblox.dockermod.cluster.Nodes;
-import com.deblox.dockermod.docker.DaemonSubscription;
-import com.deblox.dockermod.engine.Engine;
-import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.engine.RequestContext;
-import com.deblox.dockermod.engine.RequestId;
-import com.deblox.dockermod.index.ContainerIndex;
-import com.deblox.dockermod.leases.Claims;
-import com.deblox.dockermod.leases.Lease;
-import com.deblox.dockermod.leases.LeaseProperties;
-import com.deblox.dockermod.peer.Engines;
-import com.deblox.dockermod.peer.PeerStreams;
-import com.deblox.dockermod.placement.Placement;
-import com.deblox.dockermod.placement.PlacementProperties;
-import com.deblox.dockermod.provisioning.ImageSupply;
-import com.deblox.dockermod.provisioning.NetworkSupply;
-import com.deblox.dockermod.recreation.Containers;
-import com.deblox.dockermod.replication.DurableMaps;
-import com.deblox.dockermod.rights.ContainerOwners;
-import com.deblox.dockermod.routing.FanOut;
-import com.deblox.dockermod.routing.PlaceClaims;
-import com.deblox.dockermod.security.RoleRights;
 import com.hazelcast.core.HazelcastInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -33,6 +11,32 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.util.function.SingletonSupplier;
 
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.docker.DaemonSubscription;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.RequestId;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.leases.Claims;
+import com.deblox.dockermod.leases.Lease;
+import com.deblox.dockermod.leases.LeaseProperties;
+import com.deblox.dockermod.peer.Engines;
+import com.deblox.dockermod.peer.PeerStreams;
+import com.deblox.dockermod.placement.Locations;
+import com.deblox.dockermod.placement.Placement;
+import com.deblox.dockermod.placement.PlacementProperties;
+import com.deblox.dockermod.provisioning.ImageSupply;
+import com.deblox.dockermod.provisioning.NetworkSupply;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.replication.DurableMaps;
+import com.deblox.dockermod.rights.ContainerOwners;
+import com.deblox.dockermod.routing.Cluster;
+import com.deblox.dockermod.routing.FanOut;
+import com.deblox.dockermod.routing.PlaceClaims;
+import com.deblox.dockermod.security.RoleRights;
+
 /**
  * The beans of this package.
  */
@@ -40,10 +44,26 @@ import org.springframework.util.function.SingletonSupplier;
 class RestartsConfiguration {
 
 	@Bean
-	Copies copies(DurableMaps maps, NodeName self, Clock clock, ContainerIndex index) {
-		Copies copies = new Copies(maps.open("restarts", Copy.class), self, clock);
-		index.setSuperseded(copies::isSuperseded);
-		return copies;
+	Copies copies(DurableMaps maps, NodeName self, Clock clock) {
+		return new Copies(maps.open("restarts", Copy.class), self, clock);
+	}
+
+	@Bean
+	Leftovers leftovers(DurableMaps maps, Copies copies, ContainerIndex index, ResourceIndex resources) {
+		Leftovers leftovers = new Leftovers(maps.open("leftovers", Leftover.class), copies, index, resources);
+		index.setSuperseded((id) -> copies.isSuperseded(id) || leftovers.isSuperseded(id));
+		return leftovers;
+	}
+
+	@Bean(initMethod = "start")
+	LeftoverRemoval leftoverRemoval(Leftovers leftovers, LocalCopies local) {
+		return new LeftoverRemoval(leftovers, local.self(), local.containers());
+	}
+
+	@Bean
+	ComposeDeploys composeDeploys(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
+			Copies copies, Leftovers leftovers) {
+		return new ComposeDeploys(new MissingReplicas(cluster, index, resources, locations, copies, leftovers));
 	}
 
 	@Bean

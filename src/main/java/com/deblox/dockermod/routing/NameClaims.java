@@ -6,6 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import com.hazelcast.map.IMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
@@ -21,9 +25,6 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.TemporaryName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
-import com.hazelcast.map.IMap;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps the names of containers unique in the cluster. A node claims a name in a shared
@@ -208,8 +209,8 @@ public final class NameClaims {
 		if (name == null) {
 			return next.apply(request);
 		}
-		Claimed claimed = claim(DockerFormat.withoutSlash(name),
-				claimant(request.path().containerReference(), request.caller()), request.context(),
+		List<ContainerEntry> found = this.index.find(request.path().containerReference(), 2, request.caller());
+		Claimed claimed = claim(DockerFormat.withoutSlash(name), claimant(found), request.context(),
 				request.deadline().isPatient());
 		try {
 			EngineResponse response = next.apply(request);
@@ -217,7 +218,10 @@ public final class NameClaims {
 				release(claimed);
 			}
 			else {
-				confirm(claimed, response.node(), name);
+				// only an id shows that the container is superseded
+				boolean isKnown = found.size() == 1 && found.getFirst().node().equals(response.node())
+						&& !found.getFirst().project().isEmpty();
+				confirm(claimed, response.node(), isKnown ? found.getFirst().id() : name);
 			}
 			return response;
 		}
@@ -229,8 +233,7 @@ public final class NameClaims {
 		}
 	}
 
-	private Claimant claimant(String reference, Caller caller) {
-		List<ContainerEntry> found = this.index.find(reference, 2, caller);
+	private Claimant claimant(List<ContainerEntry> found) {
 		return (found.size() == 1) ? Claimant.of(found.getFirst()) : new Claimant(this.nodes.self(), "", null);
 	}
 
@@ -257,6 +260,10 @@ public final class NameClaims {
 	 */
 	private boolean hasName(NodeName node, String container, Predicate<String> name, RequestContext context,
 			boolean patient) {
+		if (this.index.isSuperseded(container)) {
+			// its host removes it
+			return false;
+		}
 		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("containers", container, "json"),
 				context.privileged(), patient ? this.deadlines.waiting() : this.deadlines.quick());
 		NodeResponse response = this.fanOut.askOne(node, inspect);

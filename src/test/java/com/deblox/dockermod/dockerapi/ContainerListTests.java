@@ -1,12 +1,13 @@
 package com.deblox.dockermod.dockerapi;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.placement.Locations;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static com.deblox.dockermod.dockerapi.ThreeNodes.request;
 import static com.deblox.dockermod.engine.Requests.text;
@@ -54,6 +55,17 @@ class ContainerListTests {
 			.contains("\"1\"", "\"3\"")
 			.doesNotContain("\"2\"");
 		assertThat(text(list("all=1"))).contains("\"1\"", "\"2\"", "\"3\"");
+	}
+
+	@Test
+	void executeWhenAHostReturnsWithAReplacedContainerHidesItFromCompose() {
+		this.nodes.locations.superseded.add("2");
+		this.nodes.a.answers(200, "[{\"Id\":\"1\",\"Names\":[\"/web\"]}]");
+		this.nodes.b.answers(200, "[{\"Id\":\"2\",\"Names\":[\"/web\"]}]");
+		assertThat(text(list("filters=%7B%22label%22%3A%7B%22com.docker.compose.project%3Dshop%22%3Atrue%7D%7D")))
+			.contains("\"/web\"")
+			.doesNotContain("\"2\"");
+		assertThat(text(list("all=1"))).contains("\"1\"", "\"2\"");
 	}
 
 	/** A reused container of Testcontainers is that of this host. */

@@ -5,14 +5,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.ComposeProject;
 import com.deblox.dockermod.placement.Locations;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Volumes and compose projects where a test puts them.
@@ -32,6 +33,13 @@ final class FakeLocations implements Locations {
 	final Map<String, Set<NodeName>> sharers = new HashMap<>();
 
 	final Set<String> apart = new HashSet<>();
+
+	final Set<String> superseded = new HashSet<>();
+
+	@Override
+	public boolean isSuperseded(String id) {
+		return this.superseded.contains(id);
+	}
 
 	@Override
 	public @Nullable NodeName home(JsonNode spec, NodeName asked, EngineRequest request) {

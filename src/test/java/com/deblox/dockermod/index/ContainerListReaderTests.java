@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
-import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.engine.Requests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -49,6 +50,22 @@ class ContainerListReaderTests {
 					1_700_000_000, List.of(), List.of("/srv/web", "data")));
 		assertThat(entry.toString()).doesNotContain("hidden");
 		assertThat(entry.isRunning()).isTrue();
+	}
+
+	@Test
+	void readFindsTheTraitsOfComposeContainers() {
+		Map<String, ContainerEntry> entries = read(
+				"""
+						[{"Id":"tied","Labels":{"com.docker.compose.oneoff":"True","dockermod.traits":"",
+						  "com.docker.swarm.constraints":"[\\"a==~b\\",\\"c!=d\\"]","com.docker.swarm.affinities":"[\\"a==b\\"]"},
+						  "Ports":[{"PublicPort":80}],"Mounts":[{"Type":"volume","Name":"%s"}],
+						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{"IPv4Address":"10.0.0.9"}}}}},
+						 {"Id":"free","Labels":{"com.docker.compose.oneoff":"False","com.docker.swarm.constraints":"[\\"a==~b\\"]"},
+						  "Ports":[{"PrivatePort":80}],"Mounts":[{"Type":"volume","Name":"data"}],
+						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{},"IPAddress":"10.0.0.8"}}}}]"""
+					.formatted("a".repeat(64)));
+		assertThat(Trait.of(Objects.requireNonNull(entries.get("tied")))).containsExactly(Trait.values());
+		assertThat(Trait.of(Objects.requireNonNull(entries.get("free")))).isEmpty();
 	}
 
 	@Test

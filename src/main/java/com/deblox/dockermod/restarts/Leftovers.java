@@ -1,0 +1,101 @@
+package com.deblox.dockermod.restarts;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import com.deblox.dockermod.cluster.LocalCopy;
+import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.ResourceEntry;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.replication.DurableMap;
+
+/**
+ * The {@link Leftover}s of all hosts. For the rest of the cluster, they no longer exist.
+ * Reads need no network. Thread-safe.
+ */
+final class Leftovers {
+
+	/** A host that returns later keeps its containers until the next deploy. */
+	private static final Duration KEPT = Duration.ofDays(30);
+
+	private final DurableMap<Leftover> map;
+
+	private final Copies copies;
+
+	private final ContainerIndex containers;
+
+	private final ResourceIndex resources;
+
+	/** The id of each container, once for each running create that replaces it. */
+	private final Collection<String> replacing = new ConcurrentLinkedQueue<>();
+
+	Leftovers(DurableMap<Leftover> map, Copies copies, ContainerIndex containers, ResourceIndex resources) {
+		this.map = map;
+		this.copies = copies;
+		this.containers = containers;
+		this.resources = resources;
+		map.expire((leftover) -> leftover.changed() < copies.now() - KEPT.toMillis());
+	}
+
+	/** The listener first gets each present record. It must not block. */
+	void addListener(LocalCopy.Listener<Leftover> listener) {
+		this.map.copy().addListener(listener);
+	}
+
+	/** Finds a container by its whole or short id. */
+	@Nullable Leftover find(String id) {
+		Map.Entry<String, Leftover> next = (id.length() >= DockerFormat.SHORT_ID)
+				? this.map.copy().all().ceilingEntry(id) : null;
+		return (next != null && next.getValue().id().startsWith(id)
+				&& next.getValue().kind() == Leftover.Kind.CONTAINER) ? next.getValue() : null;
+	}
+
+	boolean isSuperseded(String id) {
+		return find(id) != null || this.replacing.contains(id);
+	}
+
+	/**
+	 * Frees the names of containers for a create, and gives them up only if it succeeds.
+	 */
+	EngineResponse replace(List<ContainerEntry> old, Supplier<EngineResponse> create) {
+		old.forEach((container) -> this.replacing.add(container.id()));
+		try {
+			EngineResponse response = create.get();
+			if (!response.isError()) {
+				old.forEach(this::addContainer);
+			}
+			return response;
+		}
+		finally {
+			old.forEach((container) -> this.replacing.remove(container.id()));
+		}
+	}
+
+	void addContainer(ContainerEntry container) {
+		Copy copy = this.copies.find(container.id());
+		if (copy != null && this.copies.isCurrent(copy)) {
+			// or its policy would bring it back
+			this.copies.put(copy.forgotten(this.copies.now()));
+		}
+		this.map.put(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),
+				container.node().value(), container.owner(), this.copies.now()));
+		this.containers.remove(container.id());
+	}
+
+	void addNetwork(ResourceEntry network) {
+		this.map.put(new Leftover(Leftover.Kind.NETWORK, Objects.requireNonNull(network.network()).id(), network.name(),
+				network.node().value(), network.owner(), this.copies.now()));
+		this.resources.removeNetwork(network);
+	}
+
+}

@@ -1,0 +1,126 @@
+package com.deblox.dockermod.restarts;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import com.deblox.dockermod.cluster.NodeState;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.NodeResponse;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.index.Trait;
+import com.deblox.dockermod.placement.Locations;
+import com.deblox.dockermod.routing.Cluster;
+
+/**
+ * Finds the containers of a compose project that compose cannot see, because their hosts
+ * are unavailable.
+ *
+ * @param cluster asks the hosts
+ * @param containers the containers of all hosts
+ * @param resources their networks
+ * @param locations knows the compose projects
+ * @param copies the containers with a reschedule policy
+ * @param leftovers the containers that are already replaced
+ */
+record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex resources, Locations locations,
+		Copies copies, Leftovers leftovers) {
+
+	/**
+	 * Looks at a project.
+	 * @param project the project, as the index names it
+	 */
+	Found find(String project, EngineRequest request) {
+		Map<NodeName, NodeState> away = unavailable(replicas(project, request), request);
+		if (away.isEmpty()) {
+			return new Found(List.of(), false);
+		}
+		// the wait for a host can be long enough for a failover
+		List<ContainerEntry> replicas = replicas(project, request);
+		List<ContainerEntry> present = replicas.stream().filter((one) -> !away.containsKey(one.node())).toList();
+		return new Found(replicas.stream()
+			.filter((one) -> away.containsKey(one.node()))
+			.map((one) -> describe(one, away.get(one.node()) == NodeState.LOST, present))
+			.toList(), present.stream().anyMatch(ContainerEntry::isRunning));
+	}
+
+	private List<ContainerEntry> replicas(String project, EngineRequest request) {
+		Locations.ProjectCopy meant = this.locations.copy(project, this.cluster.self());
+		return this.containers.all()
+			.stream()
+			.filter((one) -> !project.isEmpty() && one.project().equals(project) && request.caller().owns(one.owner()))
+			.filter((one) -> meant == null || one.home().equals(meant.home()))
+			.filter((one) -> !Objects.requireNonNullElse(Trait.of(one), Set.<Trait>of()).contains(Trait.ONE_OFF))
+			.filter((one) -> !this.copies.isSuperseded(one.id()) && this.leftovers.find(one.id()) == null)
+			.toList();
+	}
+
+	/**
+	 * Asks the hosts, because the cluster needs seconds to notice a loss. This waits as
+	 * long as compose's own list would.
+	 */
+	private Map<NodeName, NodeState> unavailable(List<ContainerEntry> replicas, EngineRequest request) {
+		List<NodeName> hosts = replicas.stream().map(ContainerEntry::node).distinct().toList();
+		Map<NodeName, NodeState> away = new HashMap<>();
+		if (hosts.size() < 2 && replicas.stream().noneMatch(this::spansHosts)) {
+			return away;
+		}
+		this.cluster.nodes()
+			.stream()
+			.filter((node) -> hosts.contains(node.name()) && node.state() != NodeState.UP)
+			.forEach((node) -> away.put(node.name(), node.state()));
+		EngineRequest ping = EngineRequest.of("GET", DockerPath.of("_ping"), request.context().privileged(),
+				request.deadline());
+		for (NodeResponse response : this.cluster
+			.executeOn(hosts.stream().filter((host) -> !away.containsKey(host)).toList(), ping)) {
+			if (response instanceof NodeResponse.Failed failed && failed.failure().errorCode().isHostUnavailable()) {
+				away.put(Objects.requireNonNull(failed.node()), (failed.failure().errorCode() == ErrorCode.ENGINE_DOWN)
+						? NodeState.ENGINE_DOWN : NodeState.LOST);
+			}
+		}
+		return away;
+	}
+
+	private MissingReplica describe(ContainerEntry container, boolean isLost, List<ContainerEntry> present) {
+		String service = MissingReplica.serviceOf(container);
+		return new MissingReplica(container, isLost, spansHosts(container), this.copies.find(container.id()),
+				present.stream().filter((other) -> MissingReplica.serviceOf(other).equals(service)).toList());
+	}
+
+	private boolean spansHosts(ContainerEntry container) {
+		return !container.networks().isEmpty()
+				&& container.networks().stream().noneMatch((network) -> this.resources.overlays(network).isEmpty());
+	}
+
+	/**
+	 * The result for one project.
+	 *
+	 * @param replicas the missing containers
+	 * @param isAtRisk whether others run, which a failing deploy would stop
+	 */
+	record Found(List<MissingReplica> replicas, boolean isAtRisk) {
+
+		/** Returns the error for a deploy that must not begin, or {@code null}. */
+		@Nullable EngineException refusal() {
+			for (MissingReplica replica : this.replicas) {
+				String obstacle = replica.obstacle();
+				if (this.isAtRisk && obstacle != null) {
+					return replica.refusal(obstacle);
+				}
+			}
+			return null;
+		}
+
+	}
+
+}

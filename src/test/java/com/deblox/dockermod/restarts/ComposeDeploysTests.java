@@ -1,0 +1,276 @@
+package com.deblox.dockermod.restarts;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import com.deblox.dockermod.cluster.LocalCopy;
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FakeEngine;
+import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.engine.Sha256;
+import com.deblox.dockermod.index.ContainerEntry;
+import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.IndexFixtures;
+import com.deblox.dockermod.index.NetworkDefinition;
+import com.deblox.dockermod.index.ResourceEntry;
+import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.index.Trait;
+import com.deblox.dockermod.index.VolumeStorage;
+import com.deblox.dockermod.networks.Overlay;
+import com.deblox.dockermod.networks.Subnet;
+import com.deblox.dockermod.placement.Locations;
+import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.replication.DurableMap;
+import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.routing.FakeCluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/**
+ * The requests of compose for a project whose home is a, while c is unavailable.
+ */
+class ComposeDeploysTests {
+
+	private static final String NETWORK = Sha256.hex("network");
+
+	private static final String RECREATED = "0123456789ab_shop-web-1";
+
+	private final FakeCluster cluster = new FakeCluster("a", "b", "c");
+
+	private final ContainerIndex index = IndexFixtures.index(IndexFixtures.containers("a"));
+
+	private final ShardedMap<ResourceEntry> networks = IndexFixtures.resources("a");
+
+	private final ResourceIndex resources = IndexFixtures.resourceIndex(this.networks);
+
+	private final Copies copies = new CopyFixtures("a").copies;
+
+	private final Leftovers leftovers = new Leftovers(inMemory(), this.copies, this.index, this.resources);
+
+	private final ComposeDeploys deploys = new ComposeDeploys(new MissingReplicas(this.cluster, this.index,
+			this.resources, mock(Locations.class), this.copies, this.leftovers));
+
+	private String home = "a";
+
+	private int status = 200;
+
+	@BeforeEach
+	void loseHost() {
+		ObjectNode network = JsonMapper.shared().createObjectNode();
+		network.putObject("Labels").put(Labels.PROJECT, "shop");
+		Subnet subnet = Objects.requireNonNull(Subnet.parse("10.208.0.0/20"));
+		NetworkDefinition definition = new NetworkDefinition(NETWORK, "net", network.toString(), Instant.EPOCH,
+				new Overlay(NETWORK, subnet, subnet, "", 0, false, 1400));
+		IndexFixtures.put(this.networks, new ResourceEntry(ResourceEntry.Kind.NETWORK, "net", new NodeName("c"), "",
+				null, VolumeStorage.HOST, definition));
+		add("web", "b", "");
+		this.cluster.answers(200, "OK");
+		this.cluster.lose("c");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			web | a | ''
+			web | c | ''
+			job | a | PUBLISHED_PORT
+			web | a | CONSTRAINT
+			""")
+	void createWhenNothingTiesTheMissingContainerReplacesIt(String service, String home, String traits) {
+		this.home = home;
+		String old = add(service, "c", traits);
+		String other = add("other", "b", "");
+		assertThat(send(Requests.get("networks", "net"))).isEqualTo(200);
+		assertThat(send(create(service, "new"))).isEqualTo(200);
+		assertThat(this.index.byId(old)).isNull();
+		assertThat(this.leftovers.isSuperseded(old.substring(0, 12))).isTrue();
+		assertThat(this.leftovers.isSuperseded(other)).isFalse();
+		assertThat(send(Requests.post("containers", old, "stop"))).isEqualTo(204);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			web | a | ANONYMOUS_VOLUME          | anonymous volume
+			web | a | OF_A_LATER_VERSION        | may have data
+			web | a |                           | may have data
+			job | a | FIXED_ADDRESS             | fixed address
+			job | a | CONSTRAINT                | no other host
+			web | a | CONSTRAINT,PUBLISHED_PORT | no other host
+			web | a | AFFINITY                  | no other host
+			job | c | ''                        | the project's home
+			""")
+	void deployWhenTheMissingContainerIsTiedFailsBeforeAnyStop(String service, String home, @Nullable String traits,
+			String reason) {
+		this.home = home;
+		String old = add(service, "c", traits);
+		assertRefused(Requests.get("networks", "net"), reason);
+		assertRefused(list(), reason);
+		assertRefused(create("web", RECREATED), reason);
+		assertThat(send(list())).as("another project, for which the network is external").isEqualTo(200);
+		assertThat(send(Requests.get("networks", NETWORK))).as("compose down").isEqualTo(200);
+		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+	}
+
+	@Test
+	void createWhenTheMissingContainerHasMountsNeedsAReplicaThatSharesThem() {
+		add("files", "c", "", "/mnt/data");
+		assertRefused(create("files", "new"), "mounts /mnt/data");
+		add("files", "b", "", "/mnt/data");
+		assertThat(send(create("files", "new"))).isEqualTo(200);
+	}
+
+	@Test
+	void createWhenItFailsOrIsNoDeployOfTheServiceGivesUpNothing() {
+		String old = add("web", "c", "");
+		add("job", "c", "ONE_OFF,ANONYMOUS_VOLUME");
+		send(create("job", RECREATED));
+		send(create("web", "new", Requests.ofUser("ann"), Map.of()));
+		send(create("web", "new", Requests.ORIGIN, Map.of(Labels.HOME, "a")));
+		send(create("web", "new", Requests.ORIGIN, Map.of(Labels.ONE_OFF, "True")));
+		this.status = 400;
+		send(create("web", "new"));
+		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+	}
+
+	@Test
+	void deployWhenTheLossIsNotNoticedYetAsksTheHost() {
+		add("db", "c", "ANONYMOUS_VOLUME");
+		this.cluster.returns("c");
+		assertRefused(create("web", RECREATED), "c, which is lost");
+		this.cluster.engine("c").fails(ErrorCode.TIMEOUT);
+		assertThat(send(create("web", RECREATED))).isEqualTo(200);
+	}
+
+	@Test
+	void deployWhenAFailoverIsDueIsRefusedUntilItsEnd() {
+		Copy copy = withPolicy(add("job", "c", ""));
+		assertRefused(create("web", RECREATED), "waits for its failover");
+		this.copies.put(CopyFixtures.next(copy, "b"));
+		assertThat(send(create("web", RECREATED))).isEqualTo(200);
+	}
+
+	@Test
+	void createWhenOnlyTheDaemonIsDownKeepsThePolicies() {
+		Copy single = withPolicy(add("single", "c", ""), "a", "b", "c");
+		withPolicy(add("web", "c", ""));
+		this.cluster.returns("c");
+		this.cluster.engine("c").fails(ErrorCode.ENGINE_DOWN);
+		assertRefused(create("single", "new"), "forbids a second copy");
+		send(create("web", "new"));
+		assertThat(this.copies.living().map(Copy::id)).containsExactly(single.id());
+	}
+
+	@Test
+	void downWhenAMissingContainerHasDataKeepsIt() {
+		String old = add("db", "c", "ANONYMOUS_VOLUME");
+		this.status = 403;
+		send(Requests.request("DELETE", DockerPath.of("networks", NETWORK)));
+		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.resources.networks()).isNotEmpty();
+	}
+
+	@Test
+	void downLetsTheReturningHostRemoveItsContainersAndThenTheNetwork() {
+		String old = add("web", "c", "");
+		send(Requests.request("DELETE", DockerPath.of("networks", NETWORK)));
+		assertThat(this.resources.networks()).isEmpty();
+		FakeEngine daemon = new FakeEngine("c");
+		try (LeftoverRemoval removal = new LeftoverRemoval(this.leftovers, new NodeName("c"),
+				new Containers(daemon, Requests.ORIGIN))) {
+			daemon.answers(500, "{}");
+			assertThat(removal.run()).isFalse();
+			daemon.asked.clear();
+			daemon.answers(200, "{}");
+			assertThat(removal.run()).isTrue();
+		}
+		assertThat(daemon.asked.stream()
+			.filter((one) -> !one.isRead())
+			.map((one) -> one.path().withVersion(null).toString()))
+			.containsExactly("/containers/" + old + "?force=1", "/networks/" + NETWORK);
+	}
+
+	private String add(String service, String node, @Nullable String traits, String... files) {
+		Map<String, String> labels = new HashMap<>(
+				Map.of(Labels.PROJECT, "shop", Labels.SERVICE, service, Labels.HOME, this.home));
+		if (traits != null) {
+			labels.put(Trait.KEY, traits);
+		}
+		String id = Sha256.hex(service + node);
+		this.index.add(new ContainerEntry(id, new NodeName(node), List.of(service + "-" + node), "alpine", "running",
+				null, null, 0, labels, 1, List.of("net"), List.of(files)));
+		return id;
+	}
+
+	private Copy withPolicy(String id, String... witnesses) {
+		Copy.Summary summary = CopyFixtures.summary("name", Map.of());
+		Copy copy = CopyFixtures.copy(CopyFixtures.mark(id, 0, witnesses), "c", 0, summary)
+			.withContainer(id, summary, "");
+		this.copies.put(copy);
+		return copy;
+	}
+
+	private static EngineRequest list() {
+		return Requests.request("GET", DockerPath.of("networks").withFilter("name", List.of("net")));
+	}
+
+	private static EngineRequest create(String service, String name) {
+		return create(service, name, Requests.ORIGIN, Map.of());
+	}
+
+	private static EngineRequest create(String service, String name, RequestContext context, Map<String, String> more) {
+		Map<String, String> labels = new HashMap<>(
+				Map.of(Labels.PROJECT, "shop", Labels.SERVICE, service, Labels.ONE_OFF, "False"));
+		labels.putAll(more);
+		return EngineRequest
+			.of("POST", DockerPath.of("containers", "create").with("name", name), context, Deadline.untilCallerLeaves())
+			.withBody(JsonMapper.shared().writeValueAsBytes(Map.of("Labels", labels)));
+	}
+
+	private int send(EngineRequest request) {
+		Engine next = (passed) -> EngineResponse.of(this.cluster.self(), this.status, Map.of(), new byte[0]);
+		try (EngineResponse response = this.deploys.before(next)
+			.execute(request.withHeader("User-Agent", "compose/v2.40.3"))) {
+			return response.status();
+		}
+	}
+
+	private void assertRefused(EngineRequest request, String reason) {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send(request)).withMessageContaining(reason);
+	}
+
+	private static DurableMap<Leftover> inMemory() {
+		LocalCopy<Leftover> records = new LocalCopy<>();
+		DurableMap<Leftover> map = mock();
+		given(map.copy()).willReturn(records);
+		given(map.put(any())).willAnswer((call) -> {
+			Leftover leftover = call.getArgument(0);
+			records.set(leftover.key(), leftover);
+			return true;
+		});
+		return map;
+	}
+
+}
