@@ -106,9 +106,10 @@ class PackageLifeLabTests {
 	void installWhenRemovedBeforeFindsSettingsAndNeedsNoCache() {
 		host.install("dockermod.deb");
 		host.run("echo '" + OURS + "' >>/" + SETTINGS + "; echo of-the-cluster >/etc/dockermod/secret");
-		host.run("apt-get remove -y dockermod");
+		host.run("runuser -u dockermod touch /var/cache/dockermod/revoked-tokens; apt-get remove -y dockermod");
+		assertThat(host.run("ls /var/cache/dockermod")).contains("revoked-tokens").doesNotContain("application.aot");
 		assertThat(host.state()).isEqualTo("inactive");
-		assertThat(host.tried("ls /var/cache/dockermod /usr/lib/dockermod /run/dockermod")).contains("status 2");
+		assertThat(host.tried("ls /usr/lib/dockermod /run/dockermod")).contains("status 2");
 		assertThat(host.content("etc/dockermod/secret")).isEqualTo("of-the-cluster\n");
 		assertThat(host.run("AOT_CACHE_SECONDS=0.1 apt-get install -y ./dockermod.deb")).contains("No AOT cache: ")
 			.doesNotContain("What would you like to do");
