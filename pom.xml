@@ -584,6 +584,8 @@
 		<profile>
 			<id>lint</id>
 			<build>
+				<!-- apart, so that the tests need not wait, and no class counts as checked that another build has made -->
+				<directory>${project.basedir}/target/lint</directory>
 				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>

@@ -4,16 +4,34 @@
 # Maven's own check compiles all sources if one has changed. With this option, it compiles those that are newer than their classes.
 ONLY_CHANGES=(-Dmaven.compiler.useIncrementalCompilation=false)
 
-# Error Prone is a part of the compiler, so this also makes all classes anew.
 lint() {
+  begin_linters
+  finish
+}
+
+begin_linters() {
   has shellcheck || ((EUID != 0)) || ! has apt-get || install_packages shellcheck
   need_node
-  remove_classes
-  begin 'compiler, Error Prone and null checks' quietly compiler maven -Pjar,lint test-compile
-  phase 'format and Checkstyle' quietly checkstyle maven spring-javaformat:validate checkstyle:check
-  phase shellcheck check_scripts
-  phase 'types and tests of the web page' check_page
-  finish
+  begin 'Error Prone and null checks' check_java
+  begin 'format, Checkstyle, shellcheck, and the web page' check_others
+}
+
+# Checks the sources that have changed since their last check, and those that use them.
+check_java() {
+  local rules
+  rules=$(find src/{main,test,bench}/java -name package-info.java | sort | xargs cat pom.xml | digest_of)
+  [[ $(cat target/lint/rules 2>/dev/null) == "$rules" ]] || rm -rf target/lint
+  # A run that failed can have written classes, too.
+  [[ ! -e target/lint ]] || find target/lint -name '*.class' -newer target/lint/rules -delete
+  remove_outdated_classes target/lint
+  quietly error-prone maven "${ONLY_CHANGES[@]}" -Pjar,lint test-compile
+  echo "$rules" >target/lint/rules
+}
+
+check_others() {
+  quietly checkstyle maven spring-javaformat:validate checkstyle:check
+  check_scripts
+  check_page
 }
 
 check_scripts() {
@@ -45,14 +63,14 @@ remove_classes() {
   rm -rf target/{classes,test-classes,maven-status}
 }
 
-# Removes the classes whose source has changed or is gone, and the classes that use them, so that Maven compiles both. A class file
+# Removes the classes below $1 whose source has changed or is gone, and the classes that use them, so that Maven compiles both. A class file
 # names each class that it uses, also for a constant.
 remove_outdated_classes() {
   local changed class
-  mkdir -p target/{classes,test-classes}
-  changed=$(changed_classes target/classes src/main/java && changed_classes target/test-classes src/test/java src/bench/java)
+  mkdir -p "$1"/{classes,test-classes}
+  changed=$(changed_classes "$1"/classes src/main/java && changed_classes "$1"/test-classes src/test/java src/bench/java)
   [[ -n $changed ]] || return 0
-  LC_ALL=C grep -rlF --include='*.class' -f <(echo "$changed") target/{classes,test-classes} | sed 's/[$.].*//' | sort -u |
+  LC_ALL=C grep -rlF --include='*.class' -f <(echo "$changed") "$1"/{classes,test-classes} | sed 's/[$.].*//' | sort -u |
     while read -r class; do
       printf '%s\0' "$class".class "$class"\$*.class
     done | xargs -0 rm -f

@@ -41,7 +41,7 @@ print_failures() {
     cut -c 1-2000 "$report"
   done
   # Also the errors of the compiler, and of a process that has crashed.
-  grep -E -m 60 '^\[ERROR\] .|^\[WARNING\] /|^  (symbol|location):' "$RESULTS/$1.log" | cut -c 1-500 || print_end "$RESULTS/$1.log" 40
+  grep -E -m 60 '^\[ERROR\] .|^\[WARNING\] /|^  (symbol|location):' "$RESULTS/$1.log" | sed '/\[Help 1\]/q' | cut -c 1-500 || print_end "$RESULTS/$1.log" 40
 }
 
 print_end() {

@@ -36,7 +36,7 @@ public final class TestMembers {
 	public static final ClusterSecret SECRET = new ClusterSecret("what the nodes of the tests share");
 
 	/** The option for a whole node that stays alone. */
-	public static final String ANY_PORT = "--spring.hazelcast.config=classpath:any-port.yaml";
+	public static final String ANY_PORT = "--spring.hazelcast.config=file:src/test/resources/any-port.yaml";
 
 	static final DeadlineWatch WATCH = new DeadlineWatch();
 

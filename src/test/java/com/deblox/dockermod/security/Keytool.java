@@ -32,7 +32,7 @@ public final class Keytool {
 	 */
 	public static void run(String... words) {
 		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+				List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1"));
 		command.addAll(List.of(words));
 		command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));
 		try {
