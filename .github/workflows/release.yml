@@ -14,9 +14,6 @@ jobs:
       contents: read
     steps:
       - uses: actions/checkout@v5
-        with:
-          # the tests of an upgrade build earlier commits
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -24,8 +21,8 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      # the tests of a release start Docker hosts, which needs root
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" script/release
+      # the tests of a release need Debian and root, and have run before the tag was pushed
+      - run: script/release --skip-tests
       - uses: actions/upload-artifact@v5
         with:
           name: ${{ matrix.runner }}

@@ -61,14 +61,19 @@ build_package() {
 
 remove_classes() {
   rm -rf target/{classes,test-classes,maven-status}
+  touch target/compared
 }
 
 # Removes the classes below $1 whose source has changed or is gone, and the classes that use them, so that Maven compiles both. A class file
 # names each class that it uses, also for a constant.
 remove_outdated_classes() {
   local changed class
+  [[ ! pom.xml -nt $1/compared ]] || rm -rf "$1"/{classes,test-classes}
   mkdir -p "$1"/{classes,test-classes}
+  # Maven copies the resources again, but removes none.
+  find "$1"/{classes,test-classes} -type f ! -name '*.class' ! -name spring-configuration-metadata.json -delete
   changed=$(changed_classes "$1"/classes src/main/java && changed_classes "$1"/test-classes src/test/java src/bench/java)
+  touch "$1/compared"
   [[ -n $changed ]] || return 0
   LC_ALL=C grep -rlF --include='*.class' -f <(echo "$changed") "$1"/{classes,test-classes} | sed 's/[$.].*//' | sort -u |
     while read -r class; do
@@ -76,12 +81,13 @@ remove_outdated_classes() {
     done | xargs -0 rm -f
 }
 
-# changed_classes CLASSES SOURCES... prints names like com/deblox/dockermod/Start.
+# changed_classes CLASSES SOURCES... prints names like com/deblox/dockermod/Start. The time of the last comparison counts, because
+# a source that was saved while the compiler ran is older than its class.
 changed_classes() {
   local class sources
   find "$1" -name '*.class' ! -name '*$*' -printf '%P\n' | while read -r class; do
     for sources in "${@:2}"; do
-      [[ ! -e $sources/${class%.class}.java || $sources/${class%.class}.java -nt $1/$class ]] || continue 2
+      [[ ! -e $sources/${class%.class}.java || $sources/${class%.class}.java -nt $1/../compared ]] || continue 2
     done
     echo "${class%.class}"
   done

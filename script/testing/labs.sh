@@ -34,6 +34,11 @@ need_engines() {
 # Removes the labs of earlier runs now, and those of this run at its end.
 use_fresh_labs() {
   labs_down
+  # The lab starts minutes later. Until then, no other clone must choose it.
+  if [[ ! -e /var/tmp/$FIRST_LAB-lab ]]; then
+    mkdir "/var/tmp/$FIRST_LAB-lab"
+    echo "$CLONE" >"/var/tmp/$FIRST_LAB-lab/clone"
+  fi
   # shellcheck disable=SC2034 # phases.sh uses it
   CLEAN_UP=labs_down
 }

@@ -9,8 +9,10 @@ CLEAN_UP=:
 # Runs the function $1 as a whole run of tests.
 run() {
   mkdir -p "$CLONE/target"
+  ! pid_in "$RESULTS/pid" >/dev/null || refuse "Another script/test runs in this clone: wait for its end, or use a second clone."
   rm -rf "$RESULTS"
   mkdir "$RESULTS"
+  remember_process $$ "$RESULTS/pid"
   trap 'exit 130' INT TERM
   trap 'end_run $?' EXIT
   "$@"

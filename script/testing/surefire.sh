@@ -14,6 +14,14 @@ surefire() {
   print_skipped "$name"
 }
 
+# Surefire fails only if none of several names matches a test.
+need_reports() {
+  local class
+  for class; do
+    compgen -G "$RESULTS/*/TEST-*.$class.xml" >/dev/null || die "No test of $class has run: check the names after #."
+  done
+}
+
 # A line for each class that fails or runs in a lab, for every 50 other classes, and for the totals.
 print_progress() {
   local line classes=0 class='Time elapsed: ([0-9]+).* -- in .*\.(.*)'

@@ -65,7 +65,7 @@ class ReleaseLabTests {
 
 	@Test
 	void releaseWhenTagOrNotesAreMissingIsRefused() throws Exception {
-		assertThat(run("git clone --quiet . \"$1\"; cd \"$1\"; ! script/release"))
+		assertThat(run("git clone --quiet --no-tags . \"$1\"; cd \"$1\"; ! script/release"))
 			.contains("This commit has no tag of a release");
 		assertThat(run("cd \"$1\"; git tag v99.0.0; ! script/release"))
 			.contains("CHANGELOG.md has no section '## [99.0.0]'");
