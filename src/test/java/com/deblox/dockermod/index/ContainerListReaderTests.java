@@ -65,6 +65,9 @@ class ContainerListReaderTests {
 						  "NetworkSettings":{"Networks":{"net":{"IPAMConfig":{},"IPAddress":"10.0.0.8"}}}}]"""
 					.formatted("a".repeat(64)));
 		assertThat(Trait.of(Objects.requireNonNull(entries.get("tied")))).containsExactly(Trait.values());
+		assertThat(Objects.requireNonNull(entries.get("tied")).labels()).as("the names that other versions read")
+			.containsEntry("dockermod.traits",
+					"ONE_OFF,ANONYMOUS_VOLUME,PUBLISHED_PORT,FIXED_ADDRESS,CONSTRAINT,AFFINITY");
 		assertThat(Trait.of(Objects.requireNonNull(entries.get("free")))).isEmpty();
 	}
 

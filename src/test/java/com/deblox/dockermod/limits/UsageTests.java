@@ -1,10 +1,14 @@
 package com.deblox.dockermod.limits;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.routing.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +61,22 @@ class UsageTests {
 		assertThat(replacing.sum(Limit.CONTAINERS)).isEqualTo(2);
 		assertThat(replacing.findPassed(container("3", "0123456789ab_web", 10))).isEqualTo(Limit.CONTAINERS);
 		assertThat(replacing.findPassed(container("4", "ba9876543210_web", -1))).isEqualTo(Limit.CONTAINERS);
+	}
+
+	@Test
+	void containerThatWasReplacedOnAnotherHostNoLongerCounts() {
+		Use old = container("old", "web", 100);
+		NavigableMap<String, Use> uses = new TreeMap<>();
+		List.of(old, container("other", "db", 10), new Use("alice", Limit.VOLUMES, "old", "old", old.node(), null))
+			.forEach((use) -> uses.put(use.key(), use));
+		ClusterUsage cluster = new ClusterUsage(new Limits(Map.of(), Map.of(), Map.of()), uses,
+				new FakeCluster("a")::nodes, Clock.systemUTC(), "old"::equals);
+		Usage usage = cluster.of("alice", (key, use) -> true);
+		assertThat(usage.sum(Limit.CONTAINERS)).isEqualTo(1);
+		assertThat(usage.sum(Limit.MEMORY)).isEqualTo(10 * MIB);
+		assertThat(usage.sum(Limit.VOLUMES)).as("a volume that is named like the id").isEqualTo(1);
+		uses.put(old.keyOfClaim("request"), old);
+		assertThat(cluster.of("alice", (key, use) -> true).sum(Limit.MEMORY)).as("with a claim").isEqualTo(110 * MIB);
 	}
 
 	@Test

@@ -14,8 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * That {@link Mark} and {@link Copy} read format 1, which containers and disks keep for
- * years. Never change these samples.
+ * That {@link Mark}, {@link Copy} and {@link Leftover} read format 1, which containers
+ * and disks keep for years. Never change these samples.
  */
 class StoredFormatTests {
 
@@ -43,6 +43,19 @@ class StoredFormatTests {
 		assertThat(copy.runs()).isTrue();
 		assertThat(copy.mark().needsLease()).isTrue();
 		assertThat(copy.summary().owner()).isEqualTo("ann");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { """
+			{"kind":"CONTAINER","id":"c0ffee","name":"shop-web-1","node":"c","owner":"ann","changed":6}""", """
+			{"kind":"NETWORK","id":"c0ffee","name":"shop_default","node":"c","owner":null,"changed":6}""" })
+	void leftoverKeepsEachFieldOfTheFirstFormatAlsoBesideLaterOnes(String sample) {
+		Leftover leftover = JsonMapper.shared().readValue(sample, Leftover.class);
+		assertContains(JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsString(leftover)),
+				JsonMapper.shared().readTree(sample));
+		assertThat(leftover.key()).isEqualTo("c0ffee/c");
+		assertThat(JsonMapper.shared().readValue(sample.replace("{", "{\"later\":[1],"), Leftover.class))
+			.isEqualTo(leftover);
 	}
 
 	/** This version may write further fields. */
