@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,8 @@ public final class ContainerIndex {
 	private final Clock clock;
 
 	private final IdsByName idsByName = new IdsByName();
+
+	private final Map<String, Set<String>> idsByProject = new ConcurrentHashMap<>();
 
 	private final Map<NodeName, Loads> loads = new ConcurrentHashMap<>();
 
@@ -69,6 +72,21 @@ public final class ContainerIndex {
 			found.removeIf((entry) -> isSuperseded(entry.id()));
 		}
 		return found;
+	}
+
+	/**
+	 * Finds the containers of a compose project, without a look at the others.
+	 * @param project the project, as {@link ContainerEntry#project()} names it
+	 * @return its containers on all nodes, by id
+	 */
+	public List<ContainerEntry> byProject(String project) {
+		return this.idsByProject.getOrDefault(project, Set.of())
+			.stream()
+			.sorted()
+			.map(this.map::get)
+			.filter(Objects::nonNull)
+			.filter((entry) -> entry.project().equals(project))
+			.toList();
 	}
 
 	/**
@@ -262,6 +280,7 @@ public final class ContainerIndex {
 	 * removes, so that a reader never misses a name or a network that stays.
 	 */
 	private void changed(String id, @Nullable ContainerEntry before, @Nullable ContainerEntry now) {
+		changeProject(id, (before != null) ? before.project() : "", (now != null) ? now.project() : "");
 		if (now != null) {
 			now.names().forEach((name) -> this.idsByName.add(name, id));
 			count(now, 1);
@@ -280,6 +299,16 @@ public final class ContainerIndex {
 		if (before != null && !before.project().isEmpty()) {
 			rememberHome(before.project(), before.home());
 		}
+	}
+
+	private void changeProject(String id, String before, String now) {
+		if (before.equals(now)) {
+			return;
+		}
+		if (!now.isEmpty()) {
+			this.idsByProject.computeIfAbsent(now, (project) -> ConcurrentHashMap.newKeySet()).add(id);
+		}
+		this.idsByProject.computeIfPresent(before, (project, ids) -> (ids.remove(id) && ids.isEmpty()) ? null : ids);
 	}
 
 	/**

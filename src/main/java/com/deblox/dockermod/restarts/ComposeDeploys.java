@@ -2,12 +2,12 @@ package com.deblox.dockermod.restarts;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.regex.Pattern;
 
 import tools.jackson.databind.JsonNode;
@@ -55,11 +55,14 @@ public final class ComposeDeploys implements EngineFilter {
 	/** The longest time between compose's inspect of a network and its list. */
 	private static final Duration NEXT_REQUEST = Duration.ofSeconds(10);
 
+	/** A deploy whose refusal is forgotten fails at its first recreate. */
+	private static final int MOST_REFUSED = 100;
+
 	private final MissingReplicas missing;
 
 	private final Leftovers leftovers;
 
-	private final Collection<Refused> refused = new ConcurrentLinkedQueue<>();
+	private final Queue<Refused> refused = new ArrayBlockingQueue<>(MOST_REFUSED);
 
 	ComposeDeploys(MissingReplicas missing) {
 		this.missing = missing;
@@ -90,8 +93,10 @@ public final class ComposeDeploys implements EngineFilter {
 		EngineException refusal = found.isEmpty() ? null
 				: this.missing.find(projectOf(found.getFirst()), request).refusal();
 		if (refusal != null) {
-			this.refused.removeIf((old) -> old.until().isExpired());
-			this.refused.add(new Refused(request.caller().name(), name, refusal, Deadline.in(NEXT_REQUEST)));
+			Refused newest = new Refused(request.caller().name(), name, refusal, Deadline.in(NEXT_REQUEST));
+			while (!this.refused.offer(newest)) {
+				this.refused.poll();
+			}
 			throw refusal;
 		}
 		return next.execute(request);
@@ -138,6 +143,9 @@ public final class ComposeDeploys implements EngineFilter {
 				replaced.add(replica.container());
 			}
 		}
+		if (refusal != null && !replaced.isEmpty()) {
+			throw refusal;
+		}
 		return this.leftovers.replace(replaced, () -> next.execute(request));
 	}
 
@@ -169,10 +177,9 @@ public final class ComposeDeploys implements EngineFilter {
 			.stream()
 			.filter((replica) -> replica.container().networks().contains(network.name()))
 			.toList();
-		if (users.stream().allMatch((replica) -> replica.hazard() == null)) {
-			users.forEach((replica) -> this.leftovers.addContainer(replica.container()));
-		}
-		EngineResponse response = next.execute(request);
+		List<ContainerEntry> removed = users.stream().allMatch((replica) -> replica.hazard() == null)
+				? users.stream().map(MissingReplica::container).toList() : List.of();
+		EngineResponse response = this.leftovers.removeWithNetwork(removed, () -> next.execute(request));
 		if (!response.isError()) {
 			List<NodeName> up = this.missing.cluster()
 				.nodes()

@@ -81,7 +81,21 @@ final class Leftovers {
 		}
 	}
 
-	void addContainer(ContainerEntry container) {
+	/**
+	 * Frees the network of containers for its removal, and gives them up only if that
+	 * succeeds.
+	 */
+	EngineResponse removeWithNetwork(List<ContainerEntry> users, Supplier<EngineResponse> removal) {
+		users.forEach((container) -> this.containers.remove(container.id()));
+		try {
+			return replace(users, removal);
+		}
+		finally {
+			users.stream().filter((container) -> find(container.id()) == null).forEach(this.containers::add);
+		}
+	}
+
+	private void addContainer(ContainerEntry container) {
 		Copy copy = this.copies.find(container.id());
 		if (copy != null && this.copies.isCurrent(copy)) {
 			// or its policy would bring it back

@@ -79,8 +79,10 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean spansHos
 		if (traits.contains(Trait.FIXED_ADDRESS)) {
 			return "has a fixed address";
 		}
-		if (traits.contains(Trait.AFFINITY) || (traits.contains(Trait.CONSTRAINT)
-				&& (this.siblings.isEmpty() || traits.contains(Trait.PUBLISHED_PORT)))) {
+		// a daemon lists only the ports of running containers
+		boolean mayPublish = traits.contains(Trait.PUBLISHED_PORT) || !this.container.isRunning();
+		if (traits.contains(Trait.AFFINITY)
+				|| (traits.contains(Trait.CONSTRAINT) && (this.siblings.isEmpty() || mayPublish))) {
 			return "has a constraint or an affinity that may leave no other host";
 		}
 		return (this.siblings.isEmpty() && this.container.home().equals(this.container.node()))

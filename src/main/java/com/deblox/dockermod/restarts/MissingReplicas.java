@@ -56,9 +56,9 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 
 	private List<ContainerEntry> replicas(String project, EngineRequest request) {
 		Locations.ProjectCopy meant = this.locations.copy(project, this.cluster.self());
-		return this.containers.all()
+		return this.containers.byProject(project)
 			.stream()
-			.filter((one) -> !project.isEmpty() && one.project().equals(project) && request.caller().owns(one.owner()))
+			.filter((one) -> request.caller().owns(one.owner()))
 			.filter((one) -> meant == null || one.home().equals(meant.home()))
 			.filter((one) -> !Objects.requireNonNullElse(Trait.of(one), Set.<Trait>of()).contains(Trait.ONE_OFF))
 			.filter((one) -> !this.copies.isSuperseded(one.id()) && this.leftovers.find(one.id()) == null)
@@ -106,15 +106,17 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 	 * The result for one project.
 	 *
 	 * @param replicas the missing containers
-	 * @param isAtRisk whether others run, which a failing deploy would stop
+	 * @param othersRun whether others run, which a failing deploy would stop
 	 */
-	record Found(List<MissingReplica> replicas, boolean isAtRisk) {
+	record Found(List<MissingReplica> replicas, boolean othersRun) {
 
 		/** Returns the error for a deploy that must not begin, or {@code null}. */
 		@Nullable EngineException refusal() {
+			// a failing deploy also gives up missing containers, and starts no successor
+			boolean isAtRisk = this.othersRun || this.replicas.stream().anyMatch((one) -> one.hazard() == null);
 			for (MissingReplica replica : this.replicas) {
 				String obstacle = replica.obstacle();
-				if (this.isAtRisk && obstacle != null) {
+				if (isAtRisk && obstacle != null) {
 					return replica.refusal(obstacle);
 				}
 			}

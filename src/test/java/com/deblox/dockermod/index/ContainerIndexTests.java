@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
 import org.awaitility.core.ThrowingRunnable;
@@ -63,6 +64,22 @@ class ContainerIndexTests {
 		this.map.remove("old");
 		this.map.remove("next");
 		assertThat(this.index.formerlyShared("web")).as("the name ties no new container to a host").isEmpty();
+	}
+
+	@Test
+	void byProjectFollowsChangesAndKeepsOwnersApart() {
+		Function<Map<String, String>, ContainerEntry> web = (labels) -> new ContainerEntry("a", NODE1, List.of("web"),
+				"alpine", "running", labels, 1, List.of());
+		this.map.put("a", web.apply(Map.of(Labels.PROJECT, "shop")));
+		this.map.put("a", web.apply(Map.of(Labels.PROJECT, "shop", Labels.SERVICE, "web")));
+		this.map.put("b", entry("b", "node1", "alone"));
+		assertThat(this.index.byProject("shop")).map(ContainerEntry::id).containsExactly("a");
+		assertThat(this.index.byProject("")).isEmpty();
+		this.map.put("a", web.apply(Map.of(Labels.PROJECT, "shop", Caller.OWNER, "ann")));
+		assertThat(this.index.byProject("shop")).isEmpty();
+		assertThat(this.index.byProject("ann/shop")).hasSize(1);
+		this.map.remove("a");
+		assertThat(this.index.byProject("ann/shop")).isEmpty();
 	}
 
 	@Test

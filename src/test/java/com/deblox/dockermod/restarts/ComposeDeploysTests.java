@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +47,7 @@ import com.deblox.dockermod.routing.FakeCluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -75,6 +77,8 @@ class ComposeDeploysTests {
 			this.resources, mock(Locations.class), this.copies, this.leftovers));
 
 	private String home = "a";
+
+	private String state = "running";
 
 	private int status = 200;
 
@@ -179,8 +183,50 @@ class ComposeDeploysTests {
 		this.cluster.returns("c");
 		this.cluster.engine("c").fails(ErrorCode.ENGINE_DOWN);
 		assertRefused(create("single", "new"), "forbids a second copy");
+		this.copies.put(single.with(Copy.State.STOPPED));
 		send(create("web", "new"));
 		assertThat(this.copies.living().map(Copy::id)).containsExactly(single.id());
+	}
+
+	@Test
+	void deployWhenAllContainersAreMissingAndOneIsTiedGivesUpNone() {
+		this.index.remove(Sha256.hex("webb"));
+		String web = add("web", "c", "");
+		add("db", "c", "ANONYMOUS_VOLUME");
+		assertRefused(Requests.get("networks", "net"), "anonymous volume");
+		assertRefused(create("web", "new"), "anonymous volume");
+		assertThat(this.leftovers.isSuperseded(web)).isFalse();
+	}
+
+	@Test
+	void deployWhenAStoppedContainerHasAConstraintAssumesThatItPublishesPorts() {
+		this.state = "exited";
+		add("web", "c", "CONSTRAINT");
+		assertRefused(Requests.get("networks", "net"), "no other host");
+	}
+
+	@Test
+	void refusalsThatNoListFollowsDoNotPileUp() {
+		add("db", "c", "ANONYMOUS_VOLUME");
+		for (int i = 0; i < 150; i++) {
+			assertRefused(Requests.get("networks", "net"), "anonymous volume");
+		}
+		assertThat(IntStream.range(0, 150).filter((i) -> catchThrowable(() -> send(list())) != null).count())
+			.isLessThanOrEqualTo(100);
+	}
+
+	@Test
+	void downWhenTheNetworkStaysGivesUpNothing() {
+		String old = add("web", "c", "");
+		EngineRequest removal = Requests.request("DELETE", DockerPath.of("networks", NETWORK));
+		this.status = 403;
+		send(removal);
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send(removal, (passed) -> {
+			assertThat(this.index.nodesOfNetwork("net")).containsExactly(new NodeName("b"));
+			throw new EngineException(ErrorCode.FORBIDDEN, null, "has active endpoints");
+		}));
+		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.index.byId(old)).isNotNull();
 	}
 
 	@Test
@@ -219,7 +265,7 @@ class ComposeDeploysTests {
 			labels.put(Trait.KEY, traits);
 		}
 		String id = Sha256.hex(service + node);
-		this.index.add(new ContainerEntry(id, new NodeName(node), List.of(service + "-" + node), "alpine", "running",
+		this.index.add(new ContainerEntry(id, new NodeName(node), List.of(service + "-" + node), "alpine", this.state,
 				null, null, 0, labels, 1, List.of("net"), List.of(files)));
 		return id;
 	}
@@ -250,7 +296,10 @@ class ComposeDeploysTests {
 	}
 
 	private int send(EngineRequest request) {
-		Engine next = (passed) -> EngineResponse.of(this.cluster.self(), this.status, Map.of(), new byte[0]);
+		return send(request, (passed) -> EngineResponse.of(this.cluster.self(), this.status, Map.of(), new byte[0]));
+	}
+
+	private int send(EngineRequest request, Engine next) {
 		try (EngineResponse response = this.deploys.before(next)
 			.execute(request.withHeader("User-Agent", "compose/v2.40.3"))) {
 			return response.status();
