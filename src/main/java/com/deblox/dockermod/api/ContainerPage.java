@@ -10,17 +10,16 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.Trait;
 import com.deblox.dockermod.restarts.RestartStatus;
 import com.deblox.dockermod.restarts.Restarts;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One page of the containers that match a query.

@@ -9,8 +9,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import tools.jackson.databind.JsonNode;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFilters;
@@ -28,6 +26,7 @@ import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.recreation.OwnContainer;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.PlaceClaims;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the containers of a compose project that a caller may change.

@@ -2,10 +2,6 @@ package com.deblox.dockermod.dockerapi;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-
 import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
@@ -23,6 +19,9 @@ import com.deblox.dockermod.routing.OperationDeadlines;
 import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.OpenStreams;
 import com.deblox.dockermod.web.ShutdownFilter;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * The beans of this package.

@@ -2,15 +2,14 @@ package com.deblox.dockermod.dockerapi;
 
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.Locations;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Restricts lists and prunes to what the filter {@code label} of a client means. If hosts

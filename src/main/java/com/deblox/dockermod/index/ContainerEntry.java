@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A container in the index that all nodes share. It has neither the environment nor the

@@ -11,11 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The index of containers and their nodes, as this node knows it. It may be stale: the

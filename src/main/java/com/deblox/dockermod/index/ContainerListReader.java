@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.exc.StreamReadException;
-import tools.jackson.databind.json.JsonMapper;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.rights.ContainerOwners;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the answer to {@code GET /containers/json} one container at a time, so that long

@@ -9,11 +9,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.Labels;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * The fields of one container in a daemon's list that the index needs. An idle node reads

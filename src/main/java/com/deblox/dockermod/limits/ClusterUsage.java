@@ -16,15 +16,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import com.hazelcast.cluster.Member;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
-
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
+import com.hazelcast.cluster.Member;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The usage of each owner on all hosts. Any thread may read it from memory.

@@ -3,11 +3,6 @@ package com.deblox.dockermod.limits;
 import java.time.Clock;
 import java.util.Map;
 
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonSubscription;
@@ -17,6 +12,10 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * The beans of this package.

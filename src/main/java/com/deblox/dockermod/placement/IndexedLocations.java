@@ -4,9 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
@@ -20,6 +17,8 @@ import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.routing.PlaceClaims;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds volumes and compose projects in the index that all nodes share.

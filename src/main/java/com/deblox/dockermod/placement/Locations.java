@@ -2,15 +2,14 @@ package com.deblox.dockermod.placement;
 
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Knows the nodes of volumes and compose projects, for the requests of Docker's own API.

@@ -2,8 +2,6 @@ package com.deblox.dockermod.placement;
 
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.DockerFormat;
@@ -13,6 +11,7 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ties of a container to the hosts of its compose project. If all its networks span

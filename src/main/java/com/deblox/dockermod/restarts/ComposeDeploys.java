@@ -2,16 +2,13 @@ package com.deblox.dockermod.restarts;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Queue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.regex.Pattern;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
@@ -29,6 +26,8 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.networks.NetworkGuardFilter;
 import com.deblox.dockermod.placement.ComposeProject;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets compose deploy while a host is unavailable, or refuses before it stops anything.

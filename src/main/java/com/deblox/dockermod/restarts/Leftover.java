@@ -1,8 +1,7 @@
 package com.deblox.dockermod.restarts;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.replication.DurableMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A container or a network that compose replaced or removed while its host was

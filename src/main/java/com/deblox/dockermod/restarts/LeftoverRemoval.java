@@ -5,13 +5,12 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.recreation.DaemonError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes the {@link Leftover}s of this host as soon as this node hears of them, and its

@@ -8,8 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.EngineResponse;
@@ -18,6 +16,7 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.replication.DurableMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Leftover}s of all hosts. For the rest of the cluster, they no longer exist.

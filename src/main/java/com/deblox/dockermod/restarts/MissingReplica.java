@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.Trait;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A container of a compose project whose host is unavailable. Decides whether a new one

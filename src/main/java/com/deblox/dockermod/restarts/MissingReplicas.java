@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
@@ -21,6 +19,7 @@ import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.index.Trait;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.routing.Cluster;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the containers of a compose project that compose cannot see, because their hosts

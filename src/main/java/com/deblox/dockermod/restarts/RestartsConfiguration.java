@@ -3,14 +3,6 @@ package com.deblox.dockermod.restarts;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
-import com.hazelcast.core.HazelcastInstance;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
-import org.springframework.util.function.SingletonSupplier;
-
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.engine.Engine;
@@ -36,6 +28,13 @@ import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.PlaceClaims;
 import com.deblox.dockermod.security.RoleRights;
+import com.hazelcast.core.HazelcastInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The beans of this package.

@@ -6,10 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-import com.hazelcast.map.IMap;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
@@ -25,6 +21,9 @@ import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.TemporaryName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.hazelcast.map.IMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps the names of containers unique in the cluster. A node claims a name in a shared
