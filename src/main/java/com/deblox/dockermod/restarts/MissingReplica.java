@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.Trait;
+import com.deblox.dockermod.leases.LeaseProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param container the container
  * @param isLost whether its node is lost; otherwise, only its daemon is down
+ * @param isRestarting whether its node was stopped a moment ago, as for an upgrade
  * @param spansHosts whether it has networks, and all of them span hosts
  * @param copy its record if it has a reschedule policy, or {@code null}
  * @param siblings the containers of its service on available hosts
  */
-record MissingReplica(ContainerEntry container, boolean isLost, boolean spansHosts, @Nullable Copy copy,
-		List<ContainerEntry> siblings) {
+record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestarting, boolean spansHosts,
+		@Nullable Copy copy, List<ContainerEntry> siblings) {
 
 	static String serviceOf(ContainerEntry container) {
 		return container.labels().getOrDefault(Labels.SERVICE, "");
@@ -31,6 +33,9 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean spansHos
 
 	/** Returns the reason why a replacement would do harm, or {@code null}. */
 	@Nullable String hazard() {
+		if (this.isRestarting) {
+			return "probably still runs, because its node was only stopped";
+		}
 		if (failsOver()) {
 			return "waits for its failover";
 		}
@@ -90,15 +95,23 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean spansHos
 
 	EngineException refusal(String reason) {
 		NodeName node = this.container.node();
-		String remedy = !this.isLost ? "Start that engine, and repeat the command"
-				: failsOver() ? "Repeat the command when 'dockermod restarts' shows it on another host"
-						: "Bring " + node + " back, or give up its containers and volumes with 'dockermod unregister "
-								+ node + "'";
 		return new EngineException(this.isLost ? ErrorCode.NODE_LOST : ErrorCode.ENGINE_DOWN, node,
 				"The project " + this.container.labels().get(Labels.PROJECT) + " cannot be deployed now: "
 						+ String.join(", ", this.container.names()) + " is on " + node
 						+ (this.isLost ? ", which is lost" : ", whose Docker engine is down") + ", and " + reason + ". "
-						+ remedy);
+						+ remedy(node));
+	}
+
+	private String remedy(NodeName node) {
+		if (!this.isLost) {
+			return "Start that engine, and repeat the command";
+		}
+		if (this.isRestarting) {
+			return "Repeat the command when " + node + " is back, or " + LeaseProperties.PLANNED.toSeconds()
+					+ " s after its stop";
+		}
+		return failsOver() ? "Repeat the command when 'dockermod restarts' shows it on another host" : "Bring " + node
+				+ " back, or give up its containers and volumes with 'dockermod unregister " + node + "'";
 	}
 
 }

@@ -17,6 +17,7 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.index.Trait;
+import com.deblox.dockermod.leases.LeaseProperties;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.routing.Cluster;
 import org.jspecify.annotations.Nullable;
@@ -92,8 +93,18 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 
 	private MissingReplica describe(ContainerEntry container, boolean isLost, List<ContainerEntry> present) {
 		String service = MissingReplica.serviceOf(container);
-		return new MissingReplica(container, isLost, spansHosts(container), this.copies.find(container.id()),
+		return new MissingReplica(container, isLost, isRestarting(container.node()), spansHosts(container),
+				this.copies.find(container.id()),
 				present.stream().filter((other) -> MissingReplica.serviceOf(other).equals(service)).toList());
+	}
+
+	/** A failover gives a stopped node the same time to come back. */
+	private boolean isRestarting(NodeName name) {
+		return this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.name().equals(name) && node.leaving())
+			.anyMatch((node) -> !node.isLost()
+					|| node.since().plus(LeaseProperties.PLANNED).toEpochMilli() > this.copies.now());
 	}
 
 	private boolean spansHosts(ContainerEntry container) {

@@ -7,14 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-
 import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -44,6 +36,13 @@ import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.replication.DurableMap;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.routing.FakeCluster;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -136,6 +135,19 @@ class ComposeDeploysTests {
 		assertThat(send(list())).as("another project, for which the network is external").isEqualTo(200);
 		assertThat(send(Requests.get("networks", NETWORK))).as("compose down").isEqualTo(200);
 		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+	}
+
+	@Test
+	void deployWhenTheNodeOnlyRestartsReplacesNothingForTwoMinutes() {
+		String old = add("web", "c", "");
+		Instant now = Instant.ofEpochMilli(this.copies.now());
+		this.cluster.stop("c", now.minusSeconds(119));
+		assertRefused(Requests.get("networks", "net"), "Repeat the command when c is back");
+		assertRefused(create("web", "new"), "only stopped");
+		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		this.cluster.stop("c", now.minusSeconds(121));
+		assertThat(send(create("web", "new"))).isEqualTo(200);
+		assertThat(this.leftovers.isSuperseded(old)).isTrue();
 	}
 
 	@Test

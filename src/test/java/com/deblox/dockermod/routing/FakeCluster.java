@@ -84,6 +84,14 @@ public final class FakeCluster implements Cluster {
 		engine(node).fails(ErrorCode.NODE_LOST);
 	}
 
+	/** The node has stopped in an orderly way. */
+	public void stop(String node, Instant time) {
+		lose(node);
+		this.nodes.computeIfPresent(new NodeName(node),
+				(name, lost) -> new Node(name, lost.state(), time, lost.registered(), lost.draining(), lost.address(),
+						lost.labels(), lost.engine(), lost.version(), lost.tracking(), true, lost.page(), lost.disk()));
+	}
+
 	/** The node is a member again. */
 	public void returns(String node) {
 		this.nodes.put(new NodeName(node), node(node, NodeState.UP));
