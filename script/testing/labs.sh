@@ -58,7 +58,13 @@ need_lab_programs() {
   need_perl
   need_clients
   need_prometheus
-  [[ ${1-} != lintian ]] || need_lintian
+}
+
+# A new machine needs minutes for this, which are better spent beside the build than in a test.
+prepare_machine() {
+  need_lab_programs
+  need_todays_docker
+  debian_base >/dev/null
 }
 
 # test_in_lab LAB OPTION... REPORT names the reports, if the name of the lab does not.

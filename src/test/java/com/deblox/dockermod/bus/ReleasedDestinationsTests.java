@@ -3,10 +3,9 @@ package com.deblox.dockermod.bus;
 import java.io.IOException;
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
+import org.junit.jupiter.api.Test;
 
 /** The released destinations of the message bus keep their meaning. */
 class ReleasedDestinationsTests {

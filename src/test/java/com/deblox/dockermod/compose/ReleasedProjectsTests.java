@@ -2,14 +2,13 @@ package com.deblox.dockermod.compose;
 
 import java.io.IOException;
 
-import org.junit.jupiter.api.Test;
-import org.mockito.Answers;
-
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
 
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;

@@ -75,8 +75,8 @@ class DaemonWithTlsTests {
 	private static KeyStore pairs() throws IOException, GeneralSecurityException {
 		Path file = folder.resolve("keys.p12");
 		for (String name : List.of("daemon", "node")) {
-			Keytool.run("-genkeypair", "-alias", name, "-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=" + name, "-ext",
-					"san=ip:127.0.0.1", "-keystore", file.toString());
+			Keytool.run("-genkeypair", "-alias", name, "-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=" + name,
+					"-ext", "san=ip:127.0.0.1", "-keystore", file.toString());
 		}
 		return Keytool.load(file);
 	}

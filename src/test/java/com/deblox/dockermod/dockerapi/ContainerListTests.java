@@ -1,13 +1,12 @@
 package com.deblox.dockermod.dockerapi;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.placement.Locations;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static com.deblox.dockermod.dockerapi.ThreeNodes.request;
 import static com.deblox.dockermod.engine.Requests.text;

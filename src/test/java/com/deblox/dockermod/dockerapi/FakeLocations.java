@@ -5,15 +5,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.ComposeProject;
 import com.deblox.dockermod.placement.Locations;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Volumes and compose projects where a test puts them.

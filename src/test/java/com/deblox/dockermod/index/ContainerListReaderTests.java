@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Requests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
-
-import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.engine.Requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -8,13 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.test.util.ReflectionTestUtils;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
@@ -22,6 +15,12 @@ import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.util.ReflectionTestUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;

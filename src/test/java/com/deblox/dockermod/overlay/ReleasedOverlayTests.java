@@ -3,11 +3,10 @@ package com.deblox.dockermod.overlay;
 import java.io.IOException;
 import java.util.Objects;
 
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.networks.OverlayHost;
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
 
 /** The released labels, messages and stored neighbours of overlays. */
 class ReleasedOverlayTests {

@@ -5,12 +5,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 
-import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
-
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The headers with which released nodes open a stream, for each kind of user. */
 class ReleasedStreamRequestTests {

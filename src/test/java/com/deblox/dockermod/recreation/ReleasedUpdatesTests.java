@@ -3,12 +3,11 @@ package com.deblox.dockermod.recreation;
 import java.io.IOException;
 import java.util.Objects;
 
-import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
-
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A node can repair an update that a release has started. */
 class ReleasedUpdatesTests {

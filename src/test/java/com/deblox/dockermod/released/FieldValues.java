@@ -9,14 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
+import com.deblox.dockermod.DockerModApplication;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import com.deblox.dockermod.DockerModApplication;
 
 /**
  * Shows the fields of an object as JSON, without the names of classes. It uses none of

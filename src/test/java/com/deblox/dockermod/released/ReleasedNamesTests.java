@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.DockerModApplication;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.engine.Operations;
 import com.deblox.dockermod.events.EventKind;
+import org.junit.jupiter.api.Test;
 
 /** Each name that a release offered to users or to other nodes still exists. */
 class ReleasedNamesTests {

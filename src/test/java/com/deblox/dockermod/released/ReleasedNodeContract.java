@@ -4,6 +4,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.Requests;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.Data;
@@ -15,13 +21,6 @@ import com.hazelcast.nio.serialization.FieldKind;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
-
-import com.deblox.dockermod.engine.DockerPath;
-import com.deblox.dockermod.engine.Engine;
-import com.deblox.dockermod.engine.EngineException;
-import com.deblox.dockermod.engine.EngineRequest;
-import com.deblox.dockermod.engine.EngineResponse;
-import com.deblox.dockermod.engine.Requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -9,6 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.InflaterInputStream;
 
+import com.deblox.dockermod.cluster.ValueBytes;
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
+import com.deblox.dockermod.security.ClusterSecret;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
@@ -17,12 +22,6 @@ import com.nimbusds.jose.JWEObject;
 import com.nimbusds.jose.crypto.DirectDecrypter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import com.deblox.dockermod.cluster.ValueBytes;
-import com.deblox.dockermod.discovery.CacheFile;
-import com.deblox.dockermod.released.Released;
-import com.deblox.dockermod.released.Sample;
-import com.deblox.dockermod.security.ClusterSecret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;

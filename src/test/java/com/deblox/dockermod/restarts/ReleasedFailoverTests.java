@@ -8,10 +8,9 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.zip.InflaterInputStream;
 
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
+import org.junit.jupiter.api.Test;
 
 /** The released records, labels and messages of failover. */
 class ReleasedFailoverTests {

@@ -3,10 +3,9 @@ package com.deblox.dockermod.rights;
 import java.io.IOException;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
-
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
 
 /** The containers that a release has created keep their owners. */
 class ReleasedOwnersTests {

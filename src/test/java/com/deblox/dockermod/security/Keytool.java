@@ -31,8 +31,8 @@ public final class Keytool {
 	 * @param words what it is to do, with the store that is meant
 	 */
 	public static void run(String... words) {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1"));
+		List<String> command = new ArrayList<>(List
+			.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-J-XX:TieredStopAtLevel=1"));
 		command.addAll(List.of(words));
 		command.addAll(List.of("-storetype", "PKCS12", "-storepass", PASSWORD));
 		try {

@@ -6,15 +6,14 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 
+import com.deblox.dockermod.engine.Requests;
+import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
 import com.nimbusds.jose.JWEObject;
 import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.SignedJWT;
 import org.junit.jupiter.api.Test;
-
-import com.deblox.dockermod.engine.Requests;
-import com.deblox.dockermod.released.Released;
-import com.deblox.dockermod.released.Sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,11 +3,10 @@ package com.deblox.dockermod.tokens;
 import java.io.IOException;
 import java.nio.file.Path;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A revoked token stays revoked after an upgrade, and after a rollback. */
 class ReleasedRevocationsTests {
