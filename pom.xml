@@ -46,6 +46,7 @@
 		<page.skip>false</page.skip>
 		<!-- the tags of the tests that need more than a JDK; script/test runs them -->
 		<excludedGroups>lab,package,release-image,release-site,release-service,release-bytes,release-faults,release-upgrade</excludedGroups>
+		<surefire.runOrder>alphabetical</surefire.runOrder>
 		<test.reports>${project.build.directory}/surefire-reports</test.reports>
 		<deb.maintainer>DockerMod maintainers &lt;maintainers@dockermod.invalid&gt;</deb.maintainer>
 		<!-- packed files get the time of the commit, because Java identifies a jar by its time and size -->
@@ -374,7 +375,6 @@
 						-XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms600m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<reportsDirectory>${test.reports}</reportsDirectory>
-					<runOrder>alphabetical</runOrder>
 					<trimStackTrace>true</trimStackTrace>
 				</configuration>
 			</plugin>

@@ -106,7 +106,7 @@ public final class ComposeDeploys implements EngineFilter {
 	 * follows. A project for which the network is external sends only the list.
 	 */
 	private EngineResponse listNetworks(EngineRequest request, Engine next) {
-		for (Refused earlier : this.refused) {
+		for (Refused earlier : List.copyOf(this.refused)) {
 			if (!earlier.until().isExpired() && earlier.caller().equals(request.caller().name())
 					&& DockerFilters.of(request).remove("name").contains(earlier.network())
 					&& this.refused.remove(earlier)) {
