@@ -52,9 +52,10 @@ print_failures() {
   grep -E -m 60 '^\[ERROR\] .|^\[WARNING\] /|^  (symbol|location):' "$RESULTS/$1.log" | sed '/\[Help 1\]/q' | cut -c 1-500 || print_end "$RESULTS/$1.log" 40
 }
 
+# Without the stack frames of libraries.
 print_end() {
   say "--- the end of ${1#"$CLONE"/}"
-  tail -n "$2" "$1" | cut -c 1-500
+  sed '/^\tat /{/deblox/!d}' "$1" | tail -n "$2" | cut -c 1-500
 }
 
 # Each class with skipped tests, and the reason.
