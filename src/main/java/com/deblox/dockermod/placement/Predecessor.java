@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
+import com.deblox.dockermod.index.ResourceEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +41,22 @@ record Predecessor(ContainerOrder order, LocalityFilter.Index index, PlacementPr
 		if (name == null || replaced == null || !this.index.isKnown(replaced.node())) {
 			return null;
 		}
-		boolean isTied = this.home != null || hasFilesOf(replaced)
+		boolean isTied = (this.home != null && !isOfEndedProject(replaced)) || hasFilesOf(replaced)
 				|| this.index.containers().wasSharedBy(name, replaced.node());
 		return isTied ? replaced : null;
+	}
+
+	/**
+	 * Whether a container away from the home is gone, with all its networks there. The
+	 * new networks may not span hosts, so its successor would reach nobody.
+	 */
+	private boolean isOfEndedProject(ContainerEntry old) {
+		return !old.node().equals(this.home) && this.index.containers().byId(old.id()) == null
+				&& !old.networks().isEmpty() && old.networks().stream().noneMatch((name) -> hasNetwork(old, name));
+	}
+
+	private boolean hasNetwork(ContainerEntry old, String name) {
+		return this.index.resources().nodes(ResourceEntry.Kind.NETWORK, name, this.order.caller()).contains(old.node());
 	}
 
 	/**

@@ -233,6 +233,20 @@ class LocalityFilterTests {
 	}
 
 	@Test
+	void candidatesWhenAProjectNoLongerSpansHostsAreItsHome() {
+		ResourceEntry network = new ResourceEntry(ResourceEntry.Kind.NETWORK, "shop_default", RoutingCluster.B, "",
+				null, VolumeStorage.HOST, null);
+		Map<String, String> labels = Map.of("com.docker.compose.project", "shop", "dockermod.home", "a");
+		IndexFixtures.put(this.cluster.resources, network);
+		container("1", "a", "shop-cache-1", labels, "shop_default");
+		container("2", "b", "shop-cache-2", labels, "shop_default");
+		this.cluster.containers.remove("2");
+		assertThat(replacing("shop-cache-2", SHOP)).as("an update").containsExactly(RoutingCluster.B);
+		IndexFixtures.remove(this.cluster.resources, network);
+		assertThat(replacing("shop-cache-2", SHOP)).as("after compose down").containsExactly(RoutingCluster.A);
+	}
+
+	@Test
 	void candidatesWhenTheNodeOfTheFilesIsDrainingNameIt() {
 		this.cluster.nodeA.pool.drain("a");
 		try {
