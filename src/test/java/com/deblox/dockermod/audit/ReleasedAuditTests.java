@@ -1,20 +1,25 @@
 package com.deblox.dockermod.audit;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.observability.AuditRecord;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -63,6 +68,20 @@ class ReleasedAuditTests {
 		Released.assertFormat("audit-loss",
 				(text) -> Objects.requireNonNull(Loss.read(JsonMapper.shared().readTree(text))),
 				(loss) -> loss.toJson().toString());
+	}
+
+	@Test
+	void mergeReadsTheAnswerOfAReleasedNode() throws IOException {
+		for (Sample sample : Released.samples("audit-answer")) {
+			NodeResponse answer = NodeResponse.Answered.of(new FakeEngine("node1").answer(200, sample.written()));
+			sample.assertKept("shown", new String(ClusterAudit.merge(List.of(answer), 10), StandardCharsets.UTF_8));
+		}
+	}
+
+	@Test
+	void personKeepsTheNameOfTheirFiles() throws IOException {
+		Released.assertDerived("audit-file", (who) -> Objects
+			.requireNonNull(ReflectionTestUtils.<Object>invokeMethod(Series.class, "inFileName", who)));
 	}
 
 }

@@ -12,6 +12,7 @@ import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -31,6 +32,11 @@ class ReleasedTagsTests {
 			assertThat(Files.readString(file).strip() + " ").as(sample.origin())
 				.startsWith(sample.written().strip() + " ");
 		}
+	}
+
+	@Test
+	void imageKeepsTheDigestOfItsContent() throws IOException {
+		Released.assertDerived("image-content", (json) -> ImageContent.of(JsonMapper.shared().readTree(json)));
 	}
 
 }

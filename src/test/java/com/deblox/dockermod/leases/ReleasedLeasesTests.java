@@ -8,8 +8,10 @@ import java.util.Objects;
 
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.released.Released;
+import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -34,6 +36,15 @@ class ReleasedLeasesTests {
 		Guard guard = new Guard(folder, mock());
 		Released.assertFile("guard-lease", Files.createDirectory(folder.resolve("node")).resolve("lease"),
 				() -> Objects.requireNonNull(guard.readPermit()), guard::write);
+	}
+
+	@Test
+	void holdersOfAWitnessAreHostsWithAddresses() throws IOException {
+		for (Sample sample : Released.samples("lease-holders")) {
+			Witness witness = new Witness(mock(), () -> 0, Runnable::run);
+			witness.renew(JsonMapper.shared().readValue(sample.text("renewal"), Renewal.class));
+			sample.assertWritten(JsonMapper.shared().writeValueAsString(witness.holders()));
+		}
 	}
 
 }

@@ -31,4 +31,15 @@ class ReleasedOverlayTests {
 		Released.assertRecord("neighbours", Neighbours.Stored.class);
 	}
 
+	@Test
+	void networkKeepsItsVxlanNumber() throws IOException {
+		Released.assertDerived("vxlan-number", Overlay::number);
+	}
+
+	@Test
+	void hostKeepsItsEndpoints() throws IOException {
+		Released.assertDerived("overlay-endpoints", (address) -> String.join(" ", address + ":" + Wiring.WIREGUARD_PORT,
+				address + ":" + Wiring.PLAIN_PORT, Wiring.inTunnel(address) + ":" + Wiring.INNER_PORT));
+	}
+
 }

@@ -9,18 +9,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.web.servlet.handler.AbstractUrlHandlerMapping;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
@@ -41,6 +46,23 @@ public final class Inventory {
 
 	static Stream<String> settings() throws IOException {
 		return resource("settings.txt").lines();
+	}
+
+	/** Lists each setting with its declared default, which can be empty. */
+	static Stream<String> defaults(Path classes) {
+		Map<String, String> defaults = new HashMap<>();
+		for (JsonNode setting : JsonMapper.shared()
+			.readTree(classes.resolve("META-INF/spring-configuration-metadata.json"))
+			.required("properties")) {
+			// Several classes can bind the same setting.
+			defaults.merge(setting.required("name").asString(), setting.path("defaultValue").toString(),
+					(one, other) -> one.equals(other) ? one : one + " or " + other);
+		}
+		YamlPropertiesFactoryBean yaml = new YamlPropertiesFactoryBean();
+		yaml.setResources(new FileSystemResource(classes.resolve("application.yaml")));
+		Objects.requireNonNull(yaml.getObject())
+			.forEach((name, value) -> defaults.put(name.toString(), JsonMapper.shared().writeValueAsString(value)));
+		return defaults.entrySet().stream().map((setting) -> setting.getKey() + "=" + setting.getValue());
 	}
 
 	/** Lists the parameters, fields and values of enums in the OpenAPI description. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,6 +71,15 @@ public final class Released {
 				.as("These entries of %s are gone: keep them beside their successors", file)
 				.isEmpty();
 		}
+	}
+
+	/** Asserts that today's code computes the same names or digests as the releases. */
+	public static void assertDerived(String kind, Function<String, Object> function) throws IOException {
+		List<Sample> samples = samples("derived").stream()
+			.filter((sample) -> sample.text("kind").equals(kind))
+			.toList();
+		assertThat(samples).as(kind).isNotEmpty();
+		samples.forEach((sample) -> sample.assertWritten(function.apply(sample.text("from")).toString()));
 	}
 
 	/** Reads each sample, compares its values, and writes it again. */

@@ -45,8 +45,16 @@ class ReleasedNamesTests {
 
 	@Test
 	void labelsHeadersAndPrefixesAreInTheCode() throws Exception {
-		Path classes = Path.of(DockerModApplication.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-		Released.assertListed("constants", Inventory.constants(classes));
+		Released.assertListed("constants", Inventory.constants(classes()));
+	}
+
+	@Test
+	void settingsKeepTheirDefaults() throws Exception {
+		Released.assertListed("defaults", Inventory.defaults(classes()));
+	}
+
+	private static Path classes() throws Exception {
+		return Path.of(DockerModApplication.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.springframework.util.function.ThrowingFunction;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,6 +76,21 @@ public record Sample(String origin, JsonNode json) {
 		else if (!RETIRED.contains(path)) {
 			assertThat(today.toString()).as("%s, %s", this.origin, path).isEqualTo(released.toString());
 		}
+	}
+
+	/**
+	 * Like {@link #assertKept(String, String)}, for a JSON object with random or measured
+	 * values. Of these, only the type counts.
+	 */
+	public void assertSimilar(String field, String today, String... varying) {
+		JsonNode released = this.json.required(field);
+		ObjectNode object = JsonMapper.shared().readValue(today, ObjectNode.class);
+		for (String name : varying) {
+			if (object.path(name).getNodeType() == released.required(name).getNodeType()) {
+				object.set(name, released.required(name));
+			}
+		}
+		assertKept(field, released, object);
 	}
 
 	private static boolean holdsObject(JsonNode text) {

@@ -11,6 +11,7 @@ import java.util.zip.InflaterInputStream;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The released records, labels and messages of failover. */
 class ReleasedFailoverTests {
@@ -19,6 +20,15 @@ class ReleasedFailoverTests {
 	void recordsKeepTheirFields() throws IOException {
 		Released.assertRecord("failover-copy", Copy.class);
 		Released.assertRecord("failover-order", Dispatch.Order.class);
+	}
+
+	@Test
+	void waitsAreLineagesWithReasons() throws IOException {
+		for (Sample sample : Released.samples("failover-waits")) {
+			Waits waits = new Waits();
+			waits.note(JsonMapper.shared().readValue(sample.text("copy"), Copy.class), "the-reason");
+			sample.assertWritten(JsonMapper.shared().writeValueAsString(waits.all()));
+		}
 	}
 
 	@Test

@@ -2,10 +2,12 @@ package com.deblox.dockermod.rights;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** The containers that a release has created keep their owners. */
 class ReleasedOwnersTests {
@@ -15,6 +17,17 @@ class ReleasedOwnersTests {
 		VerifiedOwners owners = new VerifiedOwners(new FakeEngine("node1"));
 		Released.assertLabels("owner", (container) -> List.of(owners.remember(container)),
 				(owner, spec) -> VerifiedOwners.write(owner.getFirst(), spec));
+	}
+
+	@Test
+	void ownerKeepsThePathOfTheirImages() throws IOException {
+		Released.assertDerived("image-path", ImageNames::pathOf);
+	}
+
+	@Test
+	void folderOfAProjectKeepsItsVolume() throws IOException {
+		Released.assertDerived("folder-volume", (folder) -> Objects.requireNonNull(
+				ReflectionTestUtils.<Object>invokeMethod(ComposeSubstitutes.class, "volume", folder, "/data", "shop")));
 	}
 
 }

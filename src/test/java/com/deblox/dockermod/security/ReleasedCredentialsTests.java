@@ -1,6 +1,8 @@
 package com.deblox.dockermod.security;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -59,6 +61,12 @@ class ReleasedCredentialsTests {
 			assertThat(today.getExtendedKeyUsage()).containsAll(released.getExtendedKeyUsage());
 			assertThat(today.getNotAfter()).isEqualTo(released.getNotAfter());
 		}
+	}
+
+	@Test
+	void tokenKeepsItsFingerprintInSessions() throws IOException {
+		Released.assertDerived("token-fingerprint",
+				(token) -> Tokens.fingerprint(token.getBytes(StandardCharsets.UTF_8)));
 	}
 
 	private static X509Certificate certificate(byte[] der) throws CertificateException {
