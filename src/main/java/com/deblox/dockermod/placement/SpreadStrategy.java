@@ -86,10 +86,9 @@ final class SpreadStrategy {
 	private Map<NodeName, Integer> replicas(@Nullable Service service) {
 		Map<NodeName, Integer> replicas = new HashMap<>();
 		if (service != null) {
-			this.index.all()
+			this.index.byProject(service.project())
 				.stream()
-				.filter((container) -> service.name().equals(container.labels().get(Labels.SERVICE))
-						&& service.project().equals(container.project()))
+				.filter((container) -> service.name().equals(container.labels().get(Labels.SERVICE)))
 				.forEach((container) -> replicas.merge(container.node(), 1, Integer::sum));
 			this.replicasInFlight.forEach((replica, count) -> replicas.merge(replica.node(),
 					service.equals(replica.service()) ? count : 0, Integer::sum));
