@@ -69,7 +69,7 @@ need_clients() {
 
 # The browser that uses the web page, and what drives it.
 need_browser() {
-  has chromium || install_packages chromium
+  has chromium-headless-shell || install_packages chromium-headless-shell fonts-dejavu-core
   need_npm page
 }
 
@@ -80,7 +80,7 @@ need_npm() {
   mkdir -p "$folder"
   cp "$wanted"/package*.json "$folder"
   progress "installing npm's $1"
-  (cd "$folder" && npm ci --silent --ignore-scripts --omit=optional) || die "npm could not install $1."
+  (cd "$folder" && npm ci --silent --ignore-scripts --no-audit --omit=optional) || die "npm could not install $1."
   cp "$wanted/package-lock.json" "$folder/node_modules/of.json"
 }
 
@@ -95,8 +95,8 @@ need_openapi_generator() {
   local artifact=org.openapitools:openapi-generator-cli:7.16.0 folder=$CLONE/target/clients/openapi
   [[ -f $folder/openapi-generator-cli.jar ]] && return
   progress "getting openapi-generator"
-  (cd "$CLONE" && ./mvnw -q -B -ntp dependency:copy -Dartifact="$artifact" -DoutputDirectory="$folder" \
-    -Dmdep.stripVersion=true) || die "Maven could not get $artifact."
+  maven --quiet dependency:copy -Dartifact="$artifact" -DoutputDirectory="$folder" -Dmdep.stripVersion=true ||
+    die "Maven could not get $artifact."
 }
 
 has() {
@@ -117,13 +117,16 @@ install_packages() {
 
 # The packages contain services that would start during the installation. The lab starts its own.
 install_quietly() (
+  # Another lab, or the machine's own updates, may be installing.
+  exec 5>/run/dockermod-lab-packages.lock
+  flock --wait 900 5 || exit 1
   policy=/usr/sbin/policy-rc.d
   if [[ ! -e $policy ]]; then
     trap 'rm -f "$policy"' EXIT
     printf '#!/bin/sh\nexit 101\n' >"$policy"
     chmod +x "$policy"
   fi
-  DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "$@" </dev/null 2>&1 9>&- |
+  DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@" </dev/null 2>&1 5>&- 9>&- |
     grep -E '^(E|W):'
   exit "${PIPESTATUS[0]}"
 )

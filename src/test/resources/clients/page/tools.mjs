@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { after, before } from 'node:test';
+import { after, afterEach, before } from 'node:test';
 import { promisify } from 'node:util';
 
 const require = createRequire(`${process.env.NODE_PATH}/`);
@@ -70,7 +70,7 @@ let browser;
 
 export async function startBrowser() {
   browser = await chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
   });
   return browser;
@@ -79,6 +79,8 @@ export async function startBrowser() {
 /** Starts a browser for the tests of a file, and ends it. */
 export function useBrowser() {
   before(startBrowser);
+  // an open page would follow the events of all later tests
+  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
   after(() => browser?.close());
 }
 
@@ -120,9 +122,12 @@ export function hasFocus(locator) {
 
 /** Returns what axe-core says against WCAG 2.2 AA. */
 export async function barriers(page) {
-  await page.evaluate(`(() => { ${AXE} })(); undefined`).catch(() => undefined);
+  if (!(await page.evaluate(() => 'axe' in globalThis))) {
+    await page.evaluate(`(() => { ${AXE} })(); undefined`).catch(() => undefined);
+  }
   return page.evaluate(async () => {
-    const { violations } = await globalThis.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] });
+    const runOnly = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+    const { violations } = await globalThis.axe.run(document, { runOnly, resultTypes: ['violations'] });
     return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 200)} ${node.failureSummary}`));
   });
 }

@@ -74,13 +74,14 @@ abstract class LabTests {
 	/**
 	 * How long a promise may take, the machine being slow: longer than it says in words,
 	 * and at least 30 seconds. By default, Awaitility waits for an interval before it
-	 * checks a condition.
+	 * checks a condition. The intervals grow, because many checks start a program, which
+	 * takes processor time from the nodes.
 	 */
 	static ConditionFactory await(int seconds) {
 		return Awaitility.await()
 			.atMost(Duration.ofSeconds(Math.max(seconds, 30)))
 			.pollDelay(Duration.ZERO)
-			.pollInterval(Duration.ofMillis(100));
+			.pollInterval((polls, previous) -> Duration.ofMillis(Math.min(50L * polls, 500)));
 	}
 
 	static Set<String> idsOfEngines() {
