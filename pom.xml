@@ -372,7 +372,8 @@
 				<configuration>
 					<!-- the fast compiler: most tests end before the other one is worth its time -->
 					<argLine>--enable-native-access=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1
-						-XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms600m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+						-XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms600m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+						-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<reportsDirectory>${test.reports}</reportsDirectory>
 					<trimStackTrace>true</trimStackTrace>

@@ -30,6 +30,8 @@ build_if_changed() {
     return 0
   fi
   need_node
+  # The compiler leaves a processor for the web page. Maven's own call waits for this one, and reports the errors.
+  "$CLONE/script/build-page" --prepare >/dev/null 2>&1 9>&- &
   maven --quiet -Pjar -Dmaven.test.skip package || die "The build failed: see the messages above."
   echo "$sources $(digest_of "$JAR")" >"$built"
 }
@@ -42,10 +44,11 @@ digest_of() {
   cat "$@" | md5sum | cut -c1-16
 }
 
-# Prints the directory of the newest unpacked build. Changed Java options and another JDK need a new directory.
-application_folder() {
+# Unpacks the jar of the clone $1 (the lab's), makes its AOT cache, and prints their directory. Changed Java options and another JDK
+# need a new directory.
+prepare_application() {
   local jar folder
-  jar=$(<"$STATE/clone")/target/dockermod.jar
+  jar=${1-$(<"$STATE/clone")}/target/dockermod.jar
   [[ -e $jar ]] || die "There is no $jar: build it with ./mvnw -DskipTests package."
   folder=$APPLICATIONS/$(digest_of "$jar" "$JAVA_OPTIONS" "$(jdk)/release")
   mkdir -p "$APPLICATIONS"
@@ -86,8 +89,9 @@ start_faster() {
 
 # Maven ends before Java's optimizing compiler is worth its time.
 maven() {
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS-}" \
-    env -C "$CLONE" ./mvnw --batch-mode --no-transfer-progress -Dstyle.color=never "$@" </dev/null
+  local options=(-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms1g -XX:+IgnoreUnrecognizedVMOptions
+    -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote)
+  MAVEN_OPTS="${options[*]} ${MAVEN_OPTS-}" env -C "$CLONE" ./mvnw --batch-mode --no-transfer-progress -Dstyle.color=never "$@" </dev/null
 }
 
 jdk() {

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 # A whole host: its link, its guard, its engine and its node.
 
-# Starts or repairs each missing part of the host. With $2 = engine, starts no node.
+# Starts or repairs each missing part of the host, but not its node.
 host_on() {
-  local host=$1 upto=${2-node}
+  local host=$1
   power_on "$host"
   heal_link "$host"
   usual_link "$host"
@@ -11,7 +11,10 @@ host_on() {
   start_engine "$host"
   load_images "$host"
   progress "$host: the engine answers"
-  [[ $upto == node ]] || return 0
+}
+
+node_on() {
+  local host=$1
   signal CONT "$(folder_of "$host")/node.pid" || true
   node_pid "$host" >/dev/null || { progress "$host: starting DockerMod" && launch_node "$host"; }
   await_node "$host"

@@ -31,15 +31,20 @@ cluster_up() {
   [[ $upto == engine ]] || jdk >/dev/null
   [[ $upto == engine ]] || need_node
   trap 'interrupted' INT TERM
-  # The build needs the processors, and the downloads mostly wait.
-  if [[ $upto == node ]]; then build_application && application_folder >/dev/null; fi 9>&- &
+  # The build needs the processors, while the downloads and the engines mostly wait.
+  if [[ $upto == node ]]; then
+    [[ $renew == true ]] || build_application
+    prepare_application >/dev/null
+  fi 9>&- &
   build=$!
   need_engine_packages
   need_todays_docker
   prepare_lab
-  wait "$build"
   progress "starting the hosts"
-  on_all_hosts "host_on $upto" "Not every host came up: see above; script/cluster down clears it all away."
+  on_all_hosts host_on "Not every host came up: see above; script/cluster down clears it all away."
+  ! kill -0 "$build" 2>/dev/null || progress "waiting for the build"
+  wait "$build"
+  [[ $upto == engine ]] || on_all_hosts node_on "Not every node came up: see above; script/cluster down clears it all away."
   trap - INT TERM
   [[ $upto == node ]] || return 0
   progress "waiting until the nodes see each other"

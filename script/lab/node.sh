@@ -22,7 +22,7 @@ launch_node() {
   local host=$1 folder application java faster=() user limit
   shift
   folder=$(folder_of "$host")
-  application=${DOCKERMOD_LAB_BUILD:-$(application_folder)} || exit 1
+  application=${DOCKERMOD_LAB_BUILD:-$(prepare_application)} || exit 1
   if [[ -e $application/$AOT_CACHE ]]; then
     faster=("-XX:AOTCache=$application/$AOT_CACHE")
   elif [[ -n ${DOCKERMOD_LAB_BUILD-} ]]; then
@@ -30,7 +30,7 @@ launch_node() {
   fi
   # A node that lives for a minute spends half of its processor time in Java's optimizing compiler. Only the ciphers need it.
   [[ -z ${DOCKERMOD_LAB_SHORT_LIVED-} ]] ||
-    faster+=(-XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
+    faster+=(-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-XX:CompilerDirectivesFile=$CLONE/script/lab/compiler.json")
   java=$(jdk)/bin/java || exit 1
   write_node_settings "$host"
   # These are variables, because an older build refuses unknown settings in its file. The users greedy and hungry have limits.
@@ -81,7 +81,7 @@ stop_node() {
 stop_outdated_node() {
   local pid application
   pid=$(node_pid "$1") || return 0
-  application=$(application_folder) || exit 1
+  application=$(prepare_application) || exit 1
   grep -qszF "$application/" "/proc/$pid/cmdline" || { progress "$1: stopping the node of an older build" && stop_node "$1"; }
 }
 

@@ -12,8 +12,15 @@ lint() {
 begin_linters() {
   has shellcheck || ((EUID != 0)) || ! has apt-get || install_packages shellcheck
   need_node
-  begin 'Error Prone and null checks' check_java
-  begin 'format, Checkstyle, shellcheck, and the web page' check_others
+  begin 'Error Prone and null checks' at_low_priority check_java
+  begin 'format, Checkstyle, shellcheck, and the web page' at_low_priority check_others
+}
+
+# The linters never wait, so they can use the time that the tests and the build leave.
+at_low_priority() {
+  local phase=$BASHPID
+  renice 19 -p "$phase" >/dev/null
+  "$@"
 }
 
 # Checks the sources that have changed since their last check, and those that use them.

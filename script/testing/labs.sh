@@ -50,7 +50,6 @@ labs_down() {
   done
 }
 
-# Before the labs start, because only one apt-get can run at a time.
 need_lab_programs() {
   need_engine_packages
   need_registry_package
@@ -58,6 +57,13 @@ need_lab_programs() {
   need_perl
   need_clients
   need_prometheus
+}
+
+prepare_labs() {
+  begin 'programs for the labs' prepare_machine
+  phase package build_package
+  phase 'AOT cache' quietly aot-cache prepare_application "$CLONE"
+  finish
 }
 
 # A new machine needs minutes for this, which are better spent beside the build than in a test.
@@ -91,5 +97,10 @@ make_command_cache() {
 }
 
 keep_lab_logs() {
+  local log
   (cd "/var/tmp/$DOCKERMOD_LAB-lab" && mkdir -p "$RESULTS/$1" && cp --parents node*/*.log "$RESULTS/$1") || true
+  # The files of a CI machine are gone after the run.
+  [[ ${CI-} != true ]] || for log in "$RESULTS/$1"/node*/node.log; do
+    print_end "$log" 30
+  done
 }

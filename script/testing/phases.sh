@@ -13,6 +13,7 @@ run() {
   rm -rf "$RESULTS"
   mkdir "$RESULTS"
   remember_process $$ "$RESULTS/pid"
+  FIRST_TICKS=$(grep -s '^cpu ' /proc/stat) || true
   trap 'exit 130' INT TERM
   trap 'end_run $?' EXIT
   "$@"
@@ -27,11 +28,22 @@ end_run() {
   "$CLEAN_UP"
   print_slowest_classes
   [[ ! -e $RESULTS/phases ]] || { say 'Phases (some run at the same time):' && cat "$RESULTS/phases"; }
+  [[ ! -e $RESULTS/phases ]] || print_processor_time
   if (($1 == 0)); then
     say "Passed in $SECONDS s."
   elif (($1 != 2)); then
     say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
   fi
+}
+
+# Shows why a run was slow: it had more work, it waited, or the host of a virtual machine gave the processors to others.
+print_processor_time() {
+  [[ -n $FIRST_TICKS ]] || return 0
+  awk -v first="$FIRST_TICKS" '$1 == "cpu" {
+    split(first, then)
+    for (i = 2; i <= 9; i++) t[i] = ($i - then[i]) / 100
+    printf "Processor time of this machine: %d s busy, %d s idle, %d s stolen.\n", t[2] + t[3] + t[4] + t[7] + t[8], t[5] + t[6], t[9]
+  }' /proc/stat
 }
 
 # Ctrl-C does not reach the background processes of a script.
