@@ -54,12 +54,7 @@ class UpgradeLabTests extends AbstractUpgradeLabTests {
 		restartAll(node1, features);
 		check(features);
 		finish();
-	}
-
-	/** Reports the gap in the test above, which must run on each kernel. */
-	@Test
-	void upgradeIncludesStoredComposeProjects() {
-		assumeTrue(Lab.hasLandlock(), "The upgrade has no stored compose projects, because this kernel lacks Landlock");
+		assumeTrue(Lab.hasLandlock(), "The upgrade ran without stored compose projects: this kernel lacks Landlock");
 	}
 
 	/** A planned restart of a node must not end the lease of any host. */
