@@ -76,6 +76,11 @@ record SourceCopy(Host host, Journal journal) {
 				}
 			});
 		}
+		host.containers().pause(Strays.NOTICE);
+		// one after the other, because their helpers have the same name
+		for (Journal.Member member : started) {
+			attempt(host, member, warn, () -> Strays.restartIfLost(host, journal, reference.apply(member)));
+		}
 		Concurrently.forEach(List.copyOf(started),
 				(member) -> attempt(host, member, warn, () -> startup.connectAfterCrash(reference.apply(member))));
 	}

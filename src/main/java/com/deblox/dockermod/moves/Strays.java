@@ -5,6 +5,7 @@ import java.util.List;
 
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.recreation.DaemonError;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Ends processes that their daemon does not know. A daemon that is killed during a start
@@ -14,9 +15,25 @@ import com.deblox.dockermod.recreation.DaemonError;
 final class Strays {
 
 	/** The daemon must hear of the end before the next start. */
-	private static final Duration NOTICE = Duration.ofSeconds(2);
+	static final Duration NOTICE = Duration.ofSeconds(2);
 
 	private Strays() {
+	}
+
+	/**
+	 * Starts a container once more if it seems to have ended since its start. A start
+	 * removes the task that a crash has left, and the daemon takes this for the end of
+	 * the new process. A restart policy repeats that for ever (moby/moby#48912).
+	 */
+	static void restartIfLost(Host host, Journal journal, String reference) {
+		JsonNode container = host.containers().inspect(reference);
+		boolean restarts = container.path("RestartCount").asInt(0) > 0;
+		if (restarts || !container.at("/State/Running").asBoolean(false)) {
+			host.containers().stop(container);
+			if (kill(host, journal) || restarts) {
+				host.containers().start(reference);
+			}
+		}
 	}
 
 	/** Kills the processes of the members on a host, and returns whether it found any. */

@@ -116,12 +116,7 @@ class MoveHostsLabTests extends LabTests {
 		JsonNode copy = await(120).until(() -> MoveLab.inspect("node2", "web"),
 				(container) -> container.at("/State/Running").asBoolean(false));
 		ProcessHandle process = ProcessHandle.of(copy.at("/State/Pid").asLong()).orElseThrow();
-		breaks("kill-engine", "node2");
-		// a daemon that is killed during a start has not stored the state
-		Path stored = lab.folder().resolve("node2/docker/containers/" + copy.path("Id").asString() + "/config.v2.json");
-		ObjectNode config = (ObjectNode) Http.JSON.readTree(stored);
-		config.put("HasBeenStartedBefore", false).putObject("State");
-		Files.writeString(stored, config.toString());
+		killDaemonDuringStart(copy.path("Id").asString());
 		Files.delete(VOLUMES.resolve("files/_data/hold"));
 		lab.run("start-engine", "node2");
 
@@ -130,6 +125,31 @@ class MoveHostsLabTests extends LabTests {
 		assertThat(process.isAlive()).isFalse();
 		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSize(3);
 		awaitWhole();
+	}
+
+	@Test
+	void moveWhenUndoneEndsTheRestartLoopOfALostProcess() throws IOException {
+		MoveLab.run("node2", "web", "-v files:/data --restart always", "while usleep 20000; do echo >>/data/log; done");
+		killDaemonDuringStart(MoveLab.inspect("node2", "web").path("Id").asString());
+		lab.run("start-engine", "node2");
+		awaitWhole();
+		MoveLab.onDaemon("node2", "start web");
+		await(60).until(() -> MoveLab.inspect("node2", "web").path("RestartCount").asInt() > 0);
+
+		JsonNode status = MoveLab.end(node3, MoveLab.begin(node3, MoveLab.order("container", "web", "node1")));
+		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("undone");
+		assertThat(status.path("error").asString()).contains("log");
+		assertThat(MoveLab.onDaemon("node2", "exec web echo runs")).contains("runs");
+		assertThat(MoveLab.inspect("node2", "web").path("RestartCount").asInt()).isZero();
+	}
+
+	/** Such a daemon has not stored the state of the container. */
+	private void killDaemonDuringStart(String id) throws IOException {
+		breaks("kill-engine", "node2");
+		Path stored = lab.folder().resolve("node2/docker/containers/" + id + "/config.v2.json");
+		ObjectNode config = (ObjectNode) Http.JSON.readTree(stored);
+		config.put("HasBeenStartedBefore", false).putObject("State");
+		Files.writeString(stored, config.toString());
 	}
 
 	/** Gives the volumes of the second host 50 MB. */
