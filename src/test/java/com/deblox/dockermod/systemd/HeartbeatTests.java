@@ -66,7 +66,7 @@ class HeartbeatTests {
 		begin();
 		await().until(() -> this.told.size() > 3);
 		assertThat(this.told.getFirst()).containsExactly("READY=1", "WATCHDOG=1", "STATUS=well");
-		assertThat(this.told.subList(1, 4)).containsOnly(List.of("WATCHDOG=1"));
+		assertThat(this.told.stream().skip(1)).containsOnly(List.of("WATCHDOG=1"));
 	}
 
 	@Test
@@ -88,7 +88,7 @@ class HeartbeatTests {
 		int before = this.told.size();
 		this.status = "badly";
 		await().until(() -> this.told.size() > before);
-		assertThat(this.told.subList(before, this.told.size())).containsExactly(List.of("STATUS=badly"));
+		assertThat(this.told.stream().skip(before)).containsExactly(List.of("STATUS=badly"));
 		this.failure = null;
 		await().until(() -> this.told.getLast().contains("WATCHDOG=1"));
 		assertThat(output.getAll()).containsOnlyOnce("the door is shut").contains("answers itself again");
