@@ -35,7 +35,9 @@ class DeadlineWatchTests {
 	@Test
 	void watchWhenWaitHasEndedLeavesItAlone() throws InterruptedException {
 		AtomicInteger ended = new AtomicInteger();
-		this.watch.watch(Deadline.in(Duration.ofMillis(1)), ended::incrementAndGet).close();
+		Deadline deadline = Deadline.in(Duration.ofDays(1));
+		this.watch.watch(deadline, ended::incrementAndGet).close();
+		deadline.callerLeft();
 		await(new CountDownLatch(1), Duration.ofMillis(2));
 		assertThat(ended).hasValue(0);
 	}
