@@ -105,11 +105,14 @@ class DockerEngineTests {
 	@Test
 	void executeWhenReadHasNoAnswerInTimeIsGivenUp() {
 		CountDownLatch left = new CountDownLatch(1);
+		EngineRequest info = Requests.within(INFO, 60_000);
 		this.daemon.answers((request, exchange) -> {
+			// the time ends only when the daemon has the request
+			info.deadline().callerLeft();
 			exchange.awaitLeave();
 			left.countDown();
 		});
-		EngineException timeout = this.host.failure(Requests.within(INFO, 2000));
+		EngineException timeout = this.host.failure(info);
 		assertThat(timeout.errorCode()).isEqualTo(ErrorCode.TIMEOUT);
 		assertThat(timeout).hasMessageContaining("node1").hasMessageContaining(INFO.id().value());
 		await().until(() -> left.getCount() == 0);
@@ -120,13 +123,16 @@ class DockerEngineTests {
 	@Test
 	void executeWhenChangeHasNoAnswerInTimeLetsItFinish() {
 		CountDownLatch hold = new CountDownLatch(1);
+		EngineRequest stop = Requests.within(STOP, 60_000);
 		this.daemon.answers((request, exchange) -> {
 			if (request.method().equals("POST")) {
+				// the time ends only when the daemon has the request
+				stop.deadline().callerLeft();
 				hold.await();
 			}
 			exchange.answer(200, "{}");
 		});
-		assertThat(this.host.failure(Requests.within(STOP, 2000)).errorCode()).isEqualTo(ErrorCode.TIMEOUT);
+		assertThat(this.host.failure(stop).errorCode()).isEqualTo(ErrorCode.TIMEOUT);
 		assertThat(this.daemon.connections()).as("it is still under way").isOne();
 		assertThat(this.host.failure(Requests.within(INFO, 20)).errorCode()).isEqualTo(ErrorCode.BUSY);
 		hold.countDown();
