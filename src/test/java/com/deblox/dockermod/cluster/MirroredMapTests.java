@@ -2,6 +2,7 @@ package com.deblox.dockermod.cluster;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -71,8 +73,10 @@ class MirroredMapTests {
 
 	@Test
 	void getWhenEntryHasExpiredReturnsNull() {
+		Set<String> changes = ConcurrentHashMap.newKeySet();
+		this.mirror.addListener((key, before, now) -> changes.add(key + ":" + now));
 		this.elsewhere.set("a", "1", 1, TimeUnit.SECONDS);
-		await().until(() -> this.mirror.get("a") != null);
+		await().until(() -> changes.contains("a:1"));
 		await().until(() -> this.elsewhere.get("a") == null && this.mirror.get("a") == null);
 	}
 
@@ -107,7 +111,7 @@ class MirroredMapTests {
 
 	@Test
 	void replaceWritesAndReportsTheDifferencesOnly() {
-		this.mirror.putAll(Map.of("same", "1", "changed", "1", "gone", "1", "others", "1"));
+		fill(this.mirror, Map.of("same", "1", "changed", "1", "gone", "1", "others", "1"));
 		Set<String> written = ConcurrentHashMap.newKeySet();
 		this.elsewhere.addEntryListener(new EntryAdapter<String, String>() {
 
@@ -168,7 +172,7 @@ class MirroredMapTests {
 
 	@Test
 	void reloadWhenTheSharedMapHasLostARememberedEntryRestoresIt() {
-		this.mirror.putAll(Map.of("remembered", "1", "other", "2"));
+		fill(this.mirror, Map.of("remembered", "1", "other", "2"));
 		this.elsewhere.evictAll();
 		List<String> changes = new ArrayList<>();
 		this.mirror.addListener((key, before, now) -> changes.add(key + ":" + before + ">" + now));
@@ -187,7 +191,7 @@ class MirroredMapTests {
 			mirror.remove("removed");
 		}));
 		MirroredMap<String> copy = new MirroredMap<>(slow, this.name);
-		copy.putAll(Map.of("written", "1", "removed", "1"));
+		fill(copy, Map.of("written", "1", "removed", "1"));
 		this.elsewhere.evictAll();
 		mirrors.add(copy);
 		copy.reload((value) -> true);
@@ -198,16 +202,18 @@ class MirroredMapTests {
 	@Test
 	void writeWhenTheEventOfALaterOneComesFirstKeepsTheLaterOne() {
 		List<MirroredMap<String>> mirrors = new ArrayList<>();
+		AtomicInteger writes = new AtomicInteger();
 		HazelcastInstance slow = afterEach(Set.of("set", "setAll", "delete"), () -> {
-			this.elsewhere.set("a", "later");
-			await().until(() -> "later".equals(mirrors.getFirst().get("a")));
+			String later = "later" + writes.incrementAndGet();
+			this.elsewhere.set("a", later);
+			await().until(() -> later.equals(mirrors.getFirst().get("a")));
 		});
 		MirroredMap<String> copy = new MirroredMap<>(slow, this.name);
 		mirrors.add(copy);
 		for (Runnable write : List.<Runnable>of(() -> copy.put("a", "1"), () -> copy.putAll(Map.of("a", "1")),
 				() -> copy.remove("a"))) {
 			write.run();
-			assertThat(copy.get("a")).isEqualTo("later");
+			assertThat(copy.get("a")).isEqualTo("later" + writes.get());
 		}
 	}
 
@@ -251,6 +257,12 @@ class MirroredMapTests {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/** Fills the copy through events, so that none of them can come late. */
+	private void fill(MirroredMap<String> copy, Map<String, String> entries) {
+		this.elsewhere.setAll(entries);
+		await().pollInterval(Duration.ofMillis(1)).until(() -> copy.all().equals(entries));
 	}
 
 	/** Returns a member whose maps change before some of their methods return. */
