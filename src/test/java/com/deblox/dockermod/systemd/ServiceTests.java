@@ -1,6 +1,7 @@
 package com.deblox.dockermod.systemd;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -67,22 +68,22 @@ class ServiceTests {
 			.allSatisfy((connector) -> assertThatCallersAreMissedWhereTheyAreNotTaken(connector, output));
 		assertThat(heard()).filteredOn((words) -> words.contains("READY")).hasSize(1);
 		this.node.close();
-		assertThat(heard().getLast()).startsWith("STOPPING=1\nSTATUS=Stopping");
+		await().pollDelay(Duration.ZERO)
+			.untilAsserted(() -> assertThat(heard().getLast()).startsWith("STOPPING=1\nSTATUS=Stopping"));
 	}
 
 	private void assertThatCallersAreMissedWhereTheyAreNotTaken(Connector connector, CapturedOutput output) {
-		long well = times(output, "This node answers itself again");
-		long ill = times(output, "This node does not answer itself");
 		connector.pause();
-		await().until(() -> times(output, "This node does not answer itself") > ill);
+		await().until(() -> isFailing(output));
 		int before = heard().size();
 		connector.resume();
-		await().until(() -> times(output, "This node answers itself again") > well);
+		await().until(() -> !isFailing(output));
 		await().until(() -> heard().size() > before);
 	}
 
-	private static long times(CapturedOutput output, String words) {
-		return output.getAll().lines().filter((line) -> line.contains(words)).count();
+	private static boolean isFailing(CapturedOutput output) {
+		String log = output.getAll();
+		return log.lastIndexOf("This node does not answer itself") > log.lastIndexOf("This node answers itself again");
 	}
 
 	private List<String> heard() {
