@@ -281,11 +281,13 @@ class DockerApiServerTests {
 		try (RawHttpClient client = client()) {
 			client.send("POST", "/containers/broken/update", "Content-Length: 100");
 		}
-		await().until(() -> observed.all().size() == 2);
-		assertThat(observed.all()).allMatch(RequestObservation::isChanging)
+		// the last request of the test before can end during this one
+		await().untilAsserted(() -> assertThat(observed.all())
+			.filteredOn((served) -> "large".equals(served.container()) || "broken".equals(served.container()))
+			.allMatch(RequestObservation::isChanging)
 			.extracting(RequestObservation::operation, RequestObservation::container, RequestObservation::status)
 			.containsExactlyInAnyOrder(tuple("POST /containers/{id}/update", "large", 413),
-					tuple("POST /containers/{id}/update", "broken", RequestObservation.NO_STATUS));
+					tuple("POST /containers/{id}/update", "broken", RequestObservation.NO_STATUS)));
 	}
 
 	@Test
