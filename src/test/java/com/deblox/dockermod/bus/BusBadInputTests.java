@@ -192,8 +192,10 @@ class BusBadInputTests {
 			await().until(() -> log.getOut().contains("is cut off: A frame was begun"));
 			assertError(silent, "No CONNECT came within 2 s");
 			// it answers no ping
-			await().until(() -> this.handler.size() == 1);
-			assertThat(log).contains("is cut off: Nothing was heard of this client for 6 s");
+			await().untilAsserted(() -> {
+				assertThat(this.handler.size()).isOne();
+				assertThat(log).contains("is cut off: Nothing was heard of this client for 6 s");
+			});
 		}
 	}
 
