@@ -43,6 +43,9 @@ class TrackerTriggerTests {
 
 	private static final TestClock clock = new TestClock();
 
+	/** One for each test: a closed trigger can still send a request. */
+	private final FakeEngine docker = new FakeEngine("node1");
+
 	private ShardedMap<ContainerEntry> map;
 
 	private ShardedMap<ResourceEntry> resources;
@@ -64,8 +67,7 @@ class TrackerTriggerTests {
 		this.map = IndexFixtures.containers("node1");
 		this.resources = IndexFixtures.resources("node1");
 		this.trigger = trigger(Duration.ofHours(1));
-		node.engine.asked.clear();
-		node.engine.answers(200, "[]");
+		this.docker.answers(200, "[]");
 	}
 
 	@AfterEach
@@ -96,14 +98,14 @@ class TrackerTriggerTests {
 		engine.execute(Requests.request("POST", DockerPath.of("networks", "net", "connect"))
 			.withBody(Requests.bytes("{\"Container\":\"abc\"}")));
 		await().untilAsserted(() -> assertThat(asked()).hasSize(1));
-		assertThat(node.engine.asked.getFirst().path().parameter("filters")).isEqualTo("{\"id\":[\"abc\"]}");
+		assertThat(this.docker.asked.getFirst().path().parameter("filters")).isEqualTo("{\"id\":[\"abc\"]}");
 	}
 
 	@Test
 	void createOfAVolumeIsInTheIndexBeforeTheResponse() {
 		FakeEngine daemon = new FakeEngine("node1");
 		daemon.answers(201, "{}");
-		node.engine.answers(200, "{\"Volumes\":[{\"Name\":\"data\"}]}");
+		this.docker.answers(200, "{\"Volumes\":[{\"Name\":\"data\"}]}");
 		await().untilAsserted(() -> {
 			this.resources.remove("volume/data/node1");
 			engine(daemon).execute(Requests.post("volumes", "create"));
@@ -119,15 +121,15 @@ class TrackerTriggerTests {
 	void eventLooksAtItsContainer() {
 		this.trigger.event(event("container", "die", "abc"));
 		await().untilAsserted(() -> assertThat(asked()).hasSize(1));
-		assertThat(node.engine.asked.getFirst().path().parameter("filters")).isEqualTo("{\"id\":[\"abc\"]}");
+		assertThat(this.docker.asked.getFirst().path().parameter("filters")).isEqualTo("{\"id\":[\"abc\"]}");
 	}
 
 	@Test
 	void eventWhenTheDaemonIsBusyLooksAgain() {
-		node.engine.fails(ErrorCode.BUSY);
+		this.docker.fails(ErrorCode.BUSY);
 		this.trigger.event(event("container", "die", "abc"));
 		await().untilAsserted(() -> assertThat(asked()).isNotEmpty());
-		node.engine.answers(200, "[{\"Id\":\"abc\",\"State\":\"exited\"}]");
+		this.docker.answers(200, "[{\"Id\":\"abc\",\"State\":\"exited\"}]");
 		await().untilAsserted(() -> assertThat(this.map.get("abc")).isNotNull());
 	}
 
@@ -139,10 +141,10 @@ class TrackerTriggerTests {
 
 	@Test
 	void eventThatTheDaemonDoesNotListYetLooksAgainUntilItDoes() {
-		node.engine.answers(200, "[{\"Id\":\"abc\",\"State\":\"running\"}]");
+		this.docker.answers(200, "[{\"Id\":\"abc\",\"State\":\"running\"}]");
 		this.trigger.event(new DaemonEvent("container", "die", "abc", Map.of(), clock.instant()));
 		await().until(() -> asked().size() >= 3);
-		node.engine.answers(200, "[{\"Id\":\"abc\",\"State\":\"exited\"}]");
+		this.docker.answers(200, "[{\"Id\":\"abc\",\"State\":\"exited\"}]");
 		await().untilAsserted(() -> assertThat(this.map.get("abc")).isNotNull()
 			.extracting(ContainerEntry::state)
 			.isEqualTo("exited"));
@@ -162,14 +164,14 @@ class TrackerTriggerTests {
 	void eventsOfMoreContainersThanAFewLookAtEverything() {
 		// the one thread is held until all have come
 		java.util.concurrent.CountDownLatch hold = new java.util.concurrent.CountDownLatch(1);
-		node.engine.answers((request) -> {
+		this.docker.answers((request) -> {
 			try {
 				hold.await();
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
 			}
-			return node.engine.answer(200, "[]");
+			return this.docker.answer(200, "[]");
 		});
 		this.trigger.subscribed();
 		await().until(() -> asked().size() == 1);
@@ -183,10 +185,10 @@ class TrackerTriggerTests {
 
 	@Test
 	void lookThatFailsIsNotTheLast() {
-		node.engine.fails(ErrorCode.ENGINE_DOWN);
+		this.docker.fails(ErrorCode.ENGINE_DOWN);
 		this.trigger.subscribed();
 		await().until(() -> asked().size() == 1);
-		node.engine.answers((request) -> {
+		this.docker.answers((request) -> {
 			throw new IllegalStateException("unforeseen");
 		});
 		this.trigger.event(event("container", "start", "abc"));
@@ -206,12 +208,12 @@ class TrackerTriggerTests {
 		this.trigger.subscribed();
 		await().until(() -> this.trigger.tracking().current());
 		clock.goOn(Duration.ofMinutes(5));
-		node.engine.fails(ErrorCode.TIMEOUT);
+		this.docker.fails(ErrorCode.TIMEOUT);
 		this.trigger.subscribed();
 		await().until(() -> !this.trigger.tracking().current());
 		assertThat(this.trigger.tracking().last()).isEqualTo(first);
 		assertThat(compared.value(TimeUnit.MILLISECONDS)).isEqualTo((double) first.toEpochMilli());
-		node.engine.answers(200, "[]");
+		this.docker.answers(200, "[]");
 		this.trigger.subscribed();
 		await().until(() -> this.trigger.tracking().current());
 	}
@@ -227,12 +229,12 @@ class TrackerTriggerTests {
 	}
 
 	private TrackerTrigger trigger(Duration interval) {
-		return new TrackerTrigger(new Tracker(new NodeName("node1"), node.engine, node.identity, this.map,
+		return new TrackerTrigger(new Tracker(new NodeName("node1"), this.docker, node.identity, this.map,
 				JsonMapper.shared(), (id) -> null, clock), resourceTracker(), new IndexProperties(interval), clock);
 	}
 
 	private ResourceTracker resourceTracker() {
-		return new ResourceTracker(new NodeName("node1"), node.engine, node.identity, this.resources,
+		return new ResourceTracker(new NodeName("node1"), this.docker, node.identity, this.resources,
 				JsonMapper.shared(), (path) -> false);
 	}
 
@@ -240,8 +242,8 @@ class TrackerTriggerTests {
 		return new DaemonEvent(type, action, id, Map.of(), Instant.EPOCH);
 	}
 
-	private static List<String> asked() {
-		return node.engine.asked.stream()
+	private List<String> asked() {
+		return this.docker.asked.stream()
 			.map(EngineRequest::path)
 			.map(Object::toString)
 			.filter((path) -> path.startsWith("/containers"))
