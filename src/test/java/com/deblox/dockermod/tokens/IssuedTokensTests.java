@@ -1,5 +1,6 @@
 package com.deblox.dockermod.tokens;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -96,7 +97,8 @@ class IssuedTokensTests {
 		await().until(() -> this.other.all().size() == 2);
 		assertThat(ids(this.other.revoke(first.id()))).containsExactly(first.id());
 		assertThat(this.other.admits(first)).isFalse();
-		await().until(() -> !this.one.admits(first));
+		// no write may be under way when the folder is removed
+		await().until(() -> !this.one.admits(first) && Files.exists(this.folder.resolve("revoked")));
 		assertThat(this.one.admits(second)).isTrue();
 	}
 
