@@ -172,7 +172,11 @@ class EventsLifecycleTests {
 		}
 		await().until(() -> a.recorded.texts().getLast().equals("c node-lost"));
 		a.node.pool.unregister("c");
-		await().untilAsserted(() -> assertThat(a.recorded.texts()).endsWith("?c node-unregistered"));
+		await().untilAsserted(() -> {
+			assertThat(a.recorded.texts()).endsWith("?c node-unregistered");
+			// or b reports it during the next test
+			assertThat(b.node.nodes.find(new NodeName("c"))).isNull();
+		});
 		assertThat(a.node.nodes.find(new NodeName("c"))).isNull();
 	}
 
