@@ -123,7 +123,13 @@ class MoveHostsLabTests extends LabTests {
 		JsonNode status = MoveLab.end(node3, id);
 		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("moved");
 		assertThat(process.isAlive()).isFalse();
-		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSize(3);
+		// a daemon that was killed during a health check also loses the next start
+		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSizeGreaterThanOrEqualTo(3);
+		JsonNode moved = MoveLab.inspect("node2", "web");
+		assertThat(moved.path("RestartCount").asInt()).isZero();
+		assertThat(ProcessHandle.allProcesses()
+			.filter((other) -> other.info().commandLine().orElse("").contains("touch /data/hold"))
+			.map(ProcessHandle::pid)).containsExactly(moved.at("/State/Pid").asLong());
 		awaitWhole();
 	}
 
