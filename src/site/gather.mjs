@@ -21,7 +21,8 @@ function target(from, link) {
   if (statSync(join(repository, file)).isDirectory()) {
     throw new Error(`${from} leads to ${file}, which is a folder: a site has none`);
   }
-  const name = posix.extname(file) ? file : `${file}.txt`;
+  // VitePress takes a link to a file of these kinds for one to a page.
+  const name = ['', '.md'].includes(posix.extname(file)) ? `${file}.txt` : file;
   const copy = join(pages, 'public', 'files', name);
   mkdirSync(dirname(copy), { recursive: true });
   copyFileSync(join(repository, file), copy);
