@@ -21,6 +21,14 @@ in_switch() {
   ip -n "$(netns_of "$SWITCH")" "$@"
 }
 
+# With a new hardware address, a host would be out of reach for some seconds. A bridge without one of its own takes that of a port,
+# and changes it when the port goes.
+hardware_address_of() {
+  local numbers
+  IFS=. read -ra numbers <<<"$1"
+  printf '02:00:%02x:%02x:%02x:%02x' "${numbers[@]}"
+}
+
 # Repeats interrupted steps: the last command of each step shows that the step is complete.
 switch_on() {
   local other
@@ -31,7 +39,7 @@ switch_on() {
     switch_off
     ip netns add "$(netns_of "$SWITCH")"
     in_switch link set lo up
-    in_switch link add bridge type bridge
+    in_switch link add bridge address "$(hardware_address_of "$SUBNET.1")" type bridge
     in_switch address add "$SUBNET.1/24" dev bridge
     in_switch link set bridge up
   fi
@@ -54,14 +62,12 @@ switch_off() {
 }
 
 plug_in() {
-  local host=$1 netns numbers
+  local host=$1 netns
   netns=$(netns_of "$host")
   is_up "$host" eth0 && return
   unplug "$host"
   ip netns add "$netns"
-  # A real host keeps its hardware address. With a new one, the others would not reach it for some seconds.
-  IFS=. read -ra numbers <<<"$(address_of "$host")"
-  in_switch link add "$host" type veth peer name eth0 address "$(printf '02:00:%02x:%02x:%02x:%02x' "${numbers[@]}")" netns "$netns"
+  in_switch link add "$host" type veth peer name eth0 address "$(hardware_address_of "$(address_of "$host")")" netns "$netns"
   in_switch link set "$host" master bridge up
   ip -n "$netns" link set lo up
   ip -n "$netns" address add "$(address_of "$host")/24" dev eth0
