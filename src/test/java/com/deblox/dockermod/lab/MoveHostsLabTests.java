@@ -107,15 +107,16 @@ class MoveHostsLabTests extends LabTests {
 
 	@Test
 	void moveWhenTheTargetsDaemonLosesAStartedProcessKeepsOneWriter() throws IOException {
-		// the file "hold" keeps the move from its end
+		// the file "hold" keeps the health check, and so the move, from its end
 		MoveLab.run("node1", "web",
-				"-v files:/data --restart always --health-cmd=test${IFS}!${IFS}-e${IFS}/data/hold "
-						+ "--health-interval 500ms --health-start-period 10m",
+				"-v files:/data --restart always --health-cmd=test${IFS}!${IFS}-e${IFS}/data/hold"
+						+ "||(>/data/checking;sleep${IFS}100000) --health-interval 500ms --health-timeout 10m",
 				"echo start >>/data/log; trap 'touch /data/hold; exit 0' TERM; sleep 100000 & wait");
 		String id = MoveLab.begin(node3, MoveLab.order("container", "web", "node2"));
 		JsonNode copy = await(120).until(() -> MoveLab.inspect("node2", "web"),
 				(container) -> container.at("/State/Running").asBoolean(false));
 		ProcessHandle process = ProcessHandle.of(copy.at("/State/Pid").asLong()).orElseThrow();
+		await(60).until(() -> Files.exists(VOLUMES.resolve("files/_data/checking")));
 		killDaemonDuringStart(copy.path("Id").asString());
 		Files.delete(VOLUMES.resolve("files/_data/hold"));
 		lab.run("start-engine", "node2");
@@ -124,7 +125,7 @@ class MoveHostsLabTests extends LabTests {
 		assertThat(status.path("state").asString()).as(status.toString()).isEqualTo("moved");
 		assertThat(process.isAlive()).isFalse();
 		// a daemon that was killed during a health check also loses the next start
-		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSizeGreaterThanOrEqualTo(3);
+		assertThat(MoveLab.onDaemon("node2", "exec web cat /data/log").lines()).hasSize(4);
 		JsonNode moved = MoveLab.inspect("node2", "web");
 		assertThat(moved.path("RestartCount").asInt()).isZero();
 		assertThat(ProcessHandle.allProcesses()
