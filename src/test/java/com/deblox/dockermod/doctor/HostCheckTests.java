@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Tests the problems that the doctor finds on a host. Each test causes one.
@@ -247,13 +247,14 @@ class HostCheckTests {
 
 	@Test
 	void checkWhenOthersCanReadSecretOfServiceKeepsAccessOfService() throws IOException {
-		assumeThatCode(this::giveFolderToService).doesNotThrowAnyException();
+		assumeTrue(Files.isWritable(Path.of("/etc/passwd")), "only root can give files away");
+		giveFolderToService();
 		secret("secret", "0123456789abcdef0123456789abcdef", "rw-r--r--");
 		Path file = this.folder.resolve("secret");
 		assertThat(only().fix()).isEqualTo("chgrp dockermod " + file + " && chmod 640 " + file);
 	}
 
-	/** Only root can do this. In the service, its own group has this name. */
+	/** In the service, its own group has this name. */
 	private void giveFolderToService() throws IOException {
 		Files.setAttribute(this.folder, "posix:group",
 				this.folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName("nogroup"));
