@@ -91,10 +91,15 @@ final class ImageCopyRequests {
 			.forEach((tag) -> this.removals.put(tag, new Removal(this.index.lastChange(tag), System.nanoTime())));
 	}
 
-	private boolean isRemoved(String tag) {
+	/**
+	 * The copy itself is no sign that its tag still exists.
+	 * @param change the last change of the tag before the copy got it
+	 */
+	private boolean isRemoved(String tag, long change) {
 		Removal removal = this.removals.get(tag);
-		return !this.index.isKnown(tag)
-				|| (removal != null && removal.isRecent() && this.index.lastChange(tag) <= removal.change());
+		long last = this.index.lastChange(tag);
+		return (!this.index.isKnownElsewhere(tag, this.self) && last <= change)
+				|| (removal != null && removal.isRecent() && last <= removal.change());
 	}
 
 	/**
@@ -105,10 +110,11 @@ final class ImageCopyRequests {
 		String tag = request.path().parameter("repo") + ":" + request.path().parameter("tag");
 		String id = request.path().segments().get(1);
 		boolean isForClient = !request.caller().equals(Caller.NODE);
-		EngineResponse response = (isForClient || !isRemoved(tag))
+		long change = this.index.lastChange(tag);
+		EngineResponse response = (isForClient || !isRemoved(tag, change))
 				? this.tracker.tagCopy(tag, id, () -> next.execute(request)) : null;
 		if (response != null) {
-			if (!isForClient && isRemoved(tag)) {
+			if (!isForClient && isRemoved(tag, change)) {
 				// at the moment between the check and the tag
 				remove(DockerPath.of("images", tag), request, next);
 			}

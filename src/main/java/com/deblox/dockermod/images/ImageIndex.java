@@ -191,6 +191,11 @@ public final class ImageIndex {
 		return !all(tag).isEmpty();
 	}
 
+	/** Whether any other node has an image under a tag, also one that is away. */
+	boolean isKnownElsewhere(String tag, NodeName node) {
+		return all(tag).stream().anyMatch((entry) -> !entry.node().equals(node));
+	}
+
 	/**
 	 * Whether a node's image of a tag may have been in a registry.
 	 * @param tag the tag as daemons list it

@@ -86,6 +86,10 @@ final class FakeImages implements Engine {
 			tag(request.path().parameter("repo") + ":" + request.path().parameter("tag"), segments.get(1));
 			return answer(201, "");
 		}
+		if (request.method().equals("DELETE")) {
+			this.tags.remove(segments.getLast());
+			return answer(200, "[]");
+		}
 		if (segments.getFirst().equals("commit")) {
 			tag("web:1", "committed");
 			return new EngineResponse(this.node, 201, Map.of("Content-Length", List.of("2")),

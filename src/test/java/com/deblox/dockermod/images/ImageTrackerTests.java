@@ -354,6 +354,20 @@ class ImageTrackerTests {
 	}
 
 	@Test
+	void copyWhenItsSourceRemovesTheImageAtTheSameMomentIsRemovedToo() {
+		putOther("gone:1", "two", 2000);
+		this.images.onRequest = (path) -> {
+			if (path.startsWith("/images/two/tag")) {
+				this.map.remove(ImageTag.prefix("gone:1") + OTHER);
+			}
+		};
+		EngineRequest tag = Requests.request("POST", DockerPath.parse("/images/two/tag?repo=gone&tag=1"));
+		this.engine.execute(EngineRequest.of("POST", tag.path(), RequestContext.ofNode(), tag.deadline())
+			.withHeader(ImageTagFilter.COPY, "1"));
+		assertThat(this.images.tags).doesNotContainKey("gone:1");
+	}
+
+	@Test
 	void reconcileWhenATagIsRemovedRemovesIt() {
 		this.images.tags.clear();
 		this.tracker.reconcile();
