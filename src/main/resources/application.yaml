@@ -109,8 +109,8 @@ logging:
         node-name: ${dockermod.node.in-logs:?}
   level:
     com.hazelcast: warn
-    # It logs each failed connection to a daemon that is down, several times a second.
-    org.apache.hc.client5.http.impl.classic.HttpRequestRetryExec: warn
+    # It logs each failed connection to a daemon that is down, and at the level debug all secrets in requests.
+    org.apache.hc.client5: warn
     # TracingConfiguration reports failed exports once.
     io.opentelemetry: "off"
     # StartFailureReporter prints why a start failed. These loggers would add noise.

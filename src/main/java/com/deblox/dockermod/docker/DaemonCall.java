@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -131,9 +130,9 @@ final class DaemonCall implements Callable<EngineResponse> {
 	 * buffer gets no larger than needed.
 	 */
 	private static int bufferSize(Response response) {
-		List<String> length = response.getHeaders().get("Content-Length");
+		String length = response.getHeader("Content-Length");
 		try {
-			long known = (length != null) ? Long.parseLong(length.getFirst()) : SMALL;
+			long known = (length != null) ? Long.parseLong(length) : SMALL;
 			return (int) Math.min(SMALL, known + 1);
 		}
 		catch (NumberFormatException ex) {

@@ -34,9 +34,8 @@ class DockerConfiguration {
 	}
 
 	@Bean
-	DockerTransport dockerTransport(NodeName self, DockerProperties properties,
-			@Qualifier("dockerDeadlines") ScheduledExecutorService scheduler) {
-		return new DockerTransport(self, properties, scheduler);
+	DockerTransport dockerTransport(NodeName self, DockerProperties properties) {
+		return new DockerTransport(self, properties);
 	}
 
 	@Bean

@@ -1,70 +1,55 @@
 package com.deblox.dockermod.docker;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 
 import javax.net.ssl.SSLContext;
 
 import com.deblox.dockermod.engine.EngineException;
-import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.github.dockerjava.httpclient5.ApacheDockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import com.github.dockerjava.transport.UnixSocket;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the daemon, and translates the failures. After the daemon was gone,
- * the open connections are stale, and new ones replace them.
+ * Sends requests to the daemon through docker-java's client, and translates the failures.
  * <p>
- * On a port, docker-java's own client sends the requests. It repeats any request after a
- * 503, and a {@code PUT} or {@code DELETE} after a broken connection. It cannot repeat a
- * stream, so bodies are streams here, and a {@code DELETE} has an empty one. A
- * {@code POST} without a body stays as it is, since daemons refuse to start a container
- * with an empty stream. Their only 503 to one means that a network has no free address,
- * so nothing has changed.
+ * Reads share their connections, and are repeated if one turns out to be stale. A change
+ * is never sent twice, so it gets a new connection: after a failure on an old one, nobody
+ * could tell whether the daemon has executed it.
  */
 final class DockerTransport implements AutoCloseable {
 
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-	/** Requests on replaced connections have so long to end. */
-	private static final Duration CLOSE_DELAY = Duration.ofSeconds(60);
-
 	private final NodeName node;
 
 	private final DockerProperties properties;
 
-	private final ScheduledExecutorService scheduler;
+	private final ConnectionPool reads = new ConnectionPool(this::createClient);
 
-	private final AtomicReference<DockerHttpClient> client;
+	/** Stays empty, since each of its requests closes its connection. */
+	private final ConnectionPool changes = new ConnectionPool(this::createClient);
 
 	private volatile Runnable onGone = () -> {
 	};
 
-	DockerTransport(NodeName node, DockerProperties properties, ScheduledExecutorService scheduler) {
+	DockerTransport(NodeName node, DockerProperties properties) {
 		this.node = node;
 		this.properties = properties;
-		this.scheduler = scheduler;
-		this.client = new AtomicReference<>(createClient());
 	}
 
 	private DockerHttpClient createClient() {
-		if (isUnixSocket()) {
-			return new UnixSocketClient(this.properties.host().getPath(), CONNECT_TIMEOUT);
-		}
 		SSLContext tls = this.properties.tls();
 		return new ApacheDockerHttpClient.Builder().dockerHost(this.properties.host())
 			.sslConfig((tls != null) ? () -> tls : null)
@@ -72,42 +57,17 @@ final class DockerTransport implements AutoCloseable {
 			// minutes
 			.maxConnections(Integer.MAX_VALUE)
 			.connectionTimeout(CONNECT_TIMEOUT)
+			// Zero means no limit. It also keeps the client from repeating a request
+			// after
+			// a 503 or 429, because its pause would be longer than this time.
+			.responseTimeout(Duration.ZERO)
 			.build();
-	}
-
-	DockerHttpClient client() {
-		return this.client.get();
-	}
-
-	/**
-	 * Replaces the connections, unless another thread did already.
-	 * @param stale the client whose connections are stale
-	 */
-	void replace(DockerHttpClient stale) {
-		DockerHttpClient old = this.client.get();
-		if (old.equals(stale)) {
-			DockerHttpClient fresh = createClient();
-			if (this.client.compareAndSet(old, fresh)) {
-				this.scheduler.schedule(() -> close(old), CLOSE_DELAY.toSeconds(), TimeUnit.SECONDS);
-			}
-			else {
-				close(fresh);
-			}
-		}
-	}
-
-	private static void close(DockerHttpClient client) {
-		try {
-			client.close();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 	@Override
 	public void close() {
-		close(this.client.get());
+		this.reads.close();
+		this.changes.close();
 	}
 
 	boolean isUnixSocket() {
@@ -122,6 +82,12 @@ final class DockerTransport implements AutoCloseable {
 		this.onGone = listener;
 	}
 
+	/** Reports that the daemon is gone, so that its open connections are stale. */
+	void gone() {
+		this.reads.discardConnections();
+		this.onGone.run();
+	}
+
 	/**
 	 * Sends a request, and waits for the status and the headers of the answer. Only the
 	 * interruption of the thread ends this early.
@@ -130,52 +96,78 @@ final class DockerTransport implements AutoCloseable {
 	 * @throws EngineException if there is none
 	 */
 	Response send(String method, String path, Map<String, List<String>> headers, byte @Nullable [] body) {
-		Request.Builder request = Request.builder()
-			.method(method)
-			.path(path)
-			// otherwise the transport decompresses the body, but keeps the headers
-			.putHeader("Accept-Encoding", "identity");
-		headers.forEach((name, values) -> request.putHeader(name, String.join(", ", values)));
-		if (body != null) {
-			request.body(new ByteArrayInputStream(body));
-			if (!headers.containsKey("Content-Type")) {
-				request.putHeader("Content-Type", "application/json");
-			}
-		}
-		else if (method.equals("DELETE")) {
-			request.body(InputStream.nullInputStream());
-		}
-		DockerHttpClient client = client();
+		Request request = request(method, path, headers, body);
 		try {
-			return client.execute(request.build());
+			return isRead(method) ? read(request) : this.changes.execute(request);
 		}
 		catch (RuntimeException ex) {
 			if (isInterrupt(ex)) {
 				throw EngineException.callerLeft(this.node, ex);
 			}
-			EngineException failure = failure(ex);
-			// a daemon that cannot be reached left no open connection; a new client for
-			// each call would pile up
-			if (failure.errorCode() != ErrorCode.ENGINE_DOWN) {
-				replace(client);
-			}
 			this.onGone.run();
-			throw failure;
+			Throwable cause = (ex.getCause() != null) ? ex.getCause() : ex;
+			throw isFailedConnect(ex) ? EngineException.down(this.node, this.properties.host().toString(), cause)
+					: EngineException.brokeOff(this.node, cause);
 		}
 	}
 
-	/** Reports that the daemon is gone, so that its open connections are stale. */
-	void gone() {
-		replace(client());
-		this.onGone.run();
+	/** The client's own second attempt can meet another stale connection. */
+	private Response read(Request request) {
+		try {
+			return this.reads.execute(request);
+		}
+		catch (RuntimeException ex) {
+			if (isInterrupt(ex) || isFailedConnect(ex)) {
+				throw ex;
+			}
+			this.reads.discardConnections();
+			return this.reads.execute(request);
+		}
 	}
 
-	private EngineException failure(RuntimeException ex) {
-		Throwable cause = (ex.getCause() != null) ? ex.getCause() : ex;
-		if (cause instanceof ConnectException || cause instanceof ConnectTimeoutException) {
-			return EngineException.down(this.node, this.properties.host().toString(), cause);
+	private static Request request(String method, String path, Map<String, List<String>> headers,
+			byte @Nullable [] body) {
+		Request.Builder request = Request.builder()
+			.method(method)
+			.path(path)
+			// otherwise the client decompresses the body, but keeps the headers
+			.putHeader("Accept-Encoding", "identity")
+			.putHeader("Connection", isRead(method) ? "keep-alive" : "close");
+		headers.forEach((name, values) -> request.putHeader(name, String.join(", ", values)));
+		if (body != null && !headers.containsKey("Content-Type")) {
+			request.putHeader("Content-Type", "application/json");
 		}
-		return EngineException.brokeOff(this.node, cause);
+		// The client repeats a PUT or DELETE after a broken connection, and follows
+		// redirects, unless the body is a stream. Daemons refuse a stream in a start.
+		if (method.equals("PUT") || method.equals("DELETE") || isRedirected(path)) {
+			request.body((body != null) ? new ByteArrayInputStream(body) : InputStream.nullInputStream());
+		}
+		else if (body != null) {
+			request.bodyBytes(body);
+		}
+		return request.build();
+	}
+
+	private static boolean isRead(String method) {
+		return method.equals("GET") || method.equals("HEAD");
+	}
+
+	/**
+	 * Daemons redirect a path with two slashes in a row, possibly to an operation that
+	 * the caller may not use.
+	 */
+	private static boolean isRedirected(String path) {
+		int query = path.indexOf('?');
+		return ((query < 0) ? path : path.substring(0, query)).replace("%2F", "/").contains("//");
+	}
+
+	/** Most failures of a connect to a unix socket have no exception of their own. */
+	private static boolean isFailedConnect(RuntimeException ex) {
+		Throwable cause = ex.getCause();
+		return cause instanceof ConnectException || cause instanceof ConnectTimeoutException
+				|| (cause != null && Arrays.stream(cause.getStackTrace())
+					.anyMatch((call) -> call.getClassName().equals(UnixSocket.class.getName())
+							&& call.getMethodName().equals("get")));
 	}
 
 	private static boolean isInterrupt(RuntimeException ex) {

@@ -14,8 +14,6 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -110,8 +108,7 @@ class DaemonWithTlsTests {
 	@Test
 	void isCalledWithTheFoldersCertificate() throws IOException {
 		DockerProperties properties = properties(folder.resolve("certificates"));
-		try (ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-				DockerTransport transport = new DockerTransport(new NodeName("a"), properties, scheduler);
+		try (DockerTransport transport = new DockerTransport(new NodeName("a"), properties);
 				Response response = transport.send("GET", "/_ping", Map.of(), null)) {
 			assertThat(response.getBody()).hasBinaryContent("OK".getBytes(StandardCharsets.UTF_8));
 		}

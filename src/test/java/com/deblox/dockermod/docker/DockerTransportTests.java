@@ -1,24 +1,21 @@
 package com.deblox.dockermod.docker;
 
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Requests;
-import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -29,8 +26,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DockerTransportTests {
 
 	private static final NodeName NODE = new NodeName("node1");
-
-	private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
 
 	private final AtomicInteger seenGone = new AtomicInteger();
 
@@ -44,7 +39,7 @@ class DockerTransportTests {
 	@BeforeEach
 	void start() {
 		this.daemon = FakeDaemon.onSocket(this.folder);
-		this.transport = new DockerTransport(NODE, this.daemon.properties(), this.scheduler);
+		this.transport = new DockerTransport(NODE, this.daemon.properties());
 		this.transport.onGone(this.seenGone::incrementAndGet);
 	}
 
@@ -52,7 +47,6 @@ class DockerTransportTests {
 	void stop() {
 		this.transport.close();
 		this.daemon.close();
-		this.scheduler.shutdownNow();
 	}
 
 	@Test
@@ -68,16 +62,6 @@ class DockerTransportTests {
 		assertThat(received.headers()).containsEntry("x-registry-auth", "abc")
 			.containsEntry("content-type", "application/json")
 			.containsEntry("accept-encoding", "identity");
-	}
-
-	@Test
-	void sendWhenADaemonAnswersAChangeWith503DoesNotRepeatIt() {
-		this.daemon.answers((request, exchange) -> exchange.answer(503, "{}"));
-		try (Response put = this.transport.send("PUT", "/volumes/data", Map.of(), Requests.bytes("{}"));
-				Response delete = this.transport.send("DELETE", "/containers/a", Map.of(), null)) {
-			assertThat(List.of(put.getStatusCode(), delete.getStatusCode())).containsOnly(503);
-		}
-		assertThat(this.daemon.received).hasSize(2);
 	}
 
 	@Test
@@ -101,24 +85,9 @@ class DockerTransportTests {
 	}
 
 	@Test
-	void sendWhenDaemonStaysAwayMakesNoNewClientEachTime() {
-		this.transport.send("GET", "/info", Map.of(), null).close();
-		this.daemon.stop();
-		Set<DockerHttpClient> used = new HashSet<>();
-		for (int i = 0; i < 20; i++) {
-			assertThatExceptionOfType(EngineException.class)
-				.isThrownBy(() -> this.transport.send("POST", "/containers/create", Map.of(), new byte[2]));
-			used.add(this.transport.client());
-		}
-		assertThat(used).hasSizeLessThanOrEqualTo(2);
-		this.daemon.start();
-		this.transport.send("POST", "/containers/create", Map.of(), new byte[2]).close();
-	}
-
-	@Test
 	void sendWhenNobodyListensOnThePortSaysThatNothingWasAsked() {
 		try (FakeDaemon tcp = FakeDaemon.onLoopback();
-				DockerTransport transport = new DockerTransport(NODE, tcp.properties(), this.scheduler)) {
+				DockerTransport transport = new DockerTransport(NODE, tcp.properties())) {
 			tcp.stop();
 			assertThatExceptionOfType(EngineException.class)
 				.isThrownBy(() -> transport.send("GET", "/info", Map.of(), null))
@@ -140,36 +109,29 @@ class DockerTransportTests {
 	}
 
 	@Test
-	void sendAfterTheDaemonWasSeenGoneUsesNoStaleConnection() {
-		this.transport.send("GET", "/info", Map.of(), null).close();
-		this.daemon.stop();
-		this.daemon.start();
-		this.transport.gone();
-		this.transport.send("POST", "/containers/create", Map.of(), new byte[2]).close();
-		assertThat(this.daemon.received).extracting(FakeDaemon.Received::method).containsExactly("GET", "POST");
+	void sendWhenAHeaderHasSeveralLinesSendsOneHeader() {
+		this.transport.send("GET", "/info", Map.of("A", List.of("b\r\nX-Admin: yes\r\n\r\n")), null).close();
+		assertThat(this.daemon.received).hasSize(1);
+		assertThat(this.daemon.received.getFirst().headers()).containsKey("a").doesNotContainKeys("x-admin", "upgrade");
 	}
 
 	@Test
-	void replaceWhenAnotherDidAlreadyKeepsTheNewOne() {
-		DockerHttpClient stale = this.transport.client();
-		this.transport.replace(stale);
-		DockerHttpClient fresh = this.transport.client();
-		assertThat(fresh).isNotSameAs(stale);
-		this.transport.replace(stale);
-		assertThat(this.transport.client()).isSameAs(fresh);
+	void sendOfAPostTellsTheLengthOfItsBody() {
+		this.transport.send("POST", "/containers/a/start", Map.of(), null).close();
+		this.transport.send("POST", "/containers/create", Map.of(), new byte[200_000]).close();
+		assertThat(this.daemon.received).extracting((request) -> request.headers().get("content-length"))
+			.containsExactly("0", "200000");
 	}
 
-	@Test
-	void replaceLeavesWhatIsUnderWayAlone() throws Exception {
-		this.daemon.answers((request, exchange) -> {
-			exchange.chunkedHead();
-			exchange.chunk("a");
-			exchange.awaitLeave();
-		});
-		try (Response response = this.transport.send("GET", "/events", Map.of(), null)) {
-			this.transport.gone();
-			assertThat(response.getBody().read()).isEqualTo('a');
+	@ParameterizedTest
+	@ValueSource(strings = { "/networks/%2F", "/containers/%2Fa/json", "/images/a%2F%2Fb/json", "/images/a%2F/json" })
+	void sendWhenDaemonRedirectsDoesNotFollow(String path) {
+		this.daemon.answers((_, exchange) -> exchange
+			.write("HTTP/1.1 301 Moved Permanently\r\nLocation: /info\r\nContent-Length: 0\r\n\r\n"));
+		try (Response response = this.transport.send("GET", path, Map.of(), null)) {
+			assertThat(response.getStatusCode()).isEqualTo(301);
 		}
+		assertThat(this.daemon.received).extracting(FakeDaemon.Received::path).containsExactly(path);
 	}
 
 }

@@ -30,7 +30,7 @@ final class EngineOnFake implements AutoCloseable {
 	final DockerEngine engine;
 
 	EngineOnFake(FakeDaemon daemon, int maxRequests) {
-		this.transport = new DockerTransport(NODE, daemon.properties(), this.scheduler);
+		this.transport = new DockerTransport(NODE, daemon.properties());
 		this.engine = new DockerEngine(NODE, this.transport, maxRequests, this.scheduler, this.watch, this.calls,
 				new DaemonStreams(NODE, daemon.properties(), new StreamTransport(this.scheduler), this.calls));
 	}

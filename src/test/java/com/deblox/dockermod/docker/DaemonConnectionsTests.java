@@ -1,18 +1,16 @@
 package com.deblox.dockermod.docker;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -20,14 +18,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
-import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import org.apache.hc.core5.http.MessageConstraintException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +43,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests what is sent over a unix socket, on which connection, and how often.
  */
-class UnixSocketClientTests {
+class DaemonConnectionsTests {
 
 	private static final Executor VIRTUAL = (task) -> Thread.ofVirtual().start(task);
 
@@ -47,55 +52,23 @@ class UnixSocketClientTests {
 
 	private FakeDaemon daemon;
 
-	private UnixSocketClient client;
+	private DockerTransport transport;
 
 	@BeforeEach
 	void start() {
 		this.daemon = FakeDaemon.onSocket(this.folder);
-		this.client = client();
+		this.transport = new DockerTransport(EngineOnFake.NODE, this.daemon.properties());
 	}
 
 	@AfterEach
 	void stop() {
-		this.client.close();
+		this.transport.close();
 		this.daemon.close();
 	}
 
-	private UnixSocketClient client() {
-		return new UnixSocketClient(this.daemon.properties().host().getPath(), Duration.ofSeconds(10));
-	}
-
 	@Test
-	void executeSendsWhatWasAsked() {
-		String large = "x".repeat(200_000);
-		this.client
-			.execute(Request.builder()
-				.method("POST")
-				.path("/containers/a%2Fb/rename?name=c%20d")
-				.putHeader("X-Registry-Auth", "abc")
-				.body(new ByteArrayInputStream(Requests.bytes(large)))
-				.build())
-			.close();
-		FakeDaemon.Received received = this.daemon.received.getFirst();
-		assertThat(received.method()).isEqualTo("POST");
-		assertThat(received.path()).isEqualTo("/containers/a%2Fb/rename?name=c%20d");
-		assertThat(received.headers()).containsEntry("x-registry-auth", "abc")
-			.containsEntry("content-length", "200000");
-		assertThat(received.body()).isEqualTo(large);
-	}
-
-	@Test
-	void executeWhenAHeaderHasSeveralLinesSendsOneHeader() {
-		this.client
-			.execute(Request.builder().method("GET").path("/info").putHeader("A", "b\r\nX-Admin: yes\r\n\r\n").build())
-			.close();
-		assertThat(this.daemon.received).hasSize(1);
-		assertThat(this.daemon.received.getFirst().headers()).containsKey("a").doesNotContainKey("x-admin");
-	}
-
-	@Test
-	void executeUsesTheSameConnectionAgain() throws IOException {
-		for (String method : List.of("GET", "POST", "HEAD", "DELETE", "GET")) {
+	void sendOfReadsUsesTheSameConnectionAgain() throws IOException {
+		for (String method : List.of("GET", "HEAD", "GET")) {
 			this.daemon.answers((_, exchange) -> exchange
 				.write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n" + (method.equals("HEAD") ? "" : "{}")));
 			assertThat(text(method)).isEqualTo(method.equals("HEAD") ? "" : "{}");
@@ -105,39 +78,39 @@ class UnixSocketClientTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "204 No Content", "304 Not Modified" })
-	void executeWhenStatusHasNoBodyDoesNotWaitForOne(String status) throws IOException {
+	void sendWhenStatusHasNoBodyDoesNotWaitForOne(String status) throws IOException {
 		this.daemon.answers((_, exchange) -> exchange.write("HTTP/1.1 " + status + "\r\n\r\n"));
-		assertThat(text("POST")).isEmpty();
-		assertThat(text("POST")).isEmpty();
+		assertThat(text("GET")).isEmpty();
+		assertThat(text("GET")).isEmpty();
 		assertThat(this.daemon.accepted()).isOne();
 	}
 
 	@Test
-	void executeSkipsInterimResponses() throws IOException {
+	void sendSkipsInterimResponses() throws IOException {
 		this.daemon.answers((_, exchange) -> {
 			exchange.write("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: a\r\n\r\n");
 			exchange.answer(201, "created");
 		});
 		try (Response response = send("POST")) {
 			assertThat(response.getStatusCode()).isEqualTo(201);
-			assertThat(response.getHeaders()).doesNotContainKey("Link").containsKey("content-type");
+			assertThat(response.getHeaders()).doesNotContainKey("Link").containsKey("Content-Type");
 			assertThat(response.getBody()).hasContent("created");
 		}
 	}
 
 	@Test
-	void executeWhenDaemonClosesAfterEachResponseConnectsAgain() throws IOException {
+	void sendWhenDaemonClosesAfterEachResponseConnectsAgain() throws IOException {
 		this.daemon.answers((_, exchange) -> {
 			exchange.write("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 1\r\n\r\na");
 			exchange.awaitLeave();
 		});
-		assertThat(text("POST")).isEqualTo("a");
-		assertThat(text("POST")).isEqualTo("a");
+		assertThat(text("GET")).isEqualTo("a");
+		assertThat(text("GET")).isEqualTo("a");
 		assertThat(this.daemon.accepted()).isEqualTo(2);
 	}
 
 	@Test
-	void executeWhenLengthIsUnknownReadsUntilTheEnd() throws IOException {
+	void sendWhenLengthIsUnknownReadsUntilTheEnd() throws IOException {
 		this.daemon.answers((_, exchange) -> {
 			exchange.write("HTTP/1.1 200 OK\r\n\r\na long ");
 			exchange.write("answer");
@@ -148,17 +121,18 @@ class UnixSocketClientTests {
 	}
 
 	@Test
-	void executeWhenDaemonHasRestartedSendsAChangeOnce() throws IOException {
+	void sendWhenDaemonHasRestartedSendsAChangeOnce() throws IOException {
 		text("GET");
+		text("POST");
 		this.daemon.stop();
 		await().until(() -> this.daemon.connections() == 0);
 		this.daemon.start();
 		assertThat(text("POST")).isEqualTo("{}");
-		assertThat(this.daemon.received).extracting(FakeDaemon.Received::method).containsExactly("GET", "POST");
+		assertThat(this.daemon.received).extracting(FakeDaemon.Received::method).containsExactly("GET", "POST", "POST");
 	}
 
 	@Test
-	void executeWhenAnIdleConnectionBreaksRepeatsAReadOnce() throws IOException {
+	void sendWhenAnIdleConnectionBreaksRepeatsARead() throws IOException {
 		text("GET");
 		this.daemon.answers((_, exchange) -> {
 			if (this.daemon.received.size() == 2) {
@@ -170,34 +144,47 @@ class UnixSocketClientTests {
 		});
 		assertThat(text("GET")).isEqualTo("again");
 		this.daemon.answers((_, exchange) -> exchange.breakOff());
-		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> send("GET"));
-		assertThat(this.daemon.received).hasSize(5);
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send("GET"));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "POST", "PUT", "DELETE" })
-	void executeWhenAnIdleConnectionBreaksNeverRepeatsAChange(String method) throws IOException {
+	void sendWhenTheConnectionBreaksNeverRepeatsAChange(String method) throws IOException {
 		text("GET");
 		this.daemon.answers((_, exchange) -> exchange.breakOff());
-		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> send(method));
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send(method));
 		assertThat(this.daemon.received).extracting(FakeDaemon.Received::method).containsExactly("GET", method);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "POST,503", "POST,429", "PUT,503", "DELETE,503" })
+	void sendWhenDaemonIsBusyNeverRepeatsAChange(String method, int status) {
+		this.daemon.answers((_, exchange) -> exchange.answer(status, "{}"));
+		try (Response empty = send(method);
+				Response full = this.transport.send(method, "/info", Map.of(), Requests.bytes("{}"))) {
+			assertThat(List.of(empty.getStatusCode(), full.getStatusCode())).containsOnly(status);
+		}
+		assertThat(this.daemon.received).extracting(FakeDaemon.Received::body).containsExactly("", "{}");
+	}
+
 	@Test
-	void executeWhenADaemonHasAnsweredAPartDoesNotRepeatTheRead() throws IOException {
-		text("GET");
-		this.daemon.answers((_, exchange) -> {
-			exchange.write("HTTP/1.1 200 OK\r\nContent-");
-			exchange.breakOff();
-		});
-		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> send("GET"))
-			.withMessageContaining("cut off");
-		assertThat(this.daemon.received).hasSize(2);
+	void sendWhenAllIdleConnectionsAreStaleAnswersARead() throws IOException {
+		openConnections(8);
+		this.daemon.stop();
+		await().until(() -> this.daemon.connections() == 0);
+		this.daemon.start();
+		assertThat(text("GET")).isEqualTo("{}");
+	}
+
+	@Test
+	void sendOfAChangeLeavesNoConnectionOpen() throws IOException {
+		text("POST");
+		await().until(() -> this.daemon.connections() == 0);
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void executeWhenInterruptedEndsAtOnce(boolean virtual) throws InterruptedException {
+	void sendWhenInterruptedEndsAtOnce(boolean virtual) throws InterruptedException {
 		this.daemon.answers((_, exchange) -> exchange.awaitLeave());
 		CompletableFuture<Response> call = new CompletableFuture<>();
 		Thread.Builder threads = virtual ? Thread.ofVirtual() : Thread.ofPlatform();
@@ -206,7 +193,9 @@ class UnixSocketClientTests {
 		caller.interrupt();
 		caller.join();
 		assertThat(call).isCompletedExceptionally();
-		assertThat(call.exceptionNow()).hasCauseInstanceOf(ClosedByInterruptException.class);
+		assertThat(call.exceptionNow())
+			.hasMessage(EngineException.callerLeft(EngineOnFake.NODE, new InterruptedException()).getMessage());
+		assertThat(this.daemon.received).hasSize(1);
 		await().until(() -> this.daemon.connections() == 0);
 	}
 
@@ -241,41 +230,43 @@ class UnixSocketClientTests {
 	}
 
 	@Test
-	void executeWhenHeadIsEndlessRefusesIt() {
+	void sendWhenHeadIsEndlessRefusesIt() {
 		this.daemon.answers((_, exchange) -> {
 			exchange.write("HTTP/1.1 200 OK\r\nA: ");
 			while (true) {
 				exchange.write("x".repeat(1000));
 			}
 		});
-		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> send("GET"))
-			.withMessageContaining("too long");
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send("GET"))
+			.withCauseInstanceOf(MessageConstraintException.class);
 	}
 
 	@Test
-	void executeKeepsALimitedNumberOfIdleConnections() {
-		CountDownLatch all = new CountDownLatch(80);
+	void goneClosesTheIdleConnections() {
+		openConnections(8);
+		this.transport.gone();
+		await().until(() -> this.daemon.connections() == 0);
+	}
+
+	private void openConnections(int count) {
+		CountDownLatch all = new CountDownLatch(count);
 		this.daemon.answers((_, exchange) -> {
 			all.countDown();
 			all.await();
 			exchange.answer(200, "{}");
 		});
-		List<CompletableFuture<String>> calls = Stream.generate(() -> call("GET")).limit(80).toList();
+		List<CompletableFuture<String>> calls = Stream.generate(() -> call("GET")).limit(count).toList();
 		assertThat(calls).allMatch((call) -> call.join().equals("{}"));
-		await().until(() -> this.daemon.connections() == 64);
-		this.client.close();
-		await().until(() -> this.daemon.connections() == 0);
 	}
 
 	@Test
-	void executeByManyThreadsReturnsToEachItsOwnHead() {
+	void sendByManyThreadsReturnsToEachItsOwnHead() {
 		this.daemon
 			.answers((request, exchange) -> exchange.answer(Integer.parseInt(request.path().substring(1)), "{}"));
 		List<CompletableFuture<Void>> callers = IntStream.range(400, 416)
 			.mapToObj((status) -> CompletableFuture.runAsync(() -> {
 				for (int i = 0; i < 500; i++) {
-					try (Response response = this.client
-						.execute(Request.builder().method("GET").path("/" + status).build())) {
+					try (Response response = this.transport.send("GET", "/" + status, Map.of(), null)) {
 						assertThat(response.getStatusCode()).isEqualTo(status);
 						assertThat(response.getBody()).hasContent("{}");
 					}
@@ -286,7 +277,7 @@ class UnixSocketClientTests {
 	}
 
 	@Test
-	void closeLeavesWhatIsUnderWayAlone() throws IOException {
+	void goneLeavesWhatIsUnderWayAlone() throws IOException {
 		CountDownLatch closed = new CountDownLatch(1);
 		this.daemon.answers((_, exchange) -> {
 			exchange.chunkedHead();
@@ -294,25 +285,28 @@ class UnixSocketClientTests {
 			exchange.chunk("late");
 			exchange.lastChunk();
 		});
-		Response response = send("GET");
-		this.client.close();
-		closed.countDown();
-		assertThat(response.getBody()).hasContent("late");
+		try (Response response = send("GET")) {
+			this.transport.gone();
+			closed.countDown();
+			assertThat(response.getBody()).hasContent("late");
+		}
 		await().until(() -> this.daemon.connections() == 0);
 	}
 
-	@Test
-	void executeWhenDaemonAcceptsNoConnectionGivesUp() throws IOException {
-		UnixDomainSocketAddress address = UnixDomainSocketAddress.of(this.folder.resolve("full.sock"));
+	@ParameterizedTest
+	@ValueSource(strings = { "GET", "POST" })
+	void engineWhenDaemonAcceptsNoConnectionGivesUp(String method) throws IOException {
+		this.daemon.stop();
+		UnixDomainSocketAddress address = UnixDomainSocketAddress.of(this.daemon.properties().host().getPath());
 		try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
 			server.bind(address, 1);
 			// Linux accepts one more than the limit
 			try (SocketChannel _ = SocketChannel.open(address);
 					SocketChannel _ = SocketChannel.open(address);
-					UnixSocketClient client = new UnixSocketClient(address.toString(), Duration.ofMillis(50))) {
-				assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> client.execute(request("GET")))
-					.withCauseInstanceOf(ConnectException.class)
-					.withMessageContaining("no connection for 50 ms");
+					EngineOnFake full = new EngineOnFake(this.daemon, 1)) {
+				EngineRequest request = EngineRequest.of(method, DockerPath.of("info"), RequestContext.ofNode(),
+						Deadline.in(Duration.ofMillis(200)));
+				assertThat(full.failure(request).errorCode()).isIn(ErrorCode.ENGINE_DOWN, ErrorCode.TIMEOUT);
 			}
 		}
 	}
@@ -335,11 +329,7 @@ class UnixSocketClientTests {
 	}
 
 	private Response send(String method) {
-		return this.client.execute(request(method));
-	}
-
-	private static Request request(String method) {
-		return Request.builder().method(method).path("/info").build();
+		return this.transport.send(method, "/info", Map.of(), null);
 	}
 
 }
