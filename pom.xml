@@ -100,6 +100,11 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-hazelcast</artifactId>
 		</dependency>
+		<!-- gives the tasks of Hazelcast's executors their beans -->
+		<dependency>
+			<groupId>com.hazelcast</groupId>
+			<artifactId>hazelcast-spring</artifactId>
+		</dependency>
 		<!-- requests to the Docker daemon: docker-java's HttpClient 5 transport, without its typed client (see docs/decisions.md) -->
 		<dependency>
 			<groupId>com.github.docker-java</groupId>

@@ -63,6 +63,7 @@ public final class LoopbackMember implements AutoCloseable {
 			.customize(config);
 		new ClusterConfiguration().clusterSerializers().customize(config);
 		PeerExecutor.configure(config);
+		TestTasks.configure(config);
 		ShardFixtures.onTheWire().customize(config);
 		config.getSerializationConfig().getCompactSerializationConfig().addSerializer(serializer);
 		config.getMapConfigs().values().forEach((MapConfig map) -> map.setStatisticsEnabled(true));

@@ -9,13 +9,16 @@ import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.spring.context.SpringManagedContext;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 
 /**
  * The beans of this package.
@@ -35,6 +38,17 @@ class ClusterConfiguration {
 				.addSerializer(new PoolEntry.Serializer())
 				.addSerializer(new MirrorUpdate.Serializer());
 		};
+	}
+
+	@Bean
+	TaskHandlers taskHandlers() {
+		return new TaskHandlers();
+	}
+
+	@Bean
+	@DependsOn("taskHandlers")
+	HazelcastConfigCustomizer springAwareTasks(ApplicationContext context) {
+		return (config) -> config.setManagedContext(new SpringManagedContext(context));
 	}
 
 	@Bean
@@ -60,8 +74,8 @@ class ClusterConfiguration {
 
 	@Bean
 	Pool pool(Nodes nodes, MirroredMap<NodeRecord> nodeRecords, MirroredMap<PoolEntry> poolEntries,
-			HazelcastInstance hazelcast) {
-		return new Pool(nodes, nodeRecords, poolEntries, hazelcast);
+			HazelcastInstance hazelcast, TaskHandlers handlers) {
+		return new Pool(nodes, nodeRecords, poolEntries, hazelcast, handlers);
 	}
 
 	@Bean

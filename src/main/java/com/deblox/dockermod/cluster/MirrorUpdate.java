@@ -4,53 +4,41 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
+import com.hazelcast.spring.context.SpringAware;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * Reads entries of a shared map again on another node. Returns whether that node has a
  * copy of the map.
  */
-final class MirrorUpdate implements Callable<Boolean>, HazelcastInstanceAware {
+@SpringAware
+final class MirrorUpdate implements Callable<Boolean> {
 
 	final String map;
 
 	final Set<String> keys;
 
-	private @Nullable HazelcastInstance hazelcast;
+	/** Only on the node that runs the task. */
+	@Autowired
+	private @Nullable TaskHandlers handlers;
 
 	MirrorUpdate(String map, Set<String> keys) {
 		this.map = map;
 		this.keys = keys;
 	}
 
-	/** Lets other nodes update this node's copy of a map. */
-	static void accept(HazelcastInstance hazelcast, String map, WriteBarrier.Reader reader) {
-		hazelcast.getUserContext().put(contextKey(map), reader);
-	}
-
-	private static String contextKey(String map) {
-		return MirroredMap.class.getName() + "/" + map;
-	}
-
 	@Override
 	public Boolean call() {
-		HazelcastInstance hazelcast = this.hazelcast;
-		if (hazelcast != null
-				&& hazelcast.getUserContext().get(contextKey(this.map)) instanceof WriteBarrier.Reader reader) {
+		WriteBarrier.Reader reader = (this.handlers != null) ? this.handlers.find(WriteBarrier.Reader.class, this.map)
+				: null;
+		if (reader != null) {
 			reader.read(this.keys);
-			return true;
 		}
-		return false;
-	}
-
-	@Override
-	public void setHazelcastInstance(HazelcastInstance hazelcast) {
-		this.hazelcast = hazelcast;
+		return reader != null;
 	}
 
 	/** The format between nodes: other versions read these names. */

@@ -26,11 +26,12 @@ public final class Pool {
 
 	private final HazelcastInstance hazelcast;
 
-	Pool(Nodes nodes, MirroredMap<NodeRecord> records, MirroredMap<PoolEntry> entries, HazelcastInstance hazelcast) {
+	Pool(Nodes nodes, MirroredMap<NodeRecord> records, MirroredMap<PoolEntry> entries, HazelcastInstance hazelcast,
+			TaskHandlers handlers) {
 		this.nodes = nodes;
 		this.records = records;
 		this.entries = entries;
-		this.barrier = new WriteBarrier(hazelcast, entries);
+		this.barrier = new WriteBarrier(hazelcast, handlers, entries);
 		this.hazelcast = hazelcast;
 	}
 

@@ -51,11 +51,12 @@ public final class WriteBarrier {
 	/**
 	 * Creates the barrier, and lets other nodes use theirs for the same map.
 	 * @param hazelcast the member
+	 * @param handlers the handlers of this node's tasks
 	 * @param map the copy of the map on this node
 	 */
-	public WriteBarrier(HazelcastInstance hazelcast, MirroredMap<?> map) {
+	public WriteBarrier(HazelcastInstance hazelcast, TaskHandlers handlers, MirroredMap<?> map) {
 		this(hazelcast, map.shared().getName(), (member) -> true);
-		accept(hazelcast, this.map, map::reload);
+		handlers.register(Reader.class, this.map, map::reload);
 	}
 
 	/**
@@ -68,16 +69,6 @@ public final class WriteBarrier {
 		this.hazelcast = hazelcast;
 		this.map = map;
 		this.isAwaited = isAwaited;
-	}
-
-	/**
-	 * Lets other nodes use their barriers for a map.
-	 * @param hazelcast the member
-	 * @param map the name of the map
-	 * @param reader updates this node's copy
-	 */
-	public static void accept(HazelcastInstance hazelcast, String map, Reader reader) {
-		MirrorUpdate.accept(hazelcast, map, reader);
 	}
 
 	static ExecutorConfig executor() {
@@ -143,7 +134,7 @@ public final class WriteBarrier {
 	}
 
 	/**
-	 * Updates the copy of a map.
+	 * Updates the copy of a map for the barrier of another node.
 	 */
 	@FunctionalInterface
 	public interface Reader {

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.builds.UserBuilds;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.docker.DockerUsers;
@@ -59,11 +60,14 @@ class DoctorConfiguration {
 				(check != null) ? check::examine : Map::of, tls::problem);
 	}
 
-	@Bean(initMethod = "open")
+	@Bean
 	SelfCheck selfCheck(Nodes nodes, Identity identity, DaemonMonitor engine, Templates templates,
-			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights, OverlayCheck overlays) {
-		return new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast, clock,
-				rights, overlays::findProblems);
+			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights, OverlayCheck overlays,
+			TaskHandlers handlers) {
+		SelfCheck check = new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast,
+				clock, rights, overlays::findProblems);
+		check.open(handlers);
+		return check;
 	}
 
 	@Bean

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cluster.CompactFields;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.oidc.ProviderCheck;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
+import com.hazelcast.spring.context.SpringAware;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * The report that a node sends about itself when another node checks the cluster. An
@@ -93,24 +94,18 @@ record NodeReport(String node, String member, String version, String engineId, S
 	/**
 	 * Makes a member examine itself.
 	 */
-	static final class Task implements Callable<@Nullable NodeReport>, HazelcastInstanceAware {
+	@SpringAware
+	static final class Task implements Callable<@Nullable NodeReport> {
 
-		/** The key of the supplier of reports in the member's user context. */
-		static final String KEY = Task.class.getName();
-
-		private @Nullable HazelcastInstance hazelcast;
+		/** Only on the node that runs the task. */
+		@Autowired
+		private @Nullable TaskHandlers handlers;
 
 		/** Runs on the member. Returns null while the node is starting. */
 		@Override
 		public @Nullable NodeReport call() {
-			HazelcastInstance hazelcast = this.hazelcast;
-			return (hazelcast != null && hazelcast.getUserContext().get(KEY) instanceof Reporter reporter)
-					? reporter.report() : null;
-		}
-
-		@Override
-		public void setHazelcastInstance(HazelcastInstance hazelcast) {
-			this.hazelcast = hazelcast;
+			Reporter reporter = (this.handlers != null) ? this.handlers.find(Reporter.class) : null;
+			return (reporter != null) ? reporter.report() : null;
 		}
 
 		/**

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.PortProbe;
@@ -57,8 +58,8 @@ final class SelfCheck {
 		this.overlays = overlays;
 	}
 
-	void open() {
-		this.hazelcast.getUserContext().put(NodeReport.Task.KEY, (NodeReport.Task.Reporter) this::examine);
+	void open(TaskHandlers handlers) {
+		handlers.register(NodeReport.Task.Reporter.class, this::examine);
 	}
 
 	/** Blocks until every other node has answered, or the connection times out. */

@@ -3,6 +3,7 @@ package com.deblox.dockermod.peer;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.docker.StreamTransport;
 import com.deblox.dockermod.engine.DeadlineWatch;
 import com.deblox.dockermod.engine.Engine;
@@ -30,8 +31,8 @@ class PeerConfiguration {
 
 	@Bean(initMethod = "start")
 	PeerRequestHandler peerRequestHandler(NodeName self, @Qualifier("hostEngine") Engine engine, Identity identity,
-			Membership membership, HazelcastInstance hazelcast, ObjectProvider<EngineTracing> tracing) {
-		return new PeerRequestHandler(self, engine, identity, membership, hazelcast,
+			Membership membership, TaskHandlers handlers, ObjectProvider<EngineTracing> tracing) {
+		return new PeerRequestHandler(self, engine, identity, membership, handlers,
 				tracing.getIfAvailable(() -> EngineTracing.NONE));
 	}
 

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Membership;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -17,7 +18,6 @@ import com.deblox.dockermod.engine.LogContext;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.shutdown.ShutdownParticipant;
-import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -31,11 +31,6 @@ import org.slf4j.event.Level;
  */
 public final class PeerRequestHandler implements MeterBinder, ShutdownParticipant {
 
-	/**
-	 * The key in Hazelcast's user context by which a {@link PeerTask} finds the handler.
-	 */
-	static final String KEY = PeerRequestHandler.class.getName();
-
 	private static final Logger logger = LoggerFactory.getLogger(PeerRequestHandler.class);
 
 	private final NodeName self;
@@ -46,7 +41,7 @@ public final class PeerRequestHandler implements MeterBinder, ShutdownParticipan
 
 	private final Membership membership;
 
-	private final HazelcastInstance hazelcast;
+	private final TaskHandlers handlers;
 
 	private final Map<PeerExecutor, AtomicInteger> active = new EnumMap<>(PeerExecutor.class);
 
@@ -55,13 +50,13 @@ public final class PeerRequestHandler implements MeterBinder, ShutdownParticipan
 	private volatile boolean stopping;
 
 	public PeerRequestHandler(NodeName self, Engine daemon, Identity identity, Membership membership,
-			HazelcastInstance hazelcast, EngineTracing tracing) {
+			TaskHandlers handlers, EngineTracing tracing) {
 		this.self = self;
 		this.engine = tracing.trace(EngineTracing.Role.SERVED, self,
 				tracing.trace(EngineTracing.Role.DAEMON, self, daemon));
 		this.identity = identity;
 		this.membership = membership;
-		this.hazelcast = hazelcast;
+		this.handlers = handlers;
 		for (PeerExecutor executor : PeerExecutor.values()) {
 			this.active.put(executor, new AtomicInteger());
 		}
@@ -69,7 +64,7 @@ public final class PeerRequestHandler implements MeterBinder, ShutdownParticipan
 
 	/** Accepts requests from now on. */
 	public void start() {
-		this.hazelcast.getUserContext().put(KEY, this);
+		this.handlers.register(PeerRequestHandler.class, this);
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cluster.CompactFields;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -12,18 +13,19 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.RequestId;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
+import com.hazelcast.spring.context.SpringAware;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * A request in the form that Hazelcast sends to a peer and runs there. The peer checks
  * the fields, since they may hold anything.
  */
-final class PeerTask implements Callable<PeerReply>, HazelcastInstanceAware {
+@SpringAware
+final class PeerTask implements Callable<PeerReply> {
 
 	final String target;
 
@@ -41,7 +43,9 @@ final class PeerTask implements Callable<PeerReply>, HazelcastInstanceAware {
 
 	final TimeLeft time;
 
-	private @Nullable HazelcastInstance hazelcast;
+	/** Only on the node that runs the task. */
+	@Autowired
+	private @Nullable TaskHandlers handlers;
 
 	PeerTask(NodeName target, EngineRequest request) {
 		this(target.value(), request.method(), request.path().toString(), request.headers(), request.body(),
@@ -71,17 +75,9 @@ final class PeerTask implements Callable<PeerReply>, HazelcastInstanceAware {
 	/** Runs on the peer, on a thread of a {@link PeerExecutor}. */
 	@Override
 	public PeerReply call() {
-		HazelcastInstance hazelcast = this.hazelcast;
-		if (hazelcast != null
-				&& hazelcast.getUserContext().get(PeerRequestHandler.KEY) instanceof PeerRequestHandler handler) {
-			return handler.handle(this);
-		}
-		return PeerReply.of(ErrorCode.NODE_LOST, "The node is still starting");
-	}
-
-	@Override
-	public void setHazelcastInstance(HazelcastInstance hazelcast) {
-		this.hazelcast = hazelcast;
+		PeerRequestHandler handler = (this.handlers != null) ? this.handlers.find(PeerRequestHandler.class) : null;
+		return (handler != null) ? handler.handle(this)
+				: PeerReply.of(ErrorCode.NODE_LOST, "The node is still starting");
 	}
 
 	/** Leaves out headers, query and body, which can hold secrets. */

@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import com.deblox.dockermod.cluster.Members;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -16,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * Carries the messages of one map to other nodes, through Hazelcast's executor.
  *
  * @param hazelcast this node's member
+ * @param handlers the handlers of this node's tasks
  * @param map the name of the map
  */
-record Channel(HazelcastInstance hazelcast, String map) {
+record Channel(HazelcastInstance hazelcast, TaskHandlers handlers, String map) {
 
 	private static final String EXECUTOR = "dockermod.shards";
 

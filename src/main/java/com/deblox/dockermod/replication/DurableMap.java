@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.cluster.MirroredMap;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -59,13 +60,14 @@ public final class DurableMap<V extends DurableMap.Value> {
 	/**
 	 * Reads the file and the shared map. Blocks.
 	 * @param hazelcast this node's member
+	 * @param handlers the handlers of this node's tasks
 	 * @param name the name of the shared map
 	 * @param file the file
 	 * @param type the type of the values
 	 */
-	public DurableMap(HazelcastInstance hazelcast, String name, SealedFile file, Class<V> type) {
+	public DurableMap(HazelcastInstance hazelcast, TaskHandlers handlers, String name, SealedFile file, Class<V> type) {
 		this.map = new MirroredMap<>(hazelcast, name);
-		this.barrier = new WriteBarrier(hazelcast, this.map);
+		this.barrier = new WriteBarrier(hazelcast, handlers, this.map);
 		this.file = file;
 		this.type = type;
 		file.read().forEach(this::learn);

@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.cluster.Membership;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.security.ClusterSecret;
@@ -24,6 +25,8 @@ public final class DurableMaps implements AutoCloseable {
 
 	private final HazelcastInstance hazelcast;
 
+	private final TaskHandlers handlers;
+
 	private final Membership membership;
 
 	private final MemberProperties members;
@@ -35,8 +38,10 @@ public final class DurableMaps implements AutoCloseable {
 	private final ScheduledExecutorService timer = Executors
 		.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("durable-maps").factory());
 
-	DurableMaps(HazelcastInstance hazelcast, Membership membership, MemberProperties members, ClusterSecret secret) {
+	DurableMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Membership membership, MemberProperties members,
+			ClusterSecret secret) {
 		this.hazelcast = hazelcast;
+		this.handlers = handlers;
 		this.membership = membership;
 		this.members = members;
 		this.secret = secret;
@@ -52,7 +57,7 @@ public final class DurableMaps implements AutoCloseable {
 	 * @return the map
 	 */
 	public <V extends DurableMap.Value> DurableMap<V> open(String name, Class<V> type) {
-		DurableMap<V> map = new DurableMap<>(this.hazelcast, name,
+		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name,
 				new SealedFile(CacheFile.ofState(name, this.members), this.secret), type);
 		this.opened.add(map);
 		this.membership.maintain(map.mirror(), (value) -> false, map::restore);

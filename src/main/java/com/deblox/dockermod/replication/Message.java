@@ -5,19 +5,21 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.cluster.CompactFields;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.HazelcastInstanceAware;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
+import com.hazelcast.spring.context.SpringAware;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * A message between two nodes about a {@link ShardedMap}. As a task, it runs the
  * {@link Receiver} of the other node. Its result is the reply, or {@code null} if that
  * node does not have the map yet.
  */
-final class Message implements Callable<@Nullable Message>, HazelcastInstanceAware {
+@SpringAware
+final class Message implements Callable<@Nullable Message> {
 
 	final Kind kind;
 
@@ -30,7 +32,9 @@ final class Message implements Callable<@Nullable Message>, HazelcastInstanceAwa
 	/** The sender's edits of the receiver's shard, as {@link Codec} writes them. */
 	final byte[] edits;
 
-	private @Nullable HazelcastInstance hazelcast;
+	/** Only on the node that runs the task. */
+	@Autowired
+	private @Nullable TaskHandlers handlers;
 
 	Message(Kind kind, String map, UUID sender, List<WireDelta> deltas, byte[] edits) {
 		this.kind = kind;
@@ -40,26 +44,10 @@ final class Message implements Callable<@Nullable Message>, HazelcastInstanceAwa
 		this.edits = edits;
 	}
 
-	/** Lets other nodes reach the receiver of a map. */
-	static void accept(HazelcastInstance hazelcast, String map, Receiver<?> receiver) {
-		hazelcast.getUserContext().put(contextKey(map), receiver);
-	}
-
-	private static String contextKey(String map) {
-		return Receiver.class.getName() + "/" + map;
-	}
-
 	@Override
 	public @Nullable Message call() {
-		HazelcastInstance hazelcast = this.hazelcast;
-		return (hazelcast != null
-				&& hazelcast.getUserContext().get(contextKey(this.map)) instanceof Receiver<?> receiver)
-						? receiver.answer(this) : null;
-	}
-
-	@Override
-	public void setHazelcastInstance(HazelcastInstance hazelcast) {
-		this.hazelcast = hazelcast;
+		Receiver<?> receiver = (this.handlers != null) ? this.handlers.find(Receiver.class, this.map) : null;
+		return (receiver != null) ? receiver.answer(this) : null;
 	}
 
 	/**

@@ -73,7 +73,7 @@ final class OlderNodes<V> {
 	}
 
 	void start() {
-		WriteBarrier.accept(this.channel.hazelcast(), this.channel.map(), this::readAndWait);
+		this.channel.handlers().register(WriteBarrier.Reader.class, this.channel.map(), this::readAndWait);
 	}
 
 	boolean arePresent() {

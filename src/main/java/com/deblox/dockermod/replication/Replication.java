@@ -72,8 +72,9 @@ final class Replication<V> implements AutoCloseable {
 		this.writes.onOwnChange((keys) -> this.peers.values().forEach(Peer::wake));
 		this.writes.onEdit(this.worker::wake);
 		follow();
-		Message.accept(this.channel.hazelcast(), this.channel.map(), new Receiver<>(this.channel, this.shards,
-				this.writes, this.codec, this.isForgotten, this.worker::wake));
+		this.channel.handlers()
+			.register(Receiver.class, this.channel.map(), new Receiver<>(this.channel, this.shards, this.writes,
+					this.codec, this.isForgotten, this.worker::wake));
 		this.worker.start();
 		this.hazelcastMap.start();
 		return new ShardedMap<>(this.shards, this.writes, this::awaitPeers);

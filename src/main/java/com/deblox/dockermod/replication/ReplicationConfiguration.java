@@ -2,6 +2,7 @@ package com.deblox.dockermod.replication;
 
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.security.ClusterSecret;
 import com.hazelcast.core.HazelcastInstance;
@@ -25,14 +26,14 @@ class ReplicationConfiguration {
 	}
 
 	@Bean
-	DurableMaps durableMaps(HazelcastInstance hazelcast, Membership membership, MemberProperties members,
-			ClusterSecret secret) {
-		return new DurableMaps(hazelcast, membership, members, secret);
+	DurableMaps durableMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Membership membership,
+			MemberProperties members, ClusterSecret secret) {
+		return new DurableMaps(hazelcast, handlers, membership, members, secret);
 	}
 
 	@Bean
-	ShardedMaps shardedMaps(HazelcastInstance hazelcast, Nodes nodes, Membership membership) {
-		return new ShardedMaps(hazelcast, nodes, membership);
+	ShardedMaps shardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership) {
+		return new ShardedMaps(hazelcast, handlers, nodes, membership);
 	}
 
 }

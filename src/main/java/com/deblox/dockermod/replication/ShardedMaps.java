@@ -6,6 +6,7 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.engine.NodeName;
 import com.hazelcast.core.HazelcastInstance;
 
@@ -16,14 +17,17 @@ public final class ShardedMaps implements AutoCloseable {
 
 	private final HazelcastInstance hazelcast;
 
+	private final TaskHandlers handlers;
+
 	private final Nodes nodes;
 
 	private final Membership membership;
 
 	private final List<Replication<?>> opened = new CopyOnWriteArrayList<>();
 
-	ShardedMaps(HazelcastInstance hazelcast, Nodes nodes, Membership membership) {
+	ShardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership) {
 		this.hazelcast = hazelcast;
+		this.handlers = handlers;
 		this.nodes = nodes;
 		this.membership = membership;
 	}
@@ -49,7 +53,7 @@ public final class ShardedMaps implements AutoCloseable {
 	 * @return the map
 	 */
 	public <V> ShardedMap<V> open(String name, Function<V, NodeName> node, ShardedMap.Sharing<V> sharing) {
-		Replication<V> replication = new Replication<>(new Channel(this.hazelcast, name),
+		Replication<V> replication = new Replication<>(new Channel(this.hazelcast, this.handlers, name),
 				new Shards<>(this.nodes.self(), node, sharing), this.nodes::isForgotten);
 		this.opened.add(replication);
 		this.nodes.addListener(replication::nodesChanged);

@@ -5,6 +5,7 @@ import java.time.Clock;
 import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.MirroredMap;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.MemberProperties;
@@ -37,9 +38,9 @@ class TokensConfiguration {
 	/** Writes the revoked tokens of the file into the shared map at the start. */
 	@Bean(initMethod = "restore")
 	IssuedTokens issuedTokens(SignedTokens signer, MirroredMap<TokenRecord> tokenRecords, HazelcastInstance hazelcast,
-			Membership membership, MemberProperties members, Clock clock) {
-		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords, new WriteBarrier(hazelcast, tokenRecords),
-				new RevocationFile(CacheFile.named(FILE, members)),
+			TaskHandlers handlers, Membership membership, MemberProperties members, Clock clock) {
+		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords,
+				new WriteBarrier(hazelcast, handlers, tokenRecords), new RevocationFile(CacheFile.named(FILE, members)),
 				() -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList(), clock);
 		membership.maintain(tokenRecords, (token) -> true, tokens::restore);
 		return tokens;

@@ -220,8 +220,8 @@ class MirroredMapTests {
 	@Test
 	void barrierWhenEventsAreLateWaitsUntilTheOtherNodesSeeTheChange() throws InterruptedException {
 		MirroredMap<String> other = new MirroredMap<>(second, this.name);
-		WriteBarrier barrier = new WriteBarrier(first, this.mirror);
-		WriteBarrier.accept(second, this.name, other::reload);
+		WriteBarrier barrier = new WriteBarrier(first, TestTasks.handlers(first), this.mirror);
+		TestTasks.handlers(second).register(WriteBarrier.Reader.class, this.name, other::reload);
 		CountDownLatch isBusy = new CountDownLatch(1);
 		CountDownLatch isIdle = new CountDownLatch(1);
 		this.elsewhere.addEntryListener((EntryAddedListener<String, String>) (event) -> {

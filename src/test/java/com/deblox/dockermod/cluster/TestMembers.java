@@ -87,6 +87,7 @@ public final class TestMembers {
 			.customize(config);
 		new ClusterConfiguration().clusterSerializers().customize(config);
 		PeerExecutor.configure(config);
+		TestTasks.configure(config);
 		for (HazelcastConfigCustomizer customizer : customizers) {
 			customizer.customize(config);
 		}

@@ -40,6 +40,8 @@ public final class TestNode implements AutoCloseable {
 
 	public final HazelcastInstance hazelcast;
 
+	public final TaskHandlers handlers;
+
 	public final Nodes nodes;
 
 	public final Pool pool;
@@ -72,12 +74,13 @@ public final class TestNode implements AutoCloseable {
 
 	private TestNode(NodeName name, Clock clock, HazelcastInstance hazelcast, EngineTracing tracing) {
 		this.hazelcast = hazelcast;
+		this.handlers = TestTasks.handlers(hazelcast);
 		this.engine = new FakeEngine(name.value());
 		this.daemon = new DescribedEngine("engine-of-" + hazelcast.getCluster().getLocalMember().getUuid());
 		this.records = new MirroredMap<>(hazelcast, "nodes");
 		this.poolEntries = new MirroredMap<>(hazelcast, "pool");
 		this.nodes = new Nodes(name, this.records, this.poolEntries, RETENTION, clock);
-		this.pool = new Pool(this.nodes, this.records, this.poolEntries, hazelcast);
+		this.pool = new Pool(this.nodes, this.records, this.poolEntries, hazelcast, this.handlers);
 		this.lostNodes = new LostNodes(this.nodes, this.records, this.pool);
 		this.monitor = this.daemon.monitor(clock);
 		this.identity = new Identity(name, this.monitor::info, hazelcast, this.records);
@@ -87,7 +90,8 @@ public final class TestNode implements AutoCloseable {
 		this.membership.maintain(this.poolEntries, (entry) -> true, this.pool::restore);
 		this.membership.maintain(this.records, (node) -> !this.nodes.isForgotten(node));
 		this.monitor.addListener(this.membership);
-		this.handler = new PeerRequestHandler(name, this.engine, this.identity, this.membership, hazelcast, tracing);
+		this.handler = new PeerRequestHandler(name, this.engine, this.identity, this.membership, this.handlers,
+				tracing);
 		this.calls = new PeerCalls(hazelcast, this.nodes, this.watch);
 		this.streams = (StreamPort) Objects.requireNonNull(hazelcast.getUserContext().get(StreamPort.class.getName()));
 		this.engines = new Engines(this.nodes, this.engine, this.calls,

@@ -2,6 +2,7 @@ package com.deblox.dockermod.compose;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.replication.DurableMap;
 import com.deblox.dockermod.replication.SealedFile;
@@ -21,7 +22,7 @@ public final class ComposeFixtures {
 	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
 		return new Projects(cluster, new RoleRights(), org.mockito.Mockito.mock(ProjectContainers.class),
 				new ProjectStore(
-						new DurableMap<>(hazelcast, "compose-projects",
+						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new CacheFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()));
 	}

@@ -119,7 +119,7 @@ class ProjectStoreTests {
 	}
 
 	private ProjectStore start(@Nullable String disk, @Nullable String secret) {
-		this.durable = new DurableMap<>(node.hazelcast, this.map,
+		this.durable = new DurableMap<>(node.hazelcast, node.handlers, this.map,
 				new SealedFile(new CacheFile((disk != null) ? this.folder.resolve(disk) : null),
 						new ClusterSecret(secret)),
 				StoredProject.class);

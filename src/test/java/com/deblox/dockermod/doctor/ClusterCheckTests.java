@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.PortProbe;
 import com.hazelcast.config.Config;
@@ -44,6 +45,7 @@ class ClusterCheckTests {
 			.addSerializer(new NodeReport.Serializer())
 			.addSerializer(new NodeReport.Task.Serializer());
 		config.addExecutorConfig(ClusterCheck.executor());
+		TestTasks.configure(config);
 		config.getAdvancedNetworkConfig()
 			.getJoin()
 			.getTcpIpConfig()
@@ -71,7 +73,7 @@ class ClusterCheckTests {
 
 	@Test
 	void checkWhenClockIsAheadMeasuresDifference() {
-		hazelcast.getUserContext().put(NodeReport.Task.KEY, (NodeReport.Task.Reporter) () -> {
+		TestTasks.handlers(hazelcast).register(NodeReport.Task.Reporter.class, () -> {
 			long start = System.nanoTime();
 			PortProbe.failures(Map.of("nobody", "127.0.0.1:1"));
 			return checkup(Instant.now().plusSeconds(60), Duration.ofNanos(System.nanoTime() - start));
@@ -94,14 +96,14 @@ class ClusterCheckTests {
 
 	@Test
 	void checkWhenMemberIsStartingSaysSo() {
-		hazelcast.getUserContext().remove(NodeReport.Task.KEY);
+		TestTasks.remove(hazelcast, NodeReport.Task.Reporter.class, "");
 		assertThat(examine().silent()).containsExactly(Map.entry("node1", "it is starting"));
 	}
 
 	@Test
 	void reportWhenSerializedStaysEqual() {
 		NodeReport checkup = checkup(Instant.ofEpochMilli(1795834800123L), Duration.ofMillis(7));
-		hazelcast.getUserContext().put(NodeReport.Task.KEY, (NodeReport.Task.Reporter) () -> checkup);
+		TestTasks.handlers(hazelcast).register(NodeReport.Task.Reporter.class, () -> checkup);
 		hazelcast.getMap("any").put("key", checkup);
 		assertThat(hazelcast.getMap("any").get("key")).isEqualTo(checkup);
 		assertThat(examine().answers().getFirst().report()).isEqualTo(checkup);

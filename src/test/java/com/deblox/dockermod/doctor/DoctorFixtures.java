@@ -35,7 +35,7 @@ public final class DoctorFixtures {
 		new SelfCheck("1.2.3", node.nodes, node.identity, () -> null, new Templates(Path.of("templates")),
 				node.hazelcast, Clock.systemUTC(), new SelfCheck.Rights(() -> false, Map::of, Map::of, () -> ""),
 				List::of)
-			.open();
+			.open(node.handlers);
 		return new ClusterCheck(node.nodes, ImageFixtures.index(), List::of, node.hazelcast, Clock.systemUTC());
 	}
 

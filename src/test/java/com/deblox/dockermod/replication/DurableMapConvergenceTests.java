@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 
 import com.deblox.dockermod.cluster.TestMembers;
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.routing.RoutingCluster;
 import com.deblox.dockermod.routing.SharedCluster;
@@ -122,7 +123,8 @@ class DurableMapConvergenceTests {
 	}
 
 	private static DurableMap<Note> open(HazelcastInstance member, String name, @Nullable Path disk) {
-		return new DurableMap<>(member, name, new SealedFile(new CacheFile(disk), TestMembers.SECRET), Note.class);
+		return new DurableMap<>(member, TestTasks.handlers(member), name,
+				new SealedFile(new CacheFile(disk), TestMembers.SECRET), Note.class);
 	}
 
 	private static String json(Note note) {

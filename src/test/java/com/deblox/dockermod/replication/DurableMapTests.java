@@ -130,7 +130,7 @@ class DurableMapTests {
 	}
 
 	private DurableMap<Note> open(TestNode node, @Nullable String disk) {
-		DurableMap<Note> map = new DurableMap<>(node.hazelcast, this.name,
+		DurableMap<Note> map = new DurableMap<>(node.hazelcast, node.handlers, this.name,
 				new SealedFile(new CacheFile((disk != null) ? this.folder.resolve(disk) : null), TestMembers.SECRET),
 				Note.class);
 		map.restore();

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import com.deblox.dockermod.cluster.TestNode;
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.engine.NodeName;
 import com.hazelcast.config.Config;
 import com.hazelcast.map.IMap;
@@ -34,7 +35,7 @@ final class Host implements AutoCloseable {
 		this.node = TestNode.start(name, (seed != null) ? seed.node : null, ShardFixtures.onTheWire(),
 				(config) -> configure(config, this.serializer));
 		this.shards = new Shards<>(new NodeName(name), Item::node, (now, key, before) -> now);
-		this.replication = new Replication<>(new Channel(this.node.hazelcast, MAP), this.shards,
+		this.replication = new Replication<>(new Channel(this.node.hazelcast, this.node.handlers, MAP), this.shards,
 				this.node.nodes::isForgotten);
 		this.node.nodes.addListener(this.replication::nodesChanged);
 		this.node.membership.onRepaired(this.replication::repairSoon);
@@ -77,10 +78,9 @@ final class Host implements AutoCloseable {
 
 	/** From now on, this node takes no messages. Returns what restores it. */
 	Runnable deafen() {
-		Map<String, Object> context = this.node.hazelcast.getUserContext();
-		String key = Receiver.class.getName() + "/" + MAP;
-		Object receiver = Objects.requireNonNull(context.remove(key));
-		return () -> context.put(key, receiver);
+		Receiver<?> receiver = Objects.requireNonNull(this.node.handlers.find(Receiver.class, MAP));
+		TestTasks.remove(this.node.hazelcast, Receiver.class, MAP);
+		return () -> this.node.handlers.register(Receiver.class, MAP, receiver);
 	}
 
 	@Override

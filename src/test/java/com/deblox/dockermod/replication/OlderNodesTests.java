@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.deblox.dockermod.cluster.MirroredMap;
 import com.deblox.dockermod.cluster.TestMembers;
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class OlderNodesTests {
 				MirroredMap<Item> old = new MirroredMap<>(member, Host.MAP);
 				old.putAll(Map.of("old/0", OF_OLD, "old/1", OF_OLD));
 				try (Host b = new Host("b", a)) {
-					exchange(a, b, old, new WriteBarrier(member, old));
+					exchange(a, b, old, new WriteBarrier(member, TestTasks.handlers(member), old));
 					member.getLifecycleService().terminate();
 					upgrade(a, b);
 				}

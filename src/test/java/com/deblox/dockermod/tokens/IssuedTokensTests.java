@@ -74,8 +74,9 @@ class IssuedTokensTests {
 
 	private IssuedTokens tokens(@Nullable Path file, Clock clock) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(node.hazelcast, this.map);
-		return new IssuedTokens(SecurityFixtures.signedTokens(), records, new WriteBarrier(node.hazelcast, records),
-				new RevocationFile(new CacheFile(file)), () -> this.older, clock);
+		return new IssuedTokens(SecurityFixtures.signedTokens(), records,
+				new WriteBarrier(node.hazelcast, node.handlers, records), new RevocationFile(new CacheFile(file)),
+				() -> this.older, clock);
 	}
 
 	private static List<String> ids(List<TokenRecord> records) {

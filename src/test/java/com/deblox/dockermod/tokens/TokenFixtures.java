@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 
 import com.deblox.dockermod.cluster.MirroredMap;
+import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.cluster.WriteBarrier;
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.security.SignedTokens;
@@ -24,7 +25,7 @@ public final class TokenFixtures {
 
 	public static IssuedTokens on(HazelcastInstance hazelcast, SignedTokens signer) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(hazelcast, "issued-tokens");
-		return new IssuedTokens(signer, records, new WriteBarrier(hazelcast, records),
+		return new IssuedTokens(signer, records, new WriteBarrier(hazelcast, TestTasks.handlers(hazelcast), records),
 				new RevocationFile(new CacheFile(null)), List::of, Clock.systemUTC());
 	}
 
