@@ -111,7 +111,7 @@ remove() {
 send() {
   local MODE=$1 names
   for names in "$LISTS"/send.*; do
-    "${CREATE[@]}" --no-recursion --null --verbatim-files-from --files-from="$names" 2>"$LISTS/errors" ||
+    "${CREATE[@]}" --acls --no-recursion --null --verbatim-files-from --files-from="$names" 2>"$LISTS/errors" ||
       tolerate 'Read error|Input/output error'
     mv "$LISTS/inodes.${names##*.}" "$LISTS/sent.${names##*.}"
   done
@@ -125,7 +125,8 @@ tolerate() {
 # receive live|final TREE... unpacks what "send" prints, and writes it to the disk. It prints a warning, if tar has one.
 receive() {
   local MODE=$1
-  "${EXTRACT[@]}" --ignore-zeros 2>&1 | sed 's/Wrote only.*/No space left on device/' >"$LISTS/errors" ||
+  # Without --acls, a file would keep the access list that it inherits from a folder of an earlier pass.
+  "${EXTRACT[@]}" --acls --ignore-zeros 2>&1 | sed 's/Wrote only.*/No space left on device/' >"$LISTS/errors" ||
     tolerate 'No space left|quota exceeded|Input/output error'
   sed -n '/Cannot set/ { p; q }' "$LISTS/errors"
   sync -f "${@:2}" || live

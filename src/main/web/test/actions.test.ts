@@ -27,8 +27,19 @@ test('an update whose answer is an error stops the others', async () => {
   ]);
   expect(actions.work?.failures.map(({ container, reason }) => [container.name, reason])).toEqual([
     ['b', 'it ended'],
-    ['c', 'not tried after the failure before'],
+    ['c', 'skipped, because b failed'],
   ]);
+});
+
+test('an update that fails stops only the containers of its image', async () => {
+  const { actions } = await import('../src/list/actions.svelte');
+  ask.mockClear();
+  ask.mockResolvedValueOnce({ json: async () => ({ statusCode: 409, error: 'it ended' }) });
+  ask.mockResolvedValueOnce({ json: async () => ({ statusCode: 201 }) });
+  const chosen = Object.entries({ a: 'api', b: 'api', c: 'app' }).map(([name, image]) => ({ containerId: name, name, image, dockerInstance: 'node1', labels: {} }));
+  await actions.run('update', chosen as Container[]);
+  expect(ask.mock.calls.map(([, { body }]) => body.id)).toEqual(['node1/a', 'node1/c']);
+  expect(actions.work?.failures.map(({ isSkipped }) => isSkipped)).toEqual([false, true]);
 });
 
 test('an action that somebody stops sends no more requests', async () => {

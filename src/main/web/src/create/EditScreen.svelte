@@ -20,6 +20,7 @@
   let failure = $state('');
   let isBusy = $state(false);
   let hasTagMoved = $state(false);
+  let keepsImage = $state(true);
   let isOpen = true;
 
   const path = $derived(`/containers/${encodeURIComponent(on)}/${encodeURIComponent(name)}`);
@@ -34,7 +35,8 @@
     ...errorsIn(draft, before),
   });
   const changes = $derived(old && !summaryOf(errors) ? differences(old, draft) : []);
-  const message = $derived(old && changes.length > 0 ? updateFor(old, draft) : undefined);
+  const hasSameImage = $derived(draft.image === before.image);
+  const message = $derived(old && changes.length > 0 ? { ...updateFor(old, draft), ...(hasSameImage && keepsImage ? { keepImage: true } : {}) } : undefined);
   const project = $derived(old?.Config.Labels?.['com.docker.compose.project']);
 
   $effect(() => {
@@ -113,7 +115,10 @@
       {:else}
         <p class="soft">{summaryOf(errors) || 'You have changed nothing yet.'}</p>
       {/each}
-      {#if hasTagMoved && draft.image === before.image}<p class="warn">{before.image} now means another image than {name} has. The new container gets that one.</p>{/if}
+      {#if hasSameImage}
+        <label><input type="checkbox" bind:checked={keepsImage} /> Keep the image that {name} runs now</label>
+        {#if hasTagMoved && !keepsImage}<p class="warn">{before.image} now means another image than {name} has. The new container gets that one.</p>{/if}
+      {/if}
       <p class="soft">All other settings stay, also those that the form does not show{unshownOf(old).length > 0 ? `, such as ${unshownOf(old).join(', ')}` : ''}.</p>
       <p>
         A new container replaces {name}, so <strong>files outside its volumes are lost</strong>.

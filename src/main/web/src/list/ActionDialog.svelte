@@ -85,7 +85,8 @@
 {#if work}
   <section class="work" aria-label="Progress">
     {#if work.isOver}
-      <p><strong>{ACTIONS[work.name].verb}: {work.failures.length} of {work.total} failed</strong></p>
+      {@const skipped = work.failures.filter(({ isSkipped }) => isSkipped).length}
+      <p><strong>{ACTIONS[work.name].verb}: {work.failures.length - skipped} of {work.total} failed{skipped > 0 ? `, ${skipped} skipped` : ''}</strong></p>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ul tabindex="0">
         {#each work.failures as { container, reason } (container.containerId)}

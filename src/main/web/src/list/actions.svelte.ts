@@ -36,6 +36,8 @@ const ERROR = 400;
 export interface Failure {
   container: Container;
   reason: string;
+  /** Whether it was left alone, because of the failure of another one. */
+  isSkipped: boolean;
 }
 
 /** One action on several containers: one request for each, and each has its own fate. */
@@ -109,15 +111,16 @@ class Actions {
     this.work = work;
     this.isStopped = false;
     const waiting = [...containers];
-    // never are two containers of a service away for an update, and a bad image stops only one
+    // never are two containers of a service away for an update, and a bad image stops only its own containers
     const isCareful = name === 'update';
     const worker = async () => {
       for (let next = waiting.shift(); next && !this.isStopped; next = waiting.shift()) {
-        const isLeftOut = isCareful && work.failures.length > 0;
-        const reason = isLeftOut ? 'not tried after the failure before' : await this.send(name, next, fields);
+        const container = next;
+        const cause = isCareful ? work.failures.find((failure) => !failure.isSkipped && ('image' in fields || sharesFate(failure.container, container))) : undefined;
+        const reason = cause ? `skipped, because ${cause.container.name} failed` : await this.send(name, next, fields);
         work.done++;
         if (reason !== undefined) {
-          work.failures = [...work.failures, { container: next, reason }];
+          work.failures = [...work.failures, { container: next, reason, isSkipped: cause !== undefined }];
         } else {
           left.delete(next.containerId);
         }
@@ -162,7 +165,12 @@ class Actions {
       // an update also gives new ids to the containers that use the network of the updated one
       const reference = name === 'update' ? `${container.dockerInstance}/${container.name}` : id;
       const response = await node.ask('/', { method: 'POST', body: { action: `${name}-container`, id: reference, ...fields } });
-      return name === 'update' ? reasonIn(await response.json()) : undefined;
+      if (name !== 'update') {
+        return undefined;
+      }
+      const answer = await response.json();
+      answer.Response?.Body?.Warnings?.forEach((warning: string) => notices.fail(warning));
+      return reasonIn(answer);
     } catch (failure) {
       if (failure instanceof Refusal) {
         return failure.requestId ? `${failure.message} (request ${failure.requestId})` : failure.message;
@@ -175,6 +183,12 @@ class Actions {
 }
 
 export const actions = new Actions();
+
+/** Whether an update that failed for one container would be a risk for the other. */
+function sharesFate(one: Container, other: Container): boolean {
+  const isSame = (label: string) => label in one.labels && one.labels[label] === other.labels[label];
+  return one.image === other.image || (isSame('com.docker.compose.project') && isSame('com.docker.compose.service'));
+}
 
 /** An answer that takes long begins before its result is known, so its body has the status. */
 export function reasonIn(answer: { statusCode: number; error?: string; Response?: { Body?: { message?: string } } }): string | undefined {

@@ -17,18 +17,18 @@
   let status: HTMLElement;
   let result = $state.raw<ImageVersions>();
   let failure = $state('');
-  let ticked = $state<string[]>([]);
+  let ticked = $state<number[]>([]);
 
   const outdated = $derived(result?.images.filter(({ status }) => status === 'outdated') ?? []);
   const unknown = $derived(result?.images.filter(({ status }) => status === 'unknown') ?? []);
-  const chosen = $derived(containersOf(outdated.filter(({ image }) => ticked.includes(image))));
+  const chosen = $derived(containersOf(outdated.filter((_, place) => ticked.includes(place))));
   const isBusy = $derived(actions.work !== undefined && !actions.work.isOver);
 
   async function check(): Promise<void> {
     failure = '';
     try {
       result = await node.json<ImageVersions>('/cluster/updates', { patience: PATIENCE, signal: leaving.signal });
-      ticked = outdated.map(({ image }) => image);
+      ticked = outdated.flatMap((version, place) => (version.failure === undefined ? [place] : []));
     } catch (reason) {
       failure = `The check did not end: ${(reason as Error).message}`;
     }
@@ -60,10 +60,13 @@
   </p>
   {#if result}
     <div class="images">
-      {#each outdated as version (version.image)}
+      {#each outdated as version, place}
         <label>
-          <input type="checkbox" value={version.image} bind:group={ticked} />
-          <span><strong>{version.image}</strong><br /><span class="soft">{namesOf(version)}</span></span>
+          <input type="checkbox" value={place} bind:group={ticked} />
+          <span>
+            <strong>{version.image}</strong><br /><span class="soft">{namesOf(version)}</span>
+            {#if version.failure}<br /><span class="warn">{version.failure}</span>{/if}
+          </span>
         </label>
       {/each}
     </div>

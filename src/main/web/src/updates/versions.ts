@@ -6,6 +6,8 @@ export interface ImageVersion {
   image: string;
   status: 'outdated' | 'unknown' | 'current' | 'local' | 'pinned';
   error?: string;
+  /** Why an update to the newer image has failed before. */
+  failure?: string;
   containers: Pick<Container, 'containerId' | 'name' | 'dockerInstance'>[];
 }
 

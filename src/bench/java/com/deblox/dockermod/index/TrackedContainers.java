@@ -38,7 +38,7 @@ public final class TrackedContainers {
 		this.shared = member.hazelcast().getMap("containers");
 		this.index = new ContainerIndex(this.map, Clock.systemUTC());
 		this.tracker = new Tracker(self, engine, member.identity(), this.map, JsonMapper.shared(), (id) -> null,
-				Clock.systemUTC());
+				(id) -> null, Clock.systemUTC());
 	}
 
 	public static CompactSerializer<?> serializer() {

@@ -65,7 +65,7 @@ final class ActionTable {
 		add(Action.changing("unregister", nodes::unregister, HOSTNAME));
 		add(Action.reading("list-templates", creates::listTemplates));
 		add(Action.changing("move", moves::move, text("project"), text("id"), text("volume"), NODE, text("from"),
-				texts("leave"), flag("preview")));
+				texts("leave"), flag("acceptDifferences"), flag("preview")));
 		add(Action.reading("list-moves", moves::list, text("from")));
 	}
 

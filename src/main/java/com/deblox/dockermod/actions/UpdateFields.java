@@ -16,7 +16,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class UpdateFields {
 
-	private static final List<Field> FIELDS = List.of(Field.text("image"), Field.object("env"), Field.object("spec"));
+	/** Only a request for several containers has this field. */
+	public static final String KEEP_GOING = "keepGoing";
+
+	private static final String KEEP_IMAGE = "keepImage";
+
+	private static final String ACCEPT_DIFFERENCES = "acceptDifferences";
+
+	private static final List<Field> FIELDS = List.of(Field.text("image"), Field.object("env"), Field.object("spec"),
+			Field.flag(KEEP_IMAGE), Field.flag(ACCEPT_DIFFERENCES));
 
 	private UpdateFields() {
 	}
@@ -30,16 +38,16 @@ public final class UpdateFields {
 	 * Reads a body that has only these fields.
 	 * @param message the body, which can be empty
 	 * @param caller the caller
-	 * @return the checked change
+	 * @return the checked change, and {@link #KEEP_GOING} if it is true
 	 * @throws IOException if the client disconnects
 	 */
 	public static ObjectNode read(InputStream message, Caller caller) throws IOException {
 		ObjectNode fields = JsonBodies.read(message, caller);
-		fields.forEachEntry((name, value) -> FIELDS.stream()
+		fields.forEachEntry((name, value) -> Stream.concat(FIELDS.stream(), Stream.of(Field.flag(KEEP_GOING)))
 			.filter((field) -> field.name().equals(name))
 			.findFirst()
-			.orElseThrow(() -> BadRequests
-				.badRequest("The field \"" + BadRequests.shown(name) + "\" is unknown: use image, env or spec"))
+			.orElseThrow(() -> BadRequests.badRequest("The field \"" + BadRequests.shown(name)
+					+ "\" is unknown: use image, env, spec, keepImage, keepGoing or acceptDifferences"))
 			.check(value));
 		return changeOf(fields);
 	}
@@ -60,6 +68,15 @@ public final class UpdateFields {
 				Field.text("spec.Image").check(spec.path("Image"));
 				change.put("image", Names.image(spec.path("Image").stringValue()));
 			}
+		}
+		for (String flag : List.of(KEEP_IMAGE, KEEP_GOING, ACCEPT_DIFFERENCES)) {
+			if (message.path(flag).asBoolean(false)) {
+				change.put(flag, true);
+			}
+		}
+		if (change.has(KEEP_IMAGE) && change.has("image")) {
+			throw BadRequests.badRequest(
+					"The update names another image, and keeps the old one (--keep-image): leave out one of the two");
 		}
 		return change;
 	}

@@ -3,6 +3,7 @@ package com.deblox.dockermod.api;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -28,6 +29,10 @@ import com.deblox.dockermod.web.BadRequests;
 import com.deblox.dockermod.web.KeepAlive;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
 import org.springframework.beans.propertyeditors.CustomCollectionEditor;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,9 +40,6 @@ import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tells which containers have a newer image, and updates several containers.
@@ -93,11 +95,12 @@ class UpdatesController {
 						"No container is chosen: use one of the parameters container, node, name, image or label");
 			}
 			ObjectNode change = UpdateFields.read(request.getInputStream(), context.caller());
+			boolean keepsGoing = change.remove(UpdateFields.KEEP_GOING) != null;
 			String login = request.getHeader(EngineRequest.REGISTRY_AUTH);
 			UpdateAudit audit = new UpdateAudit(this.observations, EntryPoint.API, CurrentCaller.from(request));
 			updateEach(this.targets.find(choice, context),
 					(target) -> audit.run(target, context, (path) -> this.updater.update(path, change, login, context)),
-					response);
+					keepsGoing && !change.has("image"), response);
 		}
 		finally {
 			this.permits.release();
@@ -127,19 +130,34 @@ class UpdatesController {
 		return context;
 	}
 
-	/** Ends at the first failure, and when the client leaves. */
-	private static void updateEach(Targets.Found found, Function<Target, NodeResponse> update,
+	/**
+	 * Ends when the client leaves.
+	 * @param keepsGoing whether a failure stops only the containers of the same image or
+	 * service, and not all. With another image, all get the same one
+	 */
+	private static void updateEach(Targets.Found found, Function<Target, NodeResponse> update, boolean keepsGoing,
 			HttpServletResponse response) throws IOException {
 		response.setContentType("application/x-ndjson");
+		List<Target> failed = new ArrayList<>();
 		int done = 0;
 		for (Target target : found.targets()) {
+			Target cause = failed.stream().filter(target::sharesFateWith).findFirst().orElse(null);
+			if (cause != null) {
+				write(target.toJson().put("status", "skipped").put("after", cause.name()), response);
+				continue;
+			}
 			write(target.toJson().put("status", "updating"), response);
 			NodeResponse result = await(() -> update.apply(target), response);
 			write(describe(target, result), response);
-			if (result.isError()) {
+			if (!result.isError()) {
+				done++;
+			}
+			else if (keepsGoing) {
+				failed.add(target);
+			}
+			else {
 				break;
 			}
-			done++;
 		}
 		write(summary(found).put("done", done).put("total", found.targets().size()), response);
 	}

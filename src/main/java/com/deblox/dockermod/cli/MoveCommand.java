@@ -52,6 +52,9 @@ final class MoveCommand implements Callable<Integer> {
 	@Mixin
 	private MoveSubject subject = new MoveSubject();
 
+	@Option(names = "--accept-differences", description = "Go on if the new node drops a setting of a container")
+	private boolean acceptsDifferences;
+
 	@Option(names = "--dry-run", description = "Change nothing, and show what would move")
 	private boolean dryRun;
 
@@ -112,6 +115,9 @@ final class MoveCommand implements Callable<Integer> {
 		ObjectNode order = this.subject.toOrder(name);
 		if (this.target != null) {
 			order.put("to", this.target);
+		}
+		if (this.acceptsDifferences) {
+			order.put("acceptDifferences", true);
 		}
 		if (this.dryRun || !this.json) {
 			JsonNode preview = this.parent.node().exchange("POST", MOVES.with("preview", true), order, PLANNING_TIME);

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,12 +59,29 @@ final class UpdateChange {
 			description = "Any other change, as a JSON merge patch for Docker's create request: '{\"User\": \"www\"}'")
 	private String spec = "{}";
 
+	@Option(names = "--keep-image",
+			description = "Keep the image that the container runs, also if its tag means a newer one")
+	private boolean keepsImage;
+
+	@Option(names = "--keep-going",
+			description = "After a failure, go on with the containers of other images and services")
+	private boolean keepsGoing;
+
+	@Option(names = "--accept-differences", description = "Go on if the new container lacks a setting of the old one")
+	private boolean acceptsDifferences;
+
 	/** Returns the body of the request; it is empty without an option. */
 	ObjectNode toJson() {
 		ObjectNode change = JsonNodeFactory.instance.objectNode();
 		if (this.image != null) {
 			change.put("image", this.image);
 		}
+		Map.of("keepImage", this.keepsImage, "keepGoing", this.keepsGoing, "acceptDifferences", this.acceptsDifferences)
+			.forEach((field, isSet) -> {
+				if (isSet) {
+					change.put(field, true);
+				}
+			});
 		for (String variable : this.env) {
 			String[] parts = variable.split("=", 2);
 			change.withObject("/env").put(parts[0], (parts.length > 1) ? parts[1] : null);

@@ -61,7 +61,7 @@ final class UpdateCommand implements Callable<Integer> {
 	@Mixin
 	private UpdateChange change = new UpdateChange();
 
-	private @Nullable String failure;
+	private final List<String> failures = new ArrayList<>();
 
 	@Override
 	public Integer call() {
@@ -85,12 +85,15 @@ final class UpdateCommand implements Callable<Integer> {
 		List<String> errors = new ArrayList<>();
 		for (JsonNode image : result.path("images")) {
 			JsonNode users = image.path("containers");
-			table.row(text(image, "image"), text(image, "status"),
+			table.row(text(image, "image"), text(image, "status") + (image.has("failure") ? " (failed)" : ""),
 					users.valueStream()
 						.limit(SHOWN_NAMES)
 						.map((user) -> text(user, "name"))
 						.collect(Collectors.joining(", "))
 							+ ((users.size() > SHOWN_NAMES) ? " and " + (users.size() - SHOWN_NAMES) + " more" : ""));
+			if (image.has("failure")) {
+				this.parent.err().printNow(text(image, "image") + ": " + text(image, "failure"));
+			}
 			if (image.has("error")) {
 				errors.add(text(image, "image") + ": " + text(image, "error"));
 			}
@@ -110,10 +113,16 @@ final class UpdateCommand implements Callable<Integer> {
 		JsonNode result = ask("POST", path, body,
 				"The response broke off. The host ends an update that it has begun: repeat the command for the other containers");
 		int total = result.path("total").asInt();
-		if (this.failure != null) {
-			int others = total - result.path("done").asInt() - 1;
-			throw new CommandException(ExitStatus.FAILED,
-					this.failure + ((others > 0) ? ". The other containers (" + others + ") are not updated" : ""));
+		if (!this.failures.isEmpty()) {
+			int done = result.path("done").asInt();
+			int others = total - done - this.failures.size();
+			if (body.has("keepGoing")) {
+				this.failures.forEach(this.parent.err()::printNow);
+				throw new CommandException(ExitStatus.FAILED,
+						this.failures.size() + " failed, " + others + " skipped, " + done + " done");
+			}
+			throw new CommandException(ExitStatus.FAILED, this.failures.getFirst()
+					+ ((others > 0) ? ". The other containers (" + others + ") are not updated" : ""));
 		}
 		if (total == 0) {
 			throw new CommandException(ExitStatus.FAILED, "No running container matches: 'dockermod ps' lists them");
@@ -145,16 +154,17 @@ final class UpdateCommand implements Callable<Integer> {
 			case "updating" -> "Updating " + name + " on " + text(line, "dockerInstance") + " …";
 			case "updated" -> name + " is updated, and has the id " + TextFormat.shortId(text(line, "containerId"));
 			case "unchanged" -> name + " has the newest image already";
+			case "skipped" -> name + " is skipped, because the update of " + text(line, "after") + " failed";
 			default -> "";
 		};
 		if (this.json || !progress.isEmpty()) {
 			this.parent.out().printNow(this.json ? line.toString() : progress);
 		}
 		if (line.has("error")) {
-			this.failure = (status.equals("failed") ? name + " is not updated: "
+			this.failures.add((status.equals("failed") ? name + " is not updated: "
 					: "The update of " + name
 							+ " was interrupted, and its host will keep either the old or the new container: ")
-					+ text(line, "error");
+					+ text(line, "error"));
 		}
 		line.path("warnings").forEach((warning) -> this.parent.err().printNow(warning.asString("")));
 		line.path("errors")

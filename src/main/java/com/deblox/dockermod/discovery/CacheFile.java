@@ -54,6 +54,15 @@ public final class CacheFile {
 	}
 
 	/**
+	 * Finds a file in this one, which is a folder.
+	 * @param name the name of the file
+	 * @return the file
+	 */
+	public CacheFile resolve(String name) {
+		return new CacheFile((this.path != null) ? this.path.resolve(name) : null);
+	}
+
+	/**
 	 * Returns the place of the file.
 	 * @return the path, or {@code null} if this node stores nothing
 	 */
@@ -114,9 +123,24 @@ public final class CacheFile {
 		}
 	}
 
+	/**
+	 * Deletes the file, and what a failed write has left of it.
+	 * @throws IOException if the file stays
+	 */
+	public synchronized void delete() throws IOException {
+		if (this.path != null) {
+			Files.deleteIfExists(this.path);
+			Files.deleteIfExists(fresh(this.path));
+		}
+	}
+
+	private static Path fresh(Path path) {
+		return path.resolveSibling(path.getFileName() + ".new");
+	}
+
 	private synchronized void write(List<String> lines, OpenOption option) throws IOException {
 		if (this.path != null) {
-			Path fresh = this.path.resolveSibling(this.path.getFileName() + ".new");
+			Path fresh = fresh(this.path);
 			Files.write(fresh, lines, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
 					StandardOpenOption.WRITE, option);
 			Files.move(fresh, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -21,6 +21,7 @@ import com.deblox.dockermod.networks.NetworkIdFilter;
 import com.deblox.dockermod.networks.SubnetFilter;
 import com.deblox.dockermod.overlay.OverlayFilter;
 import com.deblox.dockermod.problems.FailedStarts;
+import com.deblox.dockermod.recreation.RecordFilter;
 import com.deblox.dockermod.recreation.RecreationFilter;
 import com.deblox.dockermod.restarts.RestartFilter;
 import com.deblox.dockermod.rights.RightsFilter;
@@ -28,8 +29,8 @@ import com.deblox.dockermod.rights.RightsFilter;
 /**
  * The filters of a host. Each request passes them in this order before it reaches the
  * daemon, also if a peer sent it. Each filter names the operations that need it; a
- * {@code GET /containers/{id}/json} needs {@code rights}, {@code overlays},
- * {@code imageIds} and {@code networkIds}.
+ * {@code GET /containers/{id}/json} needs {@code rights}, {@code records},
+ * {@code overlays}, {@code imageIds} and {@code networkIds}.
  * <p>
  * The reasons for the order: the first two need no daemon, and the next four turn one
  * request into several, which must all pass {@code rights}. {@code rights} comes before
@@ -51,6 +52,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * allow. The filters after it check nobody
  * @param limits holds users to the limits of the owner
  * @param restarts keeps the promises of containers that restart on another host
+ * @param records records the request for each new container
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
  * @param ports names the program that has a port
@@ -65,14 +67,15 @@ import com.deblox.dockermod.rights.RightsFilter;
  */
 record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
-		LimitsFilter limits, RestartFilter restarts, MeasuresFilter measures, FailedStarts starts, TakenPorts ports,
-		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
-		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		LimitsFilter limits, RestartFilter restarts, RecordFilter records, MeasuresFilter measures, FailedStarts starts,
+		TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
+		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
-				this.index, this.rights, this.limits, this.restarts, this.measures, this.starts, this.ports,
-				this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets, this.networkGuard);
+				this.index, this.rights, this.limits, this.restarts, this.records, this.measures, this.starts,
+				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+				this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -65,6 +65,11 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 		return this.created == 0;
 	}
 
+	ContainerEntry withImage(String image) {
+		return new ContainerEntry(this.id, this.node, this.names, image.intern(), this.state, this.health,
+				this.exitCode, this.since, this.labels, this.created, this.networks, this.files);
+	}
+
 	public boolean isRunning() {
 		return this.state.equals("running");
 	}

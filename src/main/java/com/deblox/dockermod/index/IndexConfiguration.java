@@ -7,16 +7,18 @@ import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.recreation.RecordedImages;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Declares the beans of this package.
@@ -65,8 +67,8 @@ class IndexConfiguration {
 
 	@Bean
 	Tracker tracker(NodeName self, DockerEngine engine, Identity identity, ShardedMap<ContainerEntry> containers,
-			JsonMapper json, ContainerOwners owners, Clock clock) {
-		return new Tracker(self, engine, identity, containers, json, owners, clock);
+			JsonMapper json, ContainerOwners owners, RecordedImages images, Clock clock) {
+		return new Tracker(self, engine, identity, containers, json, owners, images, clock);
 	}
 
 	@Bean

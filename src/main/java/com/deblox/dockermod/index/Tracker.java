@@ -22,6 +22,7 @@ import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.recreation.RecordedImages;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.rights.ContainerOwners;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -52,6 +53,8 @@ final class Tracker implements MeterBinder {
 
 	private final ContainerListReader reader;
 
+	private final ImageNames imageNames;
+
 	private final JsonMapper json;
 
 	private final Clock clock;
@@ -65,7 +68,8 @@ final class Tracker implements MeterBinder {
 	private final LongAdder removed = new LongAdder();
 
 	Tracker(NodeName self, Engine engine, Identity identity, ShardedMap<ContainerEntry> map, JsonMapper json,
-			ContainerOwners owners, Clock clock) {
+			ContainerOwners owners, RecordedImages images, Clock clock) {
+		this.imageNames = new ImageNames(engine, images);
 		this.self = self;
 		this.engine = engine;
 		this.identity = identity;
@@ -100,6 +104,7 @@ final class Tracker implements MeterBinder {
 		Set<String> known = this.map.ownKeys();
 		Map<String, ContainerEntry> actual = list(DockerPath.of("containers", "json").with("all", "1"), changes);
 		write(known, actual);
+		this.imageNames.forgetAllBut(actual.keySet());
 		this.comparisons.increment();
 		return missing(changes, actual);
 	}
@@ -153,7 +158,9 @@ final class Tracker implements MeterBinder {
 				throw new EngineException(ErrorCode.ENGINE_BROKE_OFF, this.self,
 						"The Docker engine of " + this.self + " answered " + response.status() + " to " + path);
 			}
-			return this.reader.read(body, times);
+			Map<String, ContainerEntry> entries = this.reader.read(body, times);
+			this.imageNames.write(entries);
+			return entries;
 		}
 		catch (IOException | JacksonException ex) {
 			throw EngineException.brokeOff(this.self, ex);

@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.images.SpecImages;
 import com.deblox.dockermod.provisioning.ImageCopier;
+import com.deblox.dockermod.recreation.ContainerBuilder;
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.recreation.CopiedFiles;
-import com.deblox.dockermod.recreation.CreateSpec;
-import com.deblox.dockermod.recreation.Endpoints;
+import com.deblox.dockermod.recreation.CreateRecord;
+import com.deblox.dockermod.recreation.Differences;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,10 +37,14 @@ final class Arrival {
 	/** The names of the images at the target, by their names and ids at the source. */
 	private final Map<List<String>, String> names = new HashMap<>();
 
-	/** The paths of the {@link CopiedFiles}, by the ids of their containers. */
-	private final Map<String, List<String>> copiedFiles = new HashMap<>();
+	/** The files that clients copied in, by the ids of their containers. */
+	private final Map<String, CopiedFiles> copiedFiles = new HashMap<>();
 
-	Arrival(Host source, Host target, Journal journal, ImageCopier images, MoveStatus status) {
+	private final boolean acceptsDifferences;
+
+	Arrival(Host source, Host target, Journal journal, ImageCopier images, MoveStatus status,
+			boolean acceptsDifferences) {
+		this.acceptsDifferences = acceptsDifferences;
 		this.source = source;
 		this.target = target;
 		this.journal = journal;
@@ -52,23 +58,30 @@ final class Arrival {
 	 */
 	Blueprint prepare(JsonNode container) {
 		String id = container.path("Image").asString("");
-		ObjectNode spec = CreateSpec.of(container, this.source.containers().image(id));
+		ContainerBuilder builder = new ContainerBuilder(this.source.containers());
+		CreateRecord record = builder.describe(container);
+		ObjectNode spec = record.spec();
 		String own = spec.path("Image").asString("");
 		SpecImages.replace(spec, (name) -> this.names.computeIfAbsent(List.of(name, name.equals(own) ? id : name),
 				(image) -> supply(image.getFirst(), image.getLast())));
-		String mode = spec.path("HostConfig").path("NetworkMode").asString("");
-		if (!mode.equals("host") && !mode.startsWith(StartOrder.OF_CONTAINER)) {
-			// some servers name their files after it
-			spec.set("Hostname", container.path("Config").path("Hostname"));
-		}
+		// some servers name their files after it
+		ContainerBuilder.keepHostname(container, record);
 		ObjectNode labels = spec.withObjectProperty("Labels").put(RequestId.LABEL, this.journal.request());
 		labels.remove(Labels.REPLACES);
 		if (!labels.path(Labels.PROJECT).asString("").isEmpty()) {
 			labels.put(Labels.HOME, this.journal.subject().project().isEmpty()
 					? labels.path(Labels.HOME).asString(this.source.name().value()) : this.journal.target());
 		}
-		return new Blueprint(container, spec, this.copiedFiles.computeIfAbsent(Containers.idOf(container),
-				(key) -> new CopiedFiles(this.source.containers()).find(container)));
+		return new Blueprint(container, record, this.copiedFiles.computeIfAbsent(Containers.idOf(container),
+				(key) -> builder.files(container, record, this.status::warn)));
+	}
+
+	/** Refuses an inspected container that the target would not create as it is. */
+	void rehearse(JsonNode container) {
+		String differences = new Trial(this.target, this.journal.id()).run(container, prepare(container).record());
+		// the real copy has the warning
+		Differences.judge(Containers.nameOf(container), this.acceptsDifferences ? "" : differences, false,
+				this.status::warn);
 	}
 
 	/** A move must not update a container: data of an older version may not open. */
@@ -83,9 +96,6 @@ final class Arrival {
 		if (has(this.target, name, id)) {
 			return name;
 		}
-		this.status
-			.warn("The name " + name + " now means another image, so the container names its own image by its id. "
-					+ "To update it, name the image, or run docker compose up -d.");
 		return this.images.bring(id, this.source.name(), this.target.name(), this.journal.context());
 	}
 
@@ -114,7 +124,7 @@ final class Arrival {
 	}
 
 	private String create(Blueprint blueprint, Map<Blueprint, String> created) {
-		ObjectNode spec = blueprint.spec().deepCopy();
+		ObjectNode spec = blueprint.record().spec().deepCopy();
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		for (String mode : StartOrder.MODES) {
 			created.forEach((other, id) -> {
@@ -123,27 +133,63 @@ final class Arrival {
 				}
 			});
 		}
-		Endpoints endpoints = Endpoints.takeFrom(spec);
-		String id = this.target.containers().create(Containers.nameOf(blueprint.container()), spec);
-		endpoints.connectOthers(id, this.target.containers());
+		String name = Containers.nameOf(blueprint.container());
+		followVolumesFrom(name, hostConfig, created);
+		String id = new ContainerBuilder(this.target.containers()).create(name, blueprint.record().withSpec(spec));
+		Differences.judge(name, new Differences(blueprint.container(), blueprint.record().spec()).allow(spec)
+			.find(this.target.containers().inspect(id)), this.acceptsDifferences, this.status::warn);
 		return id;
+	}
+
+	/**
+	 * The spec names the mounts themselves, too, so no data is lost without the field.
+	 */
+	private void followVolumesFrom(String name, ObjectNode hostConfig, Map<Blueprint, String> created) {
+		List<String> before = hostConfig.path("VolumesFrom").valueStream().map(JsonNode::asString).toList();
+		hostConfig.remove("VolumesFrom");
+		for (String from : before) {
+			String[] parts = from.split(":", 2);
+			created.entrySet()
+				.stream()
+				.filter((other) -> StartOrder.takesVolumes(from, other.getKey().container()))
+				.findFirst()
+				.ifPresentOrElse(
+						(other) -> hostConfig.withArrayProperty("VolumesFrom")
+							.add(DockerFormat.isIdOrBeginning(parts[0])
+									? other.getValue() + from.substring(parts[0].length()) : from),
+						() -> this.status.warn(name + " keeps the mounts of " + parts[0]
+								+ ", but no longer names that container in VolumesFrom, because it does not move."));
+		}
 	}
 
 	/** The daemon mounts the volumes for this, so they need their data. */
 	private void copyFiles(Blueprint blueprint, String id) {
-		ChangedFiles.copy(this.source, blueprint.container(), this.target, id);
-		new CopiedFiles(this.source.containers()).copy(Containers.idOf(blueprint.container()), blueprint.copiedFiles(),
-				this.target.containers(), id);
+		CreateRecord record = blueprint.record();
+		WrittenFiles.copy(this.source, blueprint.container(), this.target, id);
+		if (new ContainerBuilder(this.target.containers()).complete(id, record, blueprint.copiedFiles())) {
+			return;
+		}
+		if (!blueprint.copiedFiles().archives().isEmpty()) {
+			// without a record, an update finds these files by their times
+			blueprint.copiedFiles()
+				.readAgain(blueprint.container(), this.source.containers())
+				.write(id, this.target.containers());
+		}
+		if (record.hasOtherImageName()) {
+			this.status.warn("The name " + record.image() + " now means another image, and " + this.target.name()
+					+ " keeps no records of containers, so " + Containers.nameOf(blueprint.container())
+					+ " names its image by its id. To update it, name the image, or run docker compose up -d.");
+		}
 	}
 
 	/**
 	 * Everything for the copy of one container.
 	 *
 	 * @param container the container, as it was before its stop
-	 * @param spec the spec of the copy
-	 * @param copiedFiles the paths of its {@link CopiedFiles}
+	 * @param record the description of the copy
+	 * @param copiedFiles the files that its client once copied in
 	 */
-	record Blueprint(JsonNode container, ObjectNode spec, List<String> copiedFiles) {
+	record Blueprint(JsonNode container, CreateRecord record, CopiedFiles copiedFiles) {
 
 		private boolean isIn(List<Journal.Member> level) {
 			return level.stream().anyMatch((member) -> member.id().equals(Containers.idOf(this.container)));

@@ -92,7 +92,7 @@ public final class Evacuation {
 	static MoveOrder order(JsonNode object, String kind, NodeName node) {
 		String project = Host.label(object, Labels.PROJECT);
 		return new MoveOrder(project.isEmpty() ? kind : MoveOrder.PROJECT,
-				project.isEmpty() ? Containers.nameOf(object) : project, null, node.value(), List.of());
+				project.isEmpty() ? Containers.nameOf(object) : project, null, node.value(), List.of(), false);
 	}
 
 	/** Reports one move until its end, and returns whether its subject has arrived. */

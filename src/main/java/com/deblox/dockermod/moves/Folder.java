@@ -1,11 +1,9 @@
 package com.deblox.dockermod.moves;
 
-import java.util.Collection;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.UnixPaths;
 import tools.jackson.databind.JsonNode;
-
-import org.springframework.util.StringUtils;
 
 /**
  * A folder or a file of the source that comes along, to the same path.
@@ -25,21 +23,8 @@ record Folder(String path, boolean isNew) {
 	}
 
 	Helper.Mount atTarget() {
-		String mounted = this.isNew ? parent(this.path) : this.path;
+		String mounted = this.isNew ? UnixPaths.parent(this.path) : this.path;
 		return new Helper.Mount(mounted, "folders" + mounted, true);
-	}
-
-	static String parent(String path) {
-		return path.substring(0, Math.max(1, path.lastIndexOf('/')));
-	}
-
-	static String clean(String path) {
-		return StringUtils.cleanPath(path.replaceAll("/+", "/")).replaceFirst("(?<=.)/$", "");
-	}
-
-	/** Whether a path is one of some folders, or lies below one. */
-	static boolean isIn(String path, Collection<String> folders) {
-		return folders.stream().anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
 	}
 
 	/** Returns the bind mounts of a listed or inspected container. */
@@ -48,7 +33,7 @@ record Folder(String path, boolean isNew) {
 	}
 
 	static String pathOf(JsonNode mount) {
-		return clean(mount.path("Source").asString(""));
+		return UnixPaths.clean(mount.path("Source").asString(""));
 	}
 
 }

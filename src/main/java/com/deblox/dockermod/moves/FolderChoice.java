@@ -13,6 +13,7 @@ import com.deblox.dockermod.compose.Layout;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.index.VolumeStorage;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -48,16 +49,16 @@ final class FolderChoice {
 			.stream()
 			.map(VolumeStorage::of)
 			.filter((storage) -> storage.kind() == VolumeStorage.Kind.FOLDER)
-			.forEach((storage) -> this.mounted.put(Folder.clean(storage.folder()), true));
+			.forEach((storage) -> this.mounted.put(UnixPaths.clean(storage.folder()), true));
 		this.layout = findLayout(selection);
 		for (String path : paths()) {
-			if (Folder.isIn(path, selection.order().leave())) {
+			if (UnixPaths.isIn(path, selection.order().leave())) {
 				this.staying.put(path, "the request leaves it");
 			}
 			else if (isShared.test(path)) {
 				this.staying.put(path, "all hosts share it");
 			}
-			else if (Folder.isIn(path, OF_HOST)) {
+			else if (UnixPaths.isIn(path, OF_HOST)) {
 				this.staying.put(path, "each host has its own");
 			}
 		}
@@ -85,7 +86,7 @@ final class FolderChoice {
 	}
 
 	private static String composeFile(Layout layout) {
-		return Folder.clean(layout.folder() + "/" + layout.composeFiles().getFirst());
+		return UnixPaths.clean(layout.folder() + "/" + layout.composeFiles().getFirst());
 	}
 
 	/** Returns the paths about which the choice needs a survey. */
@@ -108,7 +109,7 @@ final class FolderChoice {
 			Survey.Entry here = source.get(path);
 			Survey.Entry there = target.get(path);
 			boolean isMounted = this.mounted.containsKey(path);
-			if (!here.exists() || Folder.isIn(path, folders.stream().map(Folder::path).toList())
+			if (!here.exists() || UnixPaths.isIn(path, folders.stream().map(Folder::path).toList())
 					|| !(isMounted || hasComposeFile(source))) {
 				continue;
 			}
@@ -157,7 +158,7 @@ final class FolderChoice {
 		if (!this.mounted.containsKey(path)) {
 			return there.hasContent() ? "it has the compose file, and " + node + " has other files there" : null;
 		}
-		boolean isOfSystem = Folder.isIn(path, OF_SYSTEM) && !this.mounted.getOrDefault(path, false);
+		boolean isOfSystem = UnixPaths.isIn(path, OF_SYSTEM) && !this.mounted.getOrDefault(path, false);
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 
@@ -169,8 +170,8 @@ final class FolderChoice {
 	static boolean uses(JsonNode row, Folder folder) {
 		return Folder.bindsOf(row).anyMatch((bind) -> {
 			String path = Folder.pathOf(bind);
-			return Folder.isIn(path, List.of(folder.path()))
-					|| (bind.path("RW").asBoolean() && Folder.isIn(folder.path(), List.of(path)));
+			return UnixPaths.isIn(path, List.of(folder.path()))
+					|| (bind.path("RW").asBoolean() && UnixPaths.isIn(folder.path(), List.of(path)));
 		});
 	}
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.recreation.Containers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -127,7 +128,7 @@ record Helper(Host host, String name) implements AutoCloseable {
 	record Mount(String source, String tree, boolean isWritable) {
 
 		private void addTo(ObjectNode hostConfig) {
-			String target = Folder.clean(ROOT + "/" + this.tree);
+			String target = UnixPaths.clean(ROOT + "/" + this.tree);
 			boolean isFolder = this.source.startsWith("/");
 			if (isFolder && this.isWritable) {
 				hostConfig.withArrayProperty("Binds").add(this.source + ":" + target);

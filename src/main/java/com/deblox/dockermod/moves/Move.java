@@ -67,12 +67,14 @@ final class Move {
 	/** Copies everything, and ends in the phase {@code STARTING} unless it throws. */
 	void copy(Plan plan) {
 		Journal first = plan.journal();
-		Arrival arrival = new Arrival(this.source, this.target, first, this.parts.images(), this.status);
+		Arrival arrival = new Arrival(this.source, this.target, first, this.parts.images(), this.status,
+				plan.selection().order().acceptsDifferences());
 		plan.networks()
 			.forEach((network) -> this.parts.networks()
 				.ensure(Containers.nameOf(network), this.target.name(), network, first.context()));
 		plan.selection().containers().forEach(arrival::prepare);
 		enter(new Journal.Entry(first, Journal.Phase.COPYING));
+		plan.selection().containers().forEach(arrival::rehearse);
 		DataCopy data = first.trees().isEmpty() ? null : new DataCopy(first, this.source, this.target, this.status);
 		if (data != null) {
 			data.whileRunning();

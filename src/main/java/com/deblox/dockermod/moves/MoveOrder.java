@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -20,8 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param to the target, or {@code null} if the cluster chooses it
  * @param from the source, or {@code null} if the cluster finds it
  * @param leave the folders of the source that stay there
+ * @param acceptsDifferences whether a container may lose a setting that the target lacks
  */
-public record MoveOrder(String kind, String name, @Nullable String to, @Nullable String from, List<String> leave) {
+public record MoveOrder(String kind, String name, @Nullable String to, @Nullable String from, List<String> leave,
+		boolean acceptsDifferences) {
 
 	static final String PROJECT = "project";
 
@@ -31,7 +34,9 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 
 	private static final List<String> KINDS = List.of(PROJECT, CONTAINER, VOLUME, "name");
 
-	private static final List<String> OTHER_FIELDS = List.of("to", "from", "leave");
+	private static final String ACCEPT = "acceptDifferences";
+
+	private static final List<String> OTHER_FIELDS = List.of("to", "from", "leave", ACCEPT);
 
 	private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_./-]{0,254}");
 
@@ -46,7 +51,7 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 		for (String field : json.propertyNames()) {
 			if (!KINDS.contains(field) && !OTHER_FIELDS.contains(field)) {
 				throw BadRequests.badRequest("The field \"" + BadRequests.shown(field)
-						+ "\" is unknown: use project, container, volume, name, to, from or leave");
+						+ "\" is unknown: use project, container, volume, name, to, from, leave or " + ACCEPT);
 			}
 		}
 		List<String> kinds = KINDS.stream().filter(json::hasNonNull).toList();
@@ -54,8 +59,12 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 			throw BadRequests.badRequest(
 					"The request names no subject, or several: give exactly one of project, container, volume and name");
 		}
+		if (json.hasNonNull(ACCEPT) && !json.path(ACCEPT).isBoolean()) {
+			throw BadRequests.badRequest("The field \"" + ACCEPT + "\" is "
+					+ BadRequests.shown(json.path(ACCEPT).toString()) + ": it must be true or false");
+		}
 		return new MoveOrder(kinds.getFirst(), Objects.requireNonNull(name(json, kinds.getFirst())), name(json, "to"),
-				name(json, "from"), paths(json.path("leave")));
+				name(json, "from"), paths(json.path("leave")), json.path(ACCEPT).asBoolean(false));
 	}
 
 	private static @Nullable String name(JsonNode json, String field) {
@@ -76,21 +85,22 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 			throw BadRequests.badRequest("The field \"leave\" is " + BadRequests.shown(leave.toString())
 					+ ": it must be a list of at most " + MOST_LEFT + " absolute paths, as in [\"/srv/cache\"]");
 		}
-		return leave.valueStream().map((path) -> Folder.clean(path.stringValue())).toList();
+		return leave.valueStream().map((path) -> UnixPaths.clean(path.stringValue())).toList();
 	}
 
 	MoveOrder of(String kind, String name) {
-		return new MoveOrder(kind, name, this.to, this.from, this.leave);
+		return new MoveOrder(kind, name, this.to, this.from, this.leave, this.acceptsDifferences);
 	}
 
 	MoveOrder towards(NodeName target) {
-		return new MoveOrder(this.kind, this.name, target.value(), this.from, this.leave);
+		return new MoveOrder(this.kind, this.name, target.value(), this.from, this.leave, this.acceptsDifferences);
 	}
 
 	ObjectNode toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put(this.kind, this.name).put("to", this.to);
 		this.leave.forEach(json.putArray("leave")::add);
-		return json;
+		// an older node refuses the field
+		return this.acceptsDifferences ? json.put(ACCEPT, true) : json;
 	}
 
 }

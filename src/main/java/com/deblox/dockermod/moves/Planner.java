@@ -20,8 +20,9 @@ import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.placement.PortFilter;
 import com.deblox.dockermod.recreation.Containers;
-import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.unit.DataSize;
 
 /**
  * Checks a move from this host, and changes nothing.
@@ -52,7 +53,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		checkNames(selection, project, target, residents);
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		checkPorts(selection, residents, node);
-		selection.containers().forEach((container) -> ChangedFiles.check(source, container, warnings::add));
+		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
 
 		FolderChoice folders = new FolderChoice(selection, this.isShared);
 		Survey here = Survey.of(source,

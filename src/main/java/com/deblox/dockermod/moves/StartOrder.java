@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.recreation.Containers;
 import tools.jackson.databind.JsonNode;
@@ -54,7 +55,18 @@ final class StartOrder {
 	}
 
 	private static boolean follows(JsonNode container, JsonNode other) {
-		return needs(container, other) || dependsOn(container, other, ":");
+		return needs(container, other) || dependsOn(container, other, ":")
+				|| container.path("HostConfig")
+					.path("VolumesFrom")
+					.valueStream()
+					.anyMatch((from) -> takesVolumes(from.asString(""), other));
+	}
+
+	/** Whether a value such as {@code db:ro} names a container. */
+	static boolean takesVolumes(String from, JsonNode container) {
+		String reference = from.split(":", 2)[0];
+		return reference.equals(Containers.nameOf(container))
+				|| (reference.length() >= DockerFormat.SHORT_ID && Containers.idOf(container).startsWith(reference));
 	}
 
 	private static boolean dependsOn(JsonNode dependent, JsonNode needed, String condition) {

@@ -13,6 +13,8 @@ import com.deblox.dockermod.placement.Assignments;
 import com.deblox.dockermod.placement.ContainerOrder;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.placement.PullPolicy;
+import com.deblox.dockermod.recreation.ContainerBuilder;
+import com.deblox.dockermod.recreation.Containers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -80,8 +82,14 @@ record TargetChoice(Placement placement, Host source, Selection selection) {
 	private Set<Needs> needs(List<String> rules) {
 		Set<Needs> all = new LinkedHashSet<>();
 		for (JsonNode container : this.selection.containers()) {
-			ObjectNode spec = spec(container, rules);
-			JsonNode image = this.source.containers().image(container.path("Image").asString(""));
+			JsonNode image = this.source.containers().findImageOf(container);
+			if (image.isMissingNode()) {
+				throw Host.refusal(this.source.name() + " has lost the image of " + Containers.nameOf(container)
+						+ ", as it does when a build takes the tag. A move keeps the image, so update the container first");
+			}
+			// a create ignores the rules in the labels of an image
+			JsonNode chosen = new ContainerBuilder(this.source.containers()).describe(container).spec();
+			ObjectNode spec = spec(container, rules.stream().filter(chosen.path("Labels")::has).toList());
 			String processor = image.path("Architecture").asString("");
 			all.add(new Needs(spec, processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor));
 		}

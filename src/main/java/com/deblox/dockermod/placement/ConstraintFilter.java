@@ -28,10 +28,15 @@ record ConstraintFilter(List<Expression> constraints) implements PlacementFilter
 				List<String> values = values(node, constraint.key());
 				return "the constraint " + constraint.text() + " is not met, "
 						+ (values.isEmpty() ? "it has no " + constraint.key()
-								: "its " + constraint.key() + " is " + String.join(", ", values));
+								: "its " + constraint.key() + " is " + describe(constraint.key(), values));
 			}
 		}
 		return null;
+	}
+
+	/** A constraint can name a node by the id of its engine, which few people know. */
+	private static String describe(String key, List<String> values) {
+		return key.equalsIgnoreCase("node") ? values.getFirst() : String.join(", ", values);
 	}
 
 	static boolean isMet(Expression constraint, Node node) {

@@ -28,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param since the beginning, in seconds since 1970
  * @param restarts how often the daemon has restarted the container
  * @param reason the cause, or empty if it is not known
- * @param output the output of a failed health check, or empty. It can hold secrets
+ * @param output the output of a failed health check or update, or empty. It can hold
+ * secrets
  */
 record Problem(Kind kind, NodeName node, String containerId, String name, @Nullable String owner, long since,
 		int restarts, String reason, String output) {
@@ -58,9 +59,16 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				: new String(points, 0, half) + "…" + new String(points, points.length - half, half);
 	}
 
-	/** Names the container, node or disk. Each has at most one problem. */
+	/**
+	 * Names the container, node or disk. Each has at most one problem, beside a failed
+	 * update.
+	 */
 	String key() {
-		return this.node + "/" + ((this.kind == Kind.DISK_FULL) ? "disk" : this.containerId);
+		return this.node + "/" + switch (this.kind) {
+			case DISK_FULL -> "disk";
+			case UPDATE_FAILED -> "update/" + this.containerId;
+			default -> this.containerId;
+		};
 	}
 
 	boolean isOfContainer() {
@@ -106,7 +114,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), ENGINE_DOWN("has no Docker engine that answers"),
 		INDEX_STALE("cannot list its containers"), DISK_FULL("has a nearly full disk"),
 		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed");
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
 
 		private final String words;
 

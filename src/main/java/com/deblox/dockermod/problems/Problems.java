@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.Disk;
@@ -23,6 +25,7 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.problems.Problem.Kind;
 import com.deblox.dockermod.replication.ShardedMap;
+import com.deblox.dockermod.updates.FailedUpdates;
 import com.hazelcast.cluster.Member;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,12 +47,16 @@ public final class Problems {
 
 	private final ContainerIndex index;
 
+	private final Supplier<List<Problem>> failedUpdates;
+
 	private final Clock clock;
 
-	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Clock clock) {
+	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Supplier<List<Problem>> failedUpdates,
+			Clock clock) {
 		this.nodes = nodes;
 		this.reported = reported;
 		this.index = index;
+		this.failedUpdates = failedUpdates;
 		this.clock = clock;
 	}
 
@@ -89,6 +96,7 @@ public final class Problems {
 			}
 		}
 		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);
+		all.addAll(this.failedUpdates.get());
 		if (!older.isEmpty()) {
 			long now = this.clock.instant().getEpochSecond();
 			this.index.all()
@@ -126,8 +134,19 @@ public final class Problems {
 		return node != null && node.registered() && node.state() != NodeState.UP;
 	}
 
+	static List<Problem> of(FailedUpdates updates) {
+		List<Problem> problems = new ArrayList<>();
+		updates.forEachOpen((update, container) -> problems.add(Problem.of(Kind.UPDATE_FAILED, container,
+				TimeUnit.MILLISECONDS.toSeconds(update.changed()), 0,
+				"it did not run with the newer " + update.image()
+						+ ", and has the old image again. Update it when the tag is fixed, or accept the old image with 'dockermod update --keep-image'",
+				update.reason())));
+		return problems;
+	}
+
 	static Map<String, Problem> byKey(Collection<Problem> problems) {
-		return problems.stream().collect(Collectors.toMap(Problem::key, (problem) -> problem));
+		return problems.stream()
+			.collect(Collectors.toMap(Problem::key, (problem) -> problem, (first, second) -> first));
 	}
 
 }

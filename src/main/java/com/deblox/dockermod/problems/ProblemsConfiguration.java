@@ -18,9 +18,9 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.replication.ShardedMap;
 import com.deblox.dockermod.replication.ShardedMaps;
+import com.deblox.dockermod.updates.FailedUpdates;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
@@ -49,8 +49,9 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Clock clock) {
-		return new Problems(nodes, reported, index, clock);
+	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, FailedUpdates updates,
+			Clock clock) {
+		return new Problems(nodes, reported, index, () -> Problems.of(updates), clock);
 	}
 
 	@Bean

@@ -1,8 +1,8 @@
 /**
  * The problems of containers, nodes and disks, and the webhook that reports them.
  */
-@ApplicationModule(
-		allowedDependencies = { "index", "replication", "cluster", "security", "docker", "settings", "engine" })
+@ApplicationModule(allowedDependencies = { "updates", "index", "replication", "cluster", "security", "docker",
+		"settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.problems;
 

@@ -265,7 +265,10 @@ public final class ImageSupply {
 	private EngineRequest pull() {
 		ImageReference reference = ImageReference.parse(this.image);
 		EngineRequest pull = EngineRequest.of("POST",
-				DockerPath.of("images", "create").with("fromImage", reference.name()).with("tag", reference.tag()),
+				DockerPath.of("images", "create")
+					.with("fromImage", reference.name())
+					.with("tag", reference.tag())
+					.with("platform", this.order.platform()),
 				this.order.context(), this.sources.deadlines().pull());
 		String credentials = this.order.registryAuth();
 		return (credentials != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, credentials) : pull;

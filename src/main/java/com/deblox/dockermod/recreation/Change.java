@@ -17,8 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param image another image, or {@code null} for the newest one of the same name
  * @param env variables by name; {@code null} in JSON removes one
  * @param spec a JSON merge patch for the spec that creates the container
+ * @param keepsImage whether the container keeps the very image that it has
+ * @param acceptsDifferences whether the caller accepts {@link Differences}
  */
-record Change(@Nullable String image, JsonNode env, JsonNode spec) {
+record Change(@Nullable String image, JsonNode env, JsonNode spec, boolean keepsImage, boolean acceptsDifferences) {
 
 	private static final String ENV = "Env";
 
@@ -26,12 +28,13 @@ record Change(@Nullable String image, JsonNode env, JsonNode spec) {
 	static Change of(byte @Nullable [] body) {
 		JsonNode json = JsonMapper.shared()
 			.readTree((body != null && body.length > 0) ? body : new byte[] { '{', '}' });
-		return new Change(json.path("image").asString(null), json.path("env"), json.path("spec"));
+		return new Change(json.path("image").asString(null), json.path("env"), json.path("spec"),
+				json.path("keepImage").asBoolean(false), json.path("acceptDifferences").asBoolean(false));
 	}
 
 	/** Whether only a newer image of the same name is wanted. */
 	boolean isEmpty() {
-		return this.image == null && this.env.isEmpty() && this.spec.isEmpty();
+		return this.image == null && this.env.isEmpty() && this.spec.isEmpty() && !this.keepsImage;
 	}
 
 	/** Changes the spec of the old container. */

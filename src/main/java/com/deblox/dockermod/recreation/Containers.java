@@ -1,8 +1,9 @@
 package com.deblox.dockermod.recreation;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -41,6 +43,8 @@ public final class Containers {
 
 	/** Docker's default, in seconds. */
 	private static final int STOP_TIMEOUT = 10;
+
+	private static final Duration COPY_TIME = Duration.ofMinutes(30);
 
 	private static final int LAST_LINES = 5;
 
@@ -106,17 +110,28 @@ public final class Containers {
 		return get(DockerPath.of("containers", "json").with("all", 1));
 	}
 
-	/**
-	 * Lists the files that differ from those of the image.
-	 * @param id the container
-	 * @return the rows of the daemon
-	 */
-	public JsonNode changes(String id) {
-		return get(DockerPath.of("containers", id, "changes"));
-	}
-
 	public JsonNode image(String reference) {
 		return get(DockerPath.of("images", reference, "json"));
+	}
+
+	/**
+	 * Inspects the image of a container. The containerd store drops it when a build takes
+	 * its tag.
+	 * @param container the inspected container
+	 * @return the image, or the missing node
+	 */
+	public JsonNode findImageOf(JsonNode container) {
+		return findImage(container.path("Image").asString(""));
+	}
+
+	JsonNode findImage(String reference) {
+		return Objects.requireNonNullElse(executeIfFound("GET", DockerPath.of("images", reference, "json")),
+				MissingNode.getInstance());
+	}
+
+	/** Returns all that the daemon says about itself, which a user must not see. */
+	JsonNode info() {
+		return privileged().get(DockerPath.of("info"));
 	}
 
 	/**
@@ -206,12 +221,30 @@ public final class Containers {
 		return this.engine.execute(request(method, path, TIME));
 	}
 
+	/**
+	 * Gets a path of a container as a stream of tar. The caller closes it.
+	 * @return the response, or {@code null} if the path is missing
+	 */
+	@Nullable EngineResponse download(String id, String path) {
+		DockerPath archive = DockerPath.of("containers", id, "archive").with("path", path);
+		EngineResponse response = this.engine
+			.execute(request("GET", archive, COPY_TIME).withStreaming(Streaming.ANSWER));
+		if (response.status() == NOT_FOUND) {
+			response.close();
+			return null;
+		}
+		if (response.isError()) {
+			throw new DaemonError(NodeResponse.Answered.of(response));
+		}
+		return response;
+	}
+
 	/** Unpacks an archive in a folder of a container. */
-	void upload(String id, String folder, byte[] archive) {
+	void upload(String id, String folder, InputStream archive) {
 		DockerPath path = DockerPath.of("containers", id, "archive").with("path", folder);
 		try (EngineResponse response = this.engine
-			.execute(request("PUT", path, TIME).withHeader("Content-Type", "application/x-tar")
-				.withStreaming(Streaming.of(new ByteArrayInputStream(archive))))) {
+			.execute(request("PUT", path, COPY_TIME).withHeader("Content-Type", "application/x-tar")
+				.withStreaming(Streaming.of(archive)))) {
 			if (response.isError()) {
 				throw new DaemonError(NodeResponse.Answered.of(response));
 			}

@@ -1,225 +1,136 @@
 package com.deblox.dockermod.recreation;
 
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.TreeMap;
 
-import com.deblox.dockermod.engine.DockerPath;
-import com.deblox.dockermod.engine.EngineResponse;
-import com.deblox.dockermod.engine.Labels;
-import com.deblox.dockermod.engine.NodeResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The files that compose copied into a container before its start: its configs and
- * secrets. No setting of the container names them. Only copied files have a time in whole
- * seconds, so they can be told from those that the container wrote.
+ * The files that a client copied into a container before its first start, such as the
+ * configs and secrets of compose. No spec names them. Those that went into a volume are
+ * not among them, because the volume keeps them, and may have newer ones. Other versions
+ * read the names of the components.
+ *
+ * @param archives a tar archive of each file and of each new folder, by its path
+ * @param paths the files and folders that are too large for that. A new container gets
+ * them as the old one has them then
+ * @param partial whether even their paths are too many
  */
-public final class CopiedFiles {
+public record CopiedFiles(Map<String, byte[]> archives, List<String> paths, boolean partial) {
+
+	/** The most paths that are kept with their content. */
+	public static final int MOST_PATHS = 200;
+
+	/** The most bytes of content, and of paths. */
+	public static final int MOST_BYTES = 256 * 1024;
+
+	/** No files. */
+	public static final CopiedFiles NONE = new CopiedFiles(Map.of(), List.of(), false);
 
 	/**
-	 * Limits the time for a container with many changed files. Those in the highest
-	 * folders come first, because that is where people put configs and secrets.
+	 * Reads the files of a container that has never run.
+	 * @param container the inspected container
+	 * @param containers the containers of its host
+	 * @return the files
 	 */
-	private static final int MOST = 1_000;
-
-	private static final int LONGEST = 4 * 1024 * 1024;
-
-	private static final String STAT = "X-Docker-Container-Path-Stat";
-
-	/** Of the daemon's list of changes. */
-	private static final int REMOVED = 2;
-
-	/** The first bit of Go's file modes. */
-	private static final long FOLDER = 1L << 31;
-
-	private static final int HEADER = 512;
-
-	private static final int NAME = 100;
-
-	private static final int TIME = 136;
-
-	private static final int CHECKSUM = 148;
-
-	private static final int CHECKSUM_LENGTH = 8;
-
-	private static final int TYPE = 156;
-
-	private final Containers containers;
-
-	public CopiedFiles(Containers containers) {
-		this.containers = containers;
-	}
-
-	/**
-	 * Finds the files.
-	 * @param container an inspected container
-	 * @return their paths
-	 */
-	public List<String> find(JsonNode container) {
-		if (!container.path("Config").path("Labels").has(Labels.PROJECT)) {
-			return List.of();
+	public static CopiedFiles read(JsonNode container, Containers containers) {
+		ChangedFiles changes = ChangedFiles.of(container, containers);
+		if (changes.isCut()) {
+			return new CopiedFiles(Map.of(), List.of(), true);
 		}
-		String id = Containers.idOf(container);
-		Instant created = createdOf(container);
-		return this.containers.changes(id)
-			.valueStream()
-			.filter((change) -> change.path("Kind").asInt() != REMOVED)
-			.map((change) -> change.path("Path").asString(""))
-			.sorted(Comparator.comparingLong((path) -> path.chars().filter((character) -> character == '/').count()))
-			.limit(MOST)
-			.filter((path) -> isCopied(id, path, created))
-			.toList();
+		CopiedFiles files = changes.isFolded() ? null
+				: withContent(changes.each(), Containers.idOf(container), containers);
+		if (files != null) {
+			return files;
+		}
+		// a changed folder of the image has no changed file here
+		return withoutContent(changes.trees()
+			.entrySet()
+			.stream()
+			.filter((tree) -> tree.getValue()
+					|| new ContainerFiles(containers).size(Containers.idOf(container), tree.getKey()) >= 0)
+			.map(Map.Entry::getKey)
+			.limit(ChangedFiles.MOST + 1L)
+			.toList());
 	}
 
-	private static Instant createdOf(JsonNode container) {
-		return OffsetDateTime.parse(container.path("Created").asString("")).toInstant();
+	/** Only copied files have a time in whole seconds, until somebody changes them. */
+	private static CopiedFiles guess(JsonNode container, Containers containers) {
+		return of(new ContainerFiles(containers).findCopied(container, ChangedFiles.of(container, containers)),
+				Containers.idOf(container), containers);
+	}
+
+	/** Reads some files as a container has them now. */
+	static CopiedFiles of(Collection<String> paths, String id, Containers containers) {
+		CopiedFiles files = withContent(paths, id, containers);
+		return (files != null) ? files : withoutContent(paths);
 	}
 
 	/**
-	 * Tells whether a container has a path that is no folder.
-	 * @param id the container
-	 * @param path the path
-	 * @return {@code true} for a file or a link
+	 * Reads these files as a container has them now.
+	 * @param container the inspected container
+	 * @param containers the containers of its host
+	 * @return the files that it still has
 	 */
-	public boolean isFile(String id, String path) {
-		return statOfFile(id, path) != null;
-	}
-
-	/**
-	 * Follows the symbolic links in a path.
-	 * @param id the container
-	 * @param path the path
-	 * @return the path as the daemon's list of changes has it
-	 */
-	public String resolve(String id, String path) {
-		String resolved = "";
-		for (String name : path.substring(1).split("/", -1)) {
-			String target = stat(id, resolved + "/" + name).path("linkTarget").asString("");
-			resolved = target.isEmpty() ? resolved + "/" + name : target;
+	public CopiedFiles readAgain(JsonNode container, Containers containers) {
+		if (equals(NONE)) {
+			// the container was started at the daemon
+			return guess(container, containers);
 		}
-		return resolved;
+		return this.archives.isEmpty() ? this : of(this.archives.keySet(), Containers.idOf(container), containers);
 	}
 
-	private @Nullable JsonNode statOfFile(String id, String path) {
-		JsonNode file = stat(id, path);
-		return (file.isObject() && (file.path("mode").asLong() & FOLDER) == 0) ? file : null;
-	}
-
-	private JsonNode stat(String id, String path) {
-		try (EngineResponse response = this.containers.open("HEAD", archive(id, path))) {
-			String stat = response.header(STAT);
-			return (response.isError() || stat == null) ? JsonNodeFactory.instance.missingNode()
-					: JsonMapper.shared().readTree(Base64.getDecoder().decode(stat));
+	private static @Nullable CopiedFiles withContent(Collection<String> paths, String id, Containers containers) {
+		if (paths.size() > MOST_PATHS) {
+			return null;
 		}
-	}
-
-	private boolean isCopied(String id, String path, Instant created) {
-		JsonNode file = statOfFile(id, path);
-		if (file == null) {
-			return false;
-		}
-		try {
-			Instant changed = OffsetDateTime.parse(file.path("mtime").asString("")).toInstant();
-			return file.path("size").asLong() < LONGEST && changed.truncatedTo(ChronoUnit.SECONDS).equals(changed)
-					&& !changed.isBefore(created.minusSeconds(1));
-		}
-		catch (DateTimeParseException ex) {
-			return false;
-		}
-	}
-
-	private static DockerPath archive(String id, String path) {
-		return DockerPath.of("containers", id, "archive").with("path", path);
-	}
-
-	/**
-	 * Copies files into a new container. They get its time, so that they count as copied
-	 * there, too.
-	 * @param id the old container
-	 * @param paths its files
-	 * @param target the containers of the host of the new one
-	 * @param to the new container
-	 */
-	public void copy(String id, List<String> paths, Containers target, String to) {
-		new CopiedFiles(target).write(to, paths, (path) -> read(id, path));
-	}
-
-	/**
-	 * Measures a file.
-	 * @param id the container
-	 * @param path the path
-	 * @return its bytes, or -1 for a folder or a missing file
-	 */
-	public long size(String id, String path) {
-		JsonNode file = statOfFile(id, path);
-		return (file != null) ? file.path("size").asLong() : -1;
-	}
-
-	/**
-	 * Reads a file.
-	 * @param id the container
-	 * @param path the path
-	 * @return a tar archive with the file
-	 */
-	public byte[] read(String id, String path) {
-		try (EngineResponse response = this.containers.open("GET", archive(id, path))) {
-			if (response.isError()) {
-				throw new DaemonError(NodeResponse.Answered.of(response));
-			}
-			return response.takeBody();
-		}
-	}
-
-	/**
-	 * Writes files into a new container, as {@link #copy} does.
-	 * @param id the container
-	 * @param paths the paths
-	 * @param archives gets the archive of a path, as {@link #read} returned it
-	 */
-	public void write(String id, Collection<String> paths, Function<String, byte[]> archives) {
-		Instant created = paths.isEmpty() ? Instant.EPOCH : createdOf(this.containers.inspect(id));
+		ContainerFiles files = new ContainerFiles(containers);
+		Map<String, byte[]> archives = new TreeMap<>();
+		long bytes = 0;
 		for (String path : paths) {
-			byte[] archive = archives.apply(path);
-			boolean hasPath = rename(archive, path.substring(1), created);
-			this.containers.upload(id, hasPath ? "/" : path.substring(0, path.lastIndexOf('/') + 1), archive);
+			long size = files.size(id, path);
+			bytes += Math.max(size, 0);
+			if (bytes > MOST_BYTES) {
+				return null;
+			}
+			byte[] archive = (size >= 0) ? files.read(id, path) : files.readFolder(id, path);
+			if (archive != null) {
+				archives.put(path, archive);
+			}
 		}
+		return new CopiedFiles(archives, List.of(), false);
+	}
+
+	private static CopiedFiles withoutContent(Collection<String> paths) {
+		boolean fits = paths.size() <= ChangedFiles.MOST
+				&& paths.stream().mapToLong(String::length).sum() <= MOST_BYTES;
+		return new CopiedFiles(Map.of(), fits ? List.copyOf(paths) : List.of(), !fits);
 	}
 
 	/**
-	 * Gives the only file of an archive its whole path, so that the daemon creates the
-	 * folders, and a new time.
-	 * @return {@code false} if the archive is not so simple
+	 * Tells whether these files need the container that has them.
+	 * @return whether they are too large for a record
 	 */
-	static boolean rename(byte[] archive, String path, Instant time) {
-		byte[] name = path.getBytes(StandardCharsets.UTF_8);
-		boolean isFile = archive.length > HEADER && (archive[TYPE] == '0' || archive[TYPE] == 0);
-		if (name.length >= NAME || !isFile) {
-			return false;
-		}
-		Arrays.fill(archive, 0, NAME, (byte) 0);
-		System.arraycopy(name, 0, archive, 0, name.length);
-		byte[] seconds = String.format("%011o\0", time.getEpochSecond()).getBytes(StandardCharsets.US_ASCII);
-		System.arraycopy(seconds, 0, archive, TIME, seconds.length);
-		Arrays.fill(archive, CHECKSUM, CHECKSUM + CHECKSUM_LENGTH, (byte) ' ');
-		int sum = 0;
-		for (int i = 0; i < HEADER; i++) {
-			sum += archive[i] & 0xff;
-		}
-		byte[] checksum = String.format("%06o\0 ", sum).getBytes(StandardCharsets.US_ASCII);
-		System.arraycopy(checksum, 0, archive, CHECKSUM, CHECKSUM_LENGTH);
-		return true;
+	public boolean needsContainer() {
+		return this.partial || !this.paths.isEmpty();
+	}
+
+	/**
+	 * Writes the files that have their content here into a new container.
+	 * @param id the container
+	 * @param containers the containers of its host
+	 */
+	public void write(String id, Containers containers) {
+		new ContainerFiles(containers).write(id, new TreeMap<>(this.archives));
+	}
+
+	/** Never shows the files. */
+	@Override
+	public String toString() {
+		return "CopiedFiles";
 	}
 
 }

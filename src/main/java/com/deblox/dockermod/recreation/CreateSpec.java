@@ -1,7 +1,7 @@
 package com.deblox.dockermod.recreation;
 
-import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,27 +9,34 @@ import java.util.Set;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.engine.TemporaryName;
+import com.deblox.dockermod.engine.UnixPaths;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
- * The spec that creates a container again. An inspected container shows the values of its
- * image and those of its user mixed. This class leaves out those of the image, so that a
- * newer image brings its own. A value that is equal in both counts as the image's.
+ * Writes the spec that creates a container again. The client's request has the fields
+ * that the daemon fills from the image or with its own defaults. The inspected container
+ * has all others, with each later update, connect and rename, also those that no node has
+ * seen.
  */
-public final class CreateSpec {
+final class CreateSpec {
 
-	private static final String ENTRYPOINT = "Entrypoint";
+	static final String HOSTNAME = "Hostname";
 
-	private static final String CMD = "Cmd";
+	static final String MAC_ADDRESS = "MacAddress";
 
-	private static final String ENV = "Env";
+	/** The daemon fills these fields of the host configuration with its own defaults. */
+	static final List<String> OF_DAEMON = List.of("LogConfig", "Runtime", "ShmSize", "Ulimits", "MaskedPaths",
+			"ReadonlyPaths");
 
-	private static final String HEALTHCHECK = "Healthcheck";
+	private static final String HOST_CONFIG = "HostConfig";
 
-	private static final String HOSTNAME = "Hostname";
+	private static final String NETWORKING = "NetworkingConfig";
+
+	private static final String ENDPOINTS = "EndpointsConfig";
 
 	private static final String NETWORK_MODE = "NetworkMode";
 
@@ -40,110 +47,65 @@ public final class CreateSpec {
 
 	private final JsonNode container;
 
-	private final JsonNode image;
+	private final JsonNode request;
 
-	private final String shortId;
-
-	private CreateSpec(JsonNode container, JsonNode image) {
+	private CreateSpec(JsonNode container, JsonNode request) {
 		this.container = container;
-		this.image = image.path("Config");
-		String id = container.path("Id").asString("");
-		this.shortId = id.substring(0, Math.min(id.length(), DockerFormat.SHORT_ID));
+		this.request = request;
 	}
 
 	/**
 	 * Writes the spec.
 	 * @param container the inspected container
-	 * @param image its image, as inspected
+	 * @param request the spec of its {@link CreateRecord}
 	 */
-	public static ObjectNode of(JsonNode container, JsonNode image) {
-		return new CreateSpec(container, image).write();
+	static ObjectNode of(JsonNode container, JsonNode request) {
+		return new CreateSpec(container, request).write();
 	}
 
 	private ObjectNode write() {
 		ObjectNode spec = (ObjectNode) this.container.path("Config").deepCopy();
-		ObjectNode hostConfig = (ObjectNode) this.container.path("HostConfig").deepCopy();
-		removeEntriesOfImage(spec);
-		removeValuesOfImage(spec);
-		removeCommandOfImage(spec);
-		String mode = writeNetworkMode(hostConfig);
-		if (spec.path(HOSTNAME).asString("").equals(this.shortId) || mode.equals("host") || isOfContainer(mode)) {
-			spec.remove(HOSTNAME);
+		ObjectNode hostConfig = (ObjectNode) this.container.path(HOST_CONFIG).deepCopy();
+		take(Setting.OF_IMAGE, this.request, spec);
+		take(List.of(HOSTNAME), this.request, spec);
+		take(OF_DAEMON, SentJson.get(this.request, HOST_CONFIG), hostConfig);
+		for (Setting words : List.of(Setting.ENTRYPOINT, Setting.CMD)) {
+			// older versions of the API accept a text
+			if (spec.get(words.field()) instanceof StringNode text) {
+				spec.putArray(words.field()).add(text);
+			}
 		}
-		writeLinks(hostConfig);
+		String mode = writeNetworkMode(hostConfig);
+		if (hostConfig.path(LINKS).isArray()) {
+			hostConfig.set(LINKS, linksOf(hostConfig.path(LINKS)));
+		}
 		writeMounts(hostConfig);
 		if (ReschedulePolicy.of(this.container.path("Config").path("Labels")) == ReschedulePolicy.EXCLUSIVE) {
 			// each host names the control group of its own guard
 			hostConfig.remove("CgroupParent");
 		}
-		spec.set("HostConfig", hostConfig);
+		spec.set(HOST_CONFIG, hostConfig);
 		if (!isOfContainer(mode)) {
-			spec.putObject("NetworkingConfig").set("EndpointsConfig", endpoints());
+			spec.putObject(NETWORKING).set(ENDPOINTS, endpoints());
 		}
 		return spec;
 	}
 
-	private void removeEntriesOfImage(ObjectNode spec) {
-		Set<String> ofImage = new HashSet<>();
-		this.image.path(ENV).forEach((variable) -> ofImage.add(variable.asString("")));
-		ArrayNode variables = JsonNodeFactory.instance.arrayNode();
-		for (JsonNode variable : spec.path(ENV)) {
-			if (!ofImage.contains(variable.asString(""))) {
-				variables.add(variable);
-			}
-		}
-		spec.set(ENV, variables);
-		for (String name : List.of("Labels", "Volumes", "ExposedPorts")) {
-			if (spec.get(name) instanceof ObjectNode entries) {
-				for (Map.Entry<String, JsonNode> entry : this.image.path(name).properties()) {
-					if (entry.getValue().equals(entries.get(entry.getKey()))) {
-						entries.remove(entry.getKey());
-					}
-				}
+	private static void take(List<String> fields, JsonNode from, ObjectNode to) {
+		for (String field : fields) {
+			JsonNode value = SentJson.get(from, field);
+			to.remove(field);
+			if (!value.isMissingNode()) {
+				to.set(field, value);
 			}
 		}
 	}
 
-	private void removeValuesOfImage(ObjectNode spec) {
-		for (String name : List.of("User", "WorkingDir", "StopSignal", "Shell", "OnBuild")) {
-			if (this.image.has(name) && this.image.path(name).equals(spec.get(name))) {
-				spec.remove(name);
-			}
-		}
-		if (spec.get(HEALTHCHECK) instanceof ObjectNode check) {
-			for (Map.Entry<String, JsonNode> entry : this.image.path(HEALTHCHECK).properties()) {
-				if (entry.getValue().equals(check.get(entry.getKey()))) {
-					check.remove(entry.getKey());
-				}
-			}
-			if (check.isEmpty()) {
-				spec.remove(HEALTHCHECK);
-			}
-		}
-	}
-
-	/** The image's command has no meaning without the image's entrypoint. */
-	private void removeCommandOfImage(ObjectNode spec) {
-		boolean hasOwnEntrypoint = !isEqual(spec.path(ENTRYPOINT), this.image.path(ENTRYPOINT));
-		if (hasOwnEntrypoint) {
-			if (isAbsent(spec.path(ENTRYPOINT))) {
-				// an empty text removes the entrypoint of the image
-				spec.putArray(ENTRYPOINT).add("");
-			}
-			return;
-		}
-		spec.remove(ENTRYPOINT);
-		if (isEqual(spec.path(CMD), this.image.path(CMD))) {
-			spec.remove(CMD);
-		}
-	}
-
-	private static boolean isEqual(JsonNode one, JsonNode other) {
-		return one.equals(other) || (isAbsent(one) && isAbsent(other));
-	}
-
-	private static boolean isAbsent(JsonNode value) {
-		return value.isNull() || value.isMissingNode() || value.isEmpty();
+	/** Whether the daemon accepts a host name for an inspected container. */
+	static boolean canHaveHostname(JsonNode container) {
+		JsonNode hostConfig = container.path(HOST_CONFIG);
+		return !isOfContainer(hostConfig.path(NETWORK_MODE).asString(""))
+				&& !hostConfig.path("UTSMode").asString("").equals("host");
 	}
 
 	/** A port that only the old image exposed would not be published any more. */
@@ -175,77 +137,115 @@ public final class CreateSpec {
 	}
 
 	/** An inspected container shows {@code /db:/web/alias} for {@code db:alias}. */
-	private static void writeLinks(ObjectNode hostConfig) {
-		if (hostConfig.get(LINKS) instanceof ArrayNode links) {
-			ArrayNode written = hostConfig.putArray(LINKS);
-			for (JsonNode link : links) {
-				String[] parts = link.asString("").split(":", 2);
-				String alias = parts[parts.length - 1];
-				written.add(TemporaryName.original(DockerFormat.withoutSlash(parts[0])) + ":"
-						+ alias.substring(alias.lastIndexOf('/') + 1));
-			}
+	static ArrayNode linksOf(JsonNode inspected) {
+		ArrayNode links = JsonNodeFactory.instance.arrayNode();
+		for (JsonNode link : inspected) {
+			String[] parts = link.asString("").split(":", 2);
+			String alias = parts[parts.length - 1];
+			links.add(TemporaryName.original(DockerFormat.withoutSlash(parts[0])) + ":"
+					+ alias.substring(alias.lastIndexOf('/') + 1));
 		}
+		return links;
 	}
 
 	/** Names the volumes that only the container itself knows. */
 	private void writeMounts(ObjectNode hostConfig) {
-		Set<String> known = new HashSet<>(hostConfig.path("Tmpfs").propertyNames());
+		Set<String> known = new HashSet<>();
+		hostConfig.path("Tmpfs").propertyNames().forEach((path) -> known.add(UnixPaths.clean(path)));
 		ArrayNode binds = JsonNodeFactory.instance.arrayNode();
 		for (JsonNode bind : hostConfig.path("Binds")) {
 			String[] parts = bind.asString("").split(":", -1);
 			// a path alone stands for a new volume
 			if (parts.length > 1) {
 				binds.add(bind);
-				known.add(clean(parts[1]));
+				known.add(UnixPaths.clean(parts[1]));
 			}
 		}
 		hostConfig.set("Binds", binds);
-		for (JsonNode mount : hostConfig.path("Mounts")) {
-			boolean hasSource = !mount.path("Source").asString("").isEmpty();
-			if (hasSource || !mount.path("Type").asString("").equals("volume")) {
-				known.add(clean(mount.path("Target").asString("")));
-			}
-		}
-		ArrayNode mounts = JsonNodeFactory.instance.arrayNode();
-		for (JsonNode mount : hostConfig.path("Mounts")) {
-			if (known.contains(clean(mount.path("Target").asString("")))) {
-				mounts.add(mount);
-			}
-		}
+		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
+		hostConfig.path("Mounts")
+			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.path("Target").asString("")), (ObjectNode) mount));
+		// this also keeps the volumes of VolumesFrom if the other container is gone
 		for (JsonNode mount : this.container.path("Mounts")) {
 			String target = mount.path("Destination").asString("");
-			if (known.add(target)) {
-				boolean isVolume = mount.path("Type").asString("").equals("volume");
-				mounts.addObject()
-					.put("Type", mount.path("Type").asString(""))
-					.put("Source", mount.path(isVolume ? "Name" : "Source").asString(""))
-					.put("Target", target)
-					.put("ReadOnly", !mount.path("RW").asBoolean(true));
+			ObjectNode written = known.contains(target) ? null
+					: mounts.computeIfAbsent(target, (key) -> mountOf(mount));
+			if (written != null && written.path("Type").asString("").equals("volume")
+					&& written.path("Source").asString("").isEmpty()) {
+				written.put("Source", mount.path("Name").asString(""));
 			}
 		}
-		hostConfig.set("Mounts", mounts);
-		// the mounts above have their volumes, also if the other container is gone
-		hostConfig.remove("VolumesFrom");
+		hostConfig.putArray("Mounts").addAll(mounts.values());
 	}
 
-	/** Daemons show {@code /data} for {@code /data/}. */
-	private static String clean(String path) {
-		return Path.of(path).normalize().toString();
+	private static ObjectNode mountOf(JsonNode inspected) {
+		String type = inspected.path("Type").asString("");
+		ObjectNode mount = JsonNodeFactory.instance.objectNode()
+			.put("Type", type)
+			.put("Source", inspected.path(type.equals("volume") ? "Name" : "Source").asString(""))
+			.put("Target", inspected.path("Destination").asString(""))
+			.put("ReadOnly", !inspected.path("RW").asBoolean(true));
+		String propagation = inspected.path("Propagation").asString("");
+		if (type.equals("bind") && !List.of("", "rprivate").contains(propagation)) {
+			mount.putObject("BindOptions").put("Propagation", propagation);
+		}
+		return mount;
 	}
 
+	/** A daemon shows the address of a card also if it has chosen it itself. */
 	private ObjectNode endpoints() {
-		ObjectNode endpoints = JsonNodeFactory.instance.objectNode();
+		ObjectNode endpoints = endpointsOf(this.container);
+		JsonNode sent = SentJson.get(this.request, NETWORKING, ENDPOINTS);
 		this.container.path("NetworkSettings").path("Networks").properties().forEach((network) -> {
+			String id = network.getValue().path("NetworkID").asString("");
+			String key = sent.has(network.getKey()) ? network.getKey()
+					: sent.propertyNames()
+						.stream()
+						.filter((name) -> (name.length() >= DockerFormat.SHORT_ID && id.startsWith(name))
+								|| (name.equals("default") && network.getKey().equals("bridge")))
+						.findFirst()
+						.orElse("");
+			String address = SentJson.get(sent.path(key), MAC_ADDRESS).asString("");
+			if (!address.isEmpty()) {
+				endpoints.withObjectProperty(network.getKey()).put(MAC_ADDRESS, address);
+			}
+		});
+		return endpoints;
+	}
+
+	/** Whether a request chooses the address of any network card. */
+	static boolean hasAddresses(JsonNode request) {
+		return SentJson.get(request, NETWORKING, ENDPOINTS)
+			.valueStream()
+			.anyMatch((endpoint) -> !SentJson.isZero(SentJson.get(endpoint, MAC_ADDRESS)));
+	}
+
+	/** Returns a request with the address of one network card, which can be empty. */
+	static ObjectNode withAddress(ObjectNode request, String network, String address) {
+		ObjectNode changed = request.deepCopy();
+		changed.withObjectProperty(NETWORKING)
+			.withObjectProperty(ENDPOINTS)
+			.putObject(network)
+			.put(MAC_ADDRESS, address);
+		return changed;
+	}
+
+	/** Returns the settings of an inspected container in each of its networks. */
+	static ObjectNode endpointsOf(JsonNode container) {
+		String id = Containers.idOf(container);
+		String shortId = id.substring(0, Math.min(id.length(), DockerFormat.SHORT_ID));
+		ObjectNode endpoints = JsonNodeFactory.instance.objectNode();
+		container.path("NetworkSettings").path("Networks").properties().forEach((network) -> {
 			ObjectNode endpoint = endpoints.putObject(network.getKey());
 			for (String name : OF_ENDPOINT) {
 				JsonNode value = network.getValue().path(name);
-				if (!isAbsent(value) || value.isNumber()) {
+				if (!SentJson.isZero(value) || value.isNumber()) {
 					endpoint.set(name, value);
 				}
 			}
 			ArrayNode aliases = JsonNodeFactory.instance.arrayNode();
 			for (JsonNode alias : network.getValue().path("Aliases")) {
-				if (!alias.asString("").equals(this.shortId)) {
+				if (!alias.asString("").equals(shortId)) {
 					aliases.add(alias);
 				}
 			}

@@ -15,13 +15,16 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The containers that need another one by its id, and can never start again without it:
- * they use its network, its processes or its memory, or are linked to it.
+ * they use its network, its processes or its memory, or are linked to it. Those that name
+ * it in {@code VolumesFrom} count, too, because programs find it by that field.
  */
 final class Dependents {
 
 	private static final List<String> MODES = List.of("NetworkMode", "PidMode", "IpcMode");
 
 	private static final String HOST_CONFIG = "HostConfig";
+
+	private static final String VOLUMES_FROM = "VolumesFrom";
 
 	private static final String CONTAINER = "container:";
 
@@ -46,7 +49,7 @@ final class Dependents {
 
 	private static boolean usesAnother(JsonNode container) {
 		JsonNode hostConfig = container.path(HOST_CONFIG);
-		return !hostConfig.path("Links").isEmpty()
+		return !hostConfig.path("Links").isEmpty() || !hostConfig.path(VOLUMES_FROM).isEmpty()
 				|| MODES.stream().anyMatch((mode) -> hostConfig.path(mode).asString("").startsWith(CONTAINER));
 	}
 
@@ -69,6 +72,14 @@ final class Dependents {
 	}
 
 	private static boolean needs(JsonNode other, JsonNode container) {
+		return other.path(HOST_CONFIG)
+			.path(VOLUMES_FROM)
+			.valueStream()
+			.anyMatch((from) -> from.asString("").startsWith(Containers.idOf(container))) || isTied(other, container);
+	}
+
+	/** Whether a container must restart when another one does. */
+	static boolean isTied(JsonNode other, JsonNode container) {
 		JsonNode hostConfig = other.path(HOST_CONFIG);
 		String reference = CONTAINER + Containers.idOf(container);
 		return MODES.stream().anyMatch((mode) -> hostConfig.path(mode).asString("").equals(reference))
@@ -79,14 +90,21 @@ final class Dependents {
 	}
 
 	/** The change that makes a dependent use the new container. */
-	static Change change(JsonNode dependent, String oldId, String newId) {
+	static Change change(JsonNode dependent, String oldId, String newId, boolean keepsImage) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		for (String mode : MODES) {
 			if (dependent.path(HOST_CONFIG).path(mode).asString("").equals(CONTAINER + oldId)) {
 				spec.withObject("/" + HOST_CONFIG).put(mode, CONTAINER + newId);
 			}
 		}
-		return new Change(null, JsonNodeFactory.instance.objectNode(), spec);
+		dependent.path(HOST_CONFIG)
+			.path(VOLUMES_FROM)
+			.forEach((from) -> spec.withObjectProperty(HOST_CONFIG)
+				.withArrayProperty(VOLUMES_FROM)
+				.add(from.asString("").replace(oldId, newId)));
+		// the container could not start again without the change, so a difference only
+		// warns
+		return new Change(null, JsonNodeFactory.instance.objectNode(), spec, keepsImage, true);
 	}
 
 }

@@ -12,24 +12,23 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param others the endpoints by the names of their networks
  */
-public record Endpoints(ObjectNode others) {
+record Endpoints(ObjectNode others) {
 
-	/**
-	 * Leaves only the first network in a spec.
-	 * @param spec the spec
-	 * @return the other networks
-	 */
-	public static Endpoints takeFrom(ObjectNode spec) {
+	/** Leaves only the first network in a spec, and returns the others. */
+	static Endpoints takeFrom(ObjectNode spec) {
 		ObjectNode others = JsonNodeFactory.instance.objectNode();
 		if (spec.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints) {
 			String mode = spec.path("HostConfig").path("NetworkMode").asString("");
 			String first = mode.equals("default") || mode.isEmpty() ? "bridge" : mode;
 			for (Map.Entry<String, JsonNode> endpoint : endpoints.deepCopy().properties()) {
 				boolean isFirst = endpoint.getKey().equals(first);
-				if (!isFirst) {
+				// a daemon forgets the address of a card that it connects before the
+				// start
+				boolean isLater = !isFirst && !endpoint.getValue().has(CreateSpec.MAC_ADDRESS);
+				if (isLater) {
 					others.set(endpoint.getKey(), endpoint.getValue());
 				}
-				if (!isFirst || endpoint.getValue().isEmpty()) {
+				if (isLater || endpoint.getValue().isEmpty()) {
 					endpoints.remove(endpoint.getKey());
 				}
 			}
@@ -37,7 +36,7 @@ public record Endpoints(ObjectNode others) {
 		return new Endpoints(others);
 	}
 
-	public void connectOthers(String container, Containers containers) {
+	void connectOthers(String container, Containers containers) {
 		this.others.properties()
 			.forEach((endpoint) -> containers.connect(container, endpoint.getKey(), endpoint.getValue()));
 	}

@@ -25,10 +25,11 @@ final class ImageDefaults {
 	}
 
 	/**
-	 * Returns an object with the {@code Config} of the image of an inspected container.
+	 * Returns an object with the {@code Config} of the image of an inspected container,
+	 * or the missing node if the host has lost the image.
 	 */
 	static JsonNode of(JsonNode container, Containers containers) {
-		JsonNode image = containers.image(container.path("Image").asString(""));
+		JsonNode image = containers.findImageOf(container);
 		if (!image.has("RootFS") || !image.path("RootFS").isEmpty()) {
 			return image;
 		}

@@ -2,11 +2,10 @@ package com.deblox.dockermod.recreation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-import com.deblox.dockermod.engine.RequestId;
-import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.engine.TemporaryName;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,19 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Recreation {
 
-	private static final String IMAGE_OF_COMPOSE = "com.docker.compose.image";
-
 	private static final String IMAGE = "Image";
-
-	private static final String LABELS = "Labels";
 
 	private static final String HOST_CONFIG = "HostConfig";
 
-	private static final String RESTART_POLICY = "RestartPolicy";
-
 	private static final String AUTO_REMOVE = "AutoRemove";
-
-	private static final int BAD_REQUEST = 400;
 
 	private static final int CONFLICT = 409;
 
@@ -51,23 +42,34 @@ final class Recreation {
 	 * @param old the inspected container
 	 * @param change the changes
 	 * @param dependents the containers that follow it
+	 * @param whenUndone gets the id of the new image and the reason if the new container
+	 * does not run
 	 * @return the new container
 	 * @throws DaemonError if the old container is as before
 	 */
-	Result run(JsonNode old, Change change, Dependents dependents) {
+	Result run(JsonNode old, Change change, Dependents dependents, BiConsumer<String, String> whenUndone) {
 		check(old);
-		Pair pair = create(old, change);
+		Successor successor = new Successor(this.containers, old, change);
+		Pair pair = successor.create();
 		try {
 			swap(old, pair);
 		}
 		catch (DaemonError ex) {
 			// the limits of a user could refuse the start of what ran until now
 			undo(pair, this.containers.privileged()::start);
-			restart(dependents.of(old));
-			throw new DaemonError(CONFLICT, "The new container of " + pair.name()
-					+ " does not run, so the old one is back: " + ex.getMessage());
+			restart(dependents, old);
+			whenUndone.accept(successor.imageId(), ex.getMessage());
+			throw new DaemonError(CONFLICT,
+					"The new container of " + pair.name() + " does not run, so the old one is back: " + ex.getMessage()
+							+ (successor.doubts().isEmpty() ? "" : ". " + successor.doubts()));
 		}
-		return new Result(pair.id(), finish(pair, old, dependents));
+		return new Result(pair.id(),
+				Stream.concat(successor.warnings().stream(), finish(pair, old, dependents).stream()).toList());
+	}
+
+	Result run(JsonNode old, Change change, Dependents dependents) {
+		return run(old, change, dependents, (image, reason) -> {
+		});
 	}
 
 	/** Whether a container has the image that its tag means on this host. */
@@ -92,63 +94,6 @@ final class Recreation {
 		}
 	}
 
-	private Pair create(JsonNode old, Change change) {
-		String oldImage = old.path("Image").asString("");
-		ObjectNode spec = CreateSpec.of(old, ImageDefaults.of(old, this.containers));
-		String reference = spec.path(IMAGE).asString("");
-		change.apply(spec);
-		ReschedulePolicy.followChange(old.path("Config"), spec);
-		CreateSpec.exposeBoundPorts(spec);
-		JsonNode image = this.containers.image(spec.path(IMAGE).asString(""));
-		if (spec.path(LABELS).path(IMAGE_OF_COMPOSE).asString("").equals(oldImage)
-				&& spec.path(IMAGE).asString("").equals(reference)) {
-			// compose would create the container again
-			spec.withObject("/" + LABELS).set(IMAGE_OF_COMPOSE, image.path("Id"));
-		}
-		ObjectNode hostConfig = spec.withObject("/" + HOST_CONFIG);
-		if (hostConfig.path(AUTO_REMOVE).asBoolean()) {
-			throw new DaemonError(BAD_REQUEST,
-					"A container with AutoRemove cannot be updated: leave the field out, or run the container anew");
-		}
-		JsonNode state = old.path("State");
-		RecreationRecord record = new RecreationRecord(Containers.idOf(old), Containers.nameOf(old),
-				state.path("Running").asBoolean() || state.path("Restarting").asBoolean(),
-				old.path(HOST_CONFIG).path(RESTART_POLICY), hostConfig.path(RESTART_POLICY).deepCopy());
-		record.write(spec);
-		spec.withObject("/" + LABELS).put(RequestId.LABEL, this.containers.context().id().value());
-		if (!this.containers.context().caller().isAdmin()) {
-			removeDefaults(hostConfig);
-		}
-		hostConfig.set(RESTART_POLICY, noRestart());
-		Endpoints endpoints = Endpoints.takeFrom(spec);
-		String id = this.containers.create(TemporaryName.NEW.of(record.name()), spec);
-		try {
-			endpoints.connectOthers(id, this.containers);
-			CopiedFiles files = new CopiedFiles(this.containers);
-			files.copy(Containers.idOf(old), files.find(old), this.containers, id);
-			return new Pair(id, record);
-		}
-		catch (RuntimeException ex) {
-			this.containers.remove(id, true);
-			throw ex;
-		}
-	}
-
-	/**
-	 * Daemons write their defaults into each container. Users may not send these fields,
-	 * so their containers have no other values.
-	 */
-	private static void removeDefaults(ObjectNode hostConfig) {
-		Map.of("Runtime", "runc", "CgroupnsMode", "host").forEach((name, value) -> {
-			if (hostConfig.path(name).asString("").equals(value)) {
-				hostConfig.remove(name);
-			}
-		});
-		if (!hostConfig.path("MaskedPaths").isEmpty() && !hostConfig.path("ReadonlyPaths").isEmpty()) {
-			hostConfig.remove(List.of("MaskedPaths", "ReadonlyPaths"));
-		}
-	}
-
 	private void swap(JsonNode old, Pair pair) {
 		this.containers.stop(old);
 		// the daemon can refuse this while a container restarts
@@ -161,7 +106,7 @@ final class Recreation {
 		this.containers.setRestartPolicy(pair.id(), pair.record().newPolicy());
 	}
 
-	private static ObjectNode noRestart() {
+	static ObjectNode noRestart() {
 		return JsonNodeFactory.instance.objectNode().put("Name", "no");
 	}
 
@@ -204,9 +149,11 @@ final class Recreation {
 		List<String> warnings = new ArrayList<>();
 		for (JsonNode dependent : dependents.of(replaced)) {
 			try {
-				warnings.addAll(run(this.containers.inspect(Containers.nameOf(dependent)),
-						Dependents.change(dependent, pair.oldId(), pair.id()), dependents)
-					.warnings());
+				JsonNode now = this.containers.inspect(Containers.nameOf(dependent));
+				// nobody has asked for a newer image of this one
+				boolean keepsImage = !this.containers.findImageOf(now).isMissingNode();
+				warnings.addAll(
+						run(now, Dependents.change(now, pair.oldId(), pair.id(), keepsImage), dependents).warnings());
 			}
 			catch (DaemonError ex) {
 				warnings.add(Containers.nameOf(dependent) + " depends on " + pair.name() + ", and could not follow it: "
@@ -218,9 +165,9 @@ final class Recreation {
 	}
 
 	/** They had the network of the old container, which has a new one now. */
-	void restart(List<JsonNode> dependents) {
-		for (JsonNode dependent : dependents) {
-			if (dependent.path("State").path("Running").asBoolean()) {
+	void restart(Dependents dependents, JsonNode old) {
+		for (JsonNode dependent : dependents.of(old)) {
+			if (dependent.path("State").path("Running").asBoolean() && Dependents.isTied(dependent, old)) {
 				this.containers.restart(Containers.idOf(dependent));
 			}
 		}
@@ -248,7 +195,7 @@ final class Recreation {
 	 * A replaced container.
 	 *
 	 * @param id the id of the new one
-	 * @param warnings the errors of the containers that depend on it
+	 * @param warnings its differences, and the errors of the containers that depend on it
 	 */
 	record Result(String id, List<String> warnings) {
 	}

@@ -1,8 +1,14 @@
 package com.deblox.dockermod.recreation;
 
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.docker.DaemonMonitor;
+import com.deblox.dockermod.docker.DaemonSubscription;
+import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.security.ClusterSecret;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -15,14 +21,32 @@ import org.springframework.context.annotation.Configuration;
 class RecreationConfiguration {
 
 	@Bean
+	CreateRecords createRecords(MemberProperties members, ClusterSecret secret) {
+		return new CreateRecords(CacheFile.ofState("containers", members), secret);
+	}
+
+	@Bean
+	RecordUpkeep recordUpkeep(CreateRecords records, DockerEngine daemon, DaemonSubscription events) {
+		RecordUpkeep upkeep = new RecordUpkeep(records, daemon);
+		events.addListener(upkeep);
+		return upkeep;
+	}
+
+	@Bean
+	RecordFilter recordFilter(NodeName self, CreateRecords records, RecordUpkeep upkeep) {
+		return new RecordFilter(self, records, upkeep::flushSoon);
+	}
+
+	@Bean
 	NameLocks recreatedNames() {
 		return new NameLocks();
 	}
 
-	/** The turns need the cluster, which needs this filter. */
+	/** The turns and the listener need the cluster, which needs this filter. */
 	@Bean
-	RecreationFilter recreationFilter(NodeName self, NameLocks locks, ObjectProvider<Turns> turns) {
-		return new RecreationFilter(self, locks, turns::getObject);
+	RecreationFilter recreationFilter(NodeName self, NameLocks locks, ObjectProvider<Turns> turns,
+			ObjectProvider<UpdateListener> listener) {
+		return new RecreationFilter(self, locks, turns::getObject, listener::getObject);
 	}
 
 	@Bean

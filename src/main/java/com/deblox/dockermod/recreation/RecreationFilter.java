@@ -57,16 +57,19 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 
 	private final Supplier<Turns> turns;
 
+	private final Supplier<UpdateListener> listener;
+
 	private final ExecutorService threads = Executors
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("recreation-", 0).factory());
 
 	private volatile Runnable onInterrupted = () -> {
 	};
 
-	RecreationFilter(NodeName self, NameLocks locks, Supplier<Turns> turns) {
+	RecreationFilter(NodeName self, NameLocks locks, Supplier<Turns> turns, Supplier<UpdateListener> listener) {
 		this.self = self;
 		this.locks = locks;
 		this.turns = turns;
+		this.listener = listener;
 	}
 
 	/** Sets the action that ends what an error interrupted, if anything is left. */
@@ -138,6 +141,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		Recreation recreation = new Recreation(containers);
 		JsonNode found = containers.inspect(name);
 		if (change.isEmpty() && recreation.isNewest(found)) {
+			this.listener.get().succeeded(found, false);
 			return respond(new Recreation.Result(Containers.idOf(found), List.of()), OK);
 		}
 		return this.turns.get().take(found, containers.context(), () -> {
@@ -145,8 +149,19 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			JsonNode old = containers.inspect(Containers.idOf(found));
 			Dependents dependents = new Dependents(old, containers);
 			return locked("A container that needs " + name, dependents.namesOf(old),
-					() -> respond(interruptible(() -> recreation.run(old, change, dependents)), CREATED));
+					() -> respond(interruptible(() -> replace(recreation, old, change, dependents)), CREATED));
 		});
+	}
+
+	private Recreation.Result replace(Recreation recreation, JsonNode old, Change change, Dependents dependents) {
+		Recreation.Result result = recreation.run(old, change, dependents, (image, reason) -> {
+			// any other change could be the cause, too
+			if (change.isEmpty()) {
+				this.listener.get().failed(old, image, reason);
+			}
+		});
+		this.listener.get().succeeded(old, change.keepsImage());
+		return result;
 	}
 
 	/**

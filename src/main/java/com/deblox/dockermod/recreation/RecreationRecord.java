@@ -59,17 +59,14 @@ record RecreationRecord(String id, String name, boolean runs, JsonNode oldPolicy
 	}
 
 	private static boolean isOfImage(String label, JsonNode container, Containers containers) {
-		return label.equals(containers.image(container.path("Image").asString(""))
-			.path("Config")
-			.path("Labels")
-			.path(Labels.REPLACES)
-			.asString(""));
+		return label
+			.equals(containers.findImageOf(container).path("Config").path("Labels").path(Labels.REPLACES).asString(""));
 	}
 
-	/** Daemons store this field, and only a node can write it. */
-	private static String ownerOf(JsonNode container) {
+	/** Returns the verified owner, or an empty text. Only a node can write this field. */
+	static String ownerOf(JsonNode container) {
 		String stored = container.path("HostConfig").path("ContainerIDFile").asString("");
-		return stored.startsWith(Caller.OWNER) ? stored : "";
+		return stored.startsWith(Caller.OWNER + "=") ? stored.substring(Caller.OWNER.length() + 1) : "";
 	}
 
 }

@@ -137,7 +137,7 @@ final class Repair {
 	private void undo(Recreation.Pair pair, JsonNode old) {
 		this.recreation.undo(pair, this.startup::runAfterCrash);
 		if (!old.path("State").path("Running").asBoolean()) {
-			this.recreation.restart(new Dependents(old, this.containers).of(old));
+			this.recreation.restart(new Dependents(old, this.containers), old);
 		}
 	}
 

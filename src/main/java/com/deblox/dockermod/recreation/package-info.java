@@ -1,8 +1,9 @@
 /**
- * Replaces a container of this host by a new one with other settings, and undoes that if
- * the new one does not run.
+ * Records the request for each container of this host, and makes a container again from
+ * it. Replaces a container by a new one with other settings, and undoes that if the new
+ * one does not run.
  */
-@ApplicationModule(allowedDependencies = { "docker", "engine" })
+@ApplicationModule(allowedDependencies = { "docker", "replication", "discovery", "security", "engine" })
 @NullMarked
 package com.deblox.dockermod.recreation;
 

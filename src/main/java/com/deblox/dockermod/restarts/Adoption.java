@@ -14,8 +14,11 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.provisioning.NetworkSupply;
 import com.deblox.dockermod.provisioning.VolumeSupply;
+import com.deblox.dockermod.recreation.ContainerBuilder;
 import com.deblox.dockermod.recreation.Containers;
-import com.deblox.dockermod.recreation.Endpoints;
+import com.deblox.dockermod.recreation.CopiedFiles;
+import com.deblox.dockermod.recreation.CreateRecord;
+import com.deblox.dockermod.recreation.Differences;
 import com.deblox.dockermod.routing.PlaceClaims;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,9 +51,10 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 	Copy adopt(Copy old, Dispatch.Order order) {
 		check(old);
 		Blueprint blueprint = Blueprint.of(old);
-		ObjectNode spec = blueprint.spec().put("Image", this.images.bring(old, this.local.self()));
+		CreateRecord record = blueprint.toRecord();
+		ObjectNode spec = record.spec().put("Image", this.images.bring(old, this.local.self()));
 		provide(blueprint);
-		Mark mark = next(old, spec, order);
+		Mark mark = next(old, spec, order, order.reason());
 		mark.write(spec);
 		if (movesProject(old)) {
 			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
@@ -60,10 +64,36 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		}
 		this.guarded.takeOver(old, mark);
 		this.local.vacate(old.lineage());
-		Copy copy = this.local.record(run(old, spec, mark), mark, Copy.State.RUNNING);
+		ContainerBuilder builder = new ContainerBuilder(this.local.containers());
+		String id = builder.create(old.name(), record);
+		String reason = order.reason() + lostSettings(id, spec);
+		if (!reason.equals(order.reason())) {
+			// the reason is part of a label, which only a new container can get
+			this.local.containers().remove(id, false);
+			mark = next(old, spec, order, reason);
+			mark.write(spec);
+			id = builder.create(old.name(), record);
+		}
+		Copy copy = this.local.record(run(old, id, record, mark), mark, Copy.State.RUNNING);
 		settleProject(old);
-		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), order.reason());
+		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), reason);
 		return copy;
+	}
+
+	/**
+	 * Nobody is there to accept a difference, and the policy wants the container to run.
+	 * So a failover goes on, and names the difference with its reason.
+	 */
+	private String lostSettings(String id, ObjectNode spec) {
+		Containers containers = this.local.containers();
+		try {
+			String lost = Differences.ofSpec(spec).find(containers.inspect(id));
+			return lost.isEmpty() ? "" : ". The Docker engine of " + this.local.self() + " has dropped its " + lost;
+		}
+		catch (RuntimeException ex) {
+			containers.remove(id, false);
+			throw ex;
+		}
 	}
 
 	/** The slow steps take time, in which the old host can come back. */
@@ -108,14 +138,14 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		return new EngineException(ErrorCode.CONFLICT, this.local.self(), message);
 	}
 
-	private Mark next(Copy old, JsonNode spec, Dispatch.Order order) {
+	private Mark next(Copy old, JsonNode spec, Dispatch.Order order, String reason) {
 		Mark mark = old.mark();
 		String self = this.local.self().value();
 		return new Mark(mark.lineage(), mark.generation() + 1, mark.policy(),
 				(order.forced() && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(),
 				this.local.engineId(), spec.path("Labels").path(RequestId.LABEL).asString(""), mark.previous(),
 				old.node().equals(self) ? null
-						: new Relocation(old.node(), self, this.local.copies().now(), order.reason(), false),
+						: new Relocation(old.node(), self, this.local.copies().now(), reason, false),
 				order.minority());
 	}
 
@@ -146,13 +176,12 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 		}
 	}
 
-	private LocalCopies.Local run(Copy old, ObjectNode spec, Mark mark) {
+	private LocalCopies.Local run(Copy old, String id, CreateRecord record, Mark mark) {
 		Containers containers = this.local.containers();
-		Endpoints endpoints = Endpoints.takeFrom(spec);
-		String id = containers.create(old.name(), spec);
 		try {
-			endpoints.connectOthers(id, containers);
-			InitialFiles.write(old.files(), id, containers);
+			CopiedFiles files = InitialFiles.unpack(old.files());
+			files.write(id, containers);
+			new ContainerBuilder(containers).complete(id, record, files);
 			check(old);
 			// a term that has begun since the first win did not find this container
 			this.guarded.win(mark, false);

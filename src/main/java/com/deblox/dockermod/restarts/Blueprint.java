@@ -12,11 +12,13 @@ import com.deblox.dockermod.engine.TemporaryName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.provisioning.VolumeSupply;
+import com.deblox.dockermod.recreation.ContainerBuilder;
 import com.deblox.dockermod.recreation.Containers;
-import com.deblox.dockermod.recreation.CreateSpec;
+import com.deblox.dockermod.recreation.CreateRecord;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,19 +30,22 @@ import tools.jackson.databind.node.ObjectNode;
  * @param platform the platform of the image, or {@code null}
  * @param networks its networks, as inspected
  * @param volumes the specs of its volumes, which hosts share
+ * @param chosenPlatform the platform that the client chose, or {@code null}
+ * @param doubts the {@linkplain CreateRecord#doubts() doubts} of its record, or
+ * {@code null}
  */
 record Blueprint(ObjectNode spec, List<String> digests, @Nullable String platform, List<JsonNode> networks,
-		List<JsonNode> volumes) {
+		List<JsonNode> volumes, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String chosenPlatform,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObjectNode doubts) {
 
 	/** These fields of a network change with each container. */
 	private static final List<String> USE = List.of("Containers", "Status", "Peers", "Services");
 
 	/** Describes an inspected container. */
 	static Blueprint of(JsonNode container, Containers containers) {
-		JsonNode image = Objects.requireNonNullElse(
-				containers.executeIfFound("GET", DockerPath.of("images", container.path("Image").asString(""), "json")),
-				MissingNode.getInstance());
-		ObjectNode spec = CreateSpec.of(container, image);
+		JsonNode image = containers.findImageOf(container);
+		CreateRecord record = new ContainerBuilder(containers).describe(container);
+		ObjectNode spec = record.spec();
 		spec.withObjectProperty("Labels").remove(Labels.REPLACES);
 		List<JsonNode> networks = container.path("NetworkSettings")
 			.path("Networks")
@@ -60,7 +65,14 @@ record Blueprint(ObjectNode spec, List<String> digests, @Nullable String platfor
 			.toList();
 		String processor = image.path("Architecture").asString("");
 		return new Blueprint(spec, image.path("RepoDigests").valueStream().map(JsonNode::asString).sorted().toList(),
-				processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor, networks, volumes);
+				processor.isEmpty() ? null : image.path("Os").asString("") + "/" + processor, networks, volumes,
+				record.platform(), record.doubts().isEmpty() ? null : record.doubts());
+	}
+
+	/** Returns the description for the builder. It shares the spec of this blueprint. */
+	CreateRecord toRecord() {
+		return new CreateRecord(this.spec, this.spec.path("Image").asString(""), this.chosenPlatform,
+				Objects.requireNonNullElseGet(this.doubts, JsonNodeFactory.instance::objectNode), null, false);
 	}
 
 	static Blueprint of(Copy copy) {

@@ -50,8 +50,12 @@ record AutomaticUpdates(Registries registries, ContainerUpdater updater, Service
 				context);
 		found.missing().forEach((error) -> logger.warn("The automatic updates wait for their next time: {}", error));
 		for (ImageVersion version : this.updater.check(found.targets(), context)) {
+			if (version.failure() != null) {
+				logger.info("{} gets no automatic update, because its newest image has failed before", version.image());
+			}
 			// a pull tells what the check could not
-			if (version.status() == ImageVersion.Status.OUTDATED || version.status() == ImageVersion.Status.UNKNOWN) {
+			else if (version.status() == ImageVersion.Status.OUTDATED
+					|| version.status() == ImageVersion.Status.UNKNOWN) {
 				version.containers().forEach((target) -> update(target, round));
 			}
 		}

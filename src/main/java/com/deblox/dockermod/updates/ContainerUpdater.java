@@ -2,6 +2,7 @@ package com.deblox.dockermod.updates;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
@@ -41,8 +42,11 @@ public final class ContainerUpdater {
 
 	private final ImageResolver names;
 
+	private final Supplier<List<FailedUpdate>> failures;
+
 	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights,
-			ImageResolver names) {
+			ImageResolver names, Supplier<List<FailedUpdate>> failures) {
+		this.failures = failures;
 		this.names = names;
 		this.cluster = cluster;
 		this.images = images;
@@ -57,7 +61,7 @@ public final class ContainerUpdater {
 	 * @return the results, the outdated images first
 	 */
 	public List<ImageVersion> check(List<Target> targets, RequestContext context) {
-		return new ImageCheck(this.registries, context)
+		return new ImageCheck(this.registries, this.failures.get(), context)
 			.run(targets.stream().map((target) -> resolved(target, context)).toList());
 	}
 
@@ -71,8 +75,8 @@ public final class ContainerUpdater {
 	 * Updates a container, and waits until the new one runs. If it does not run, the old
 	 * one runs again, and the response says why.
 	 * @param container the path of the container
-	 * @param change the changes: {@code image}, {@code env} and {@code spec}. If it is
-	 * empty, the container gets the newest image of its tag
+	 * @param change the changes: {@code image}, {@code env}, {@code spec} and
+	 * {@code keepImage}. Without them, the container gets the newest image of its tag
 	 * @param registryAuth the credentials for the pull, or {@code null} for those of this
 	 * host
 	 * @param context the caller and the request id
@@ -88,16 +92,30 @@ public final class ContainerUpdater {
 			return inspected;
 		}
 		Target old = resolved(Target.ofInspected(inspected.node(), json), context);
-		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
-		PullPolicy pull = (change.isEmpty() || change.has("image")) ? pull(image, old.node(), context)
-				: pullIfMissing(old, context);
-		String login = (registryAuth == null && pull != PullPolicy.NEVER) ? login(image, old, context.caller())
-				: registryAuth;
 		EngineRequest recreate = EngineRequest
 			.of("POST", DockerPath.of("containers", old.id(), "recreate"), context, this.images.deadlines().waiting())
 			.withBody(JsonMapper.shared().writeValueAsBytes(change));
-		return this.images.supply(new ContainerOrder(JsonNodeFactory.instance.objectNode().put("Image", image), null,
-				null, pull, old.node(), login, context), old.node(), () -> send(recreate, old.node()));
+		if (change.has("keepImage")) {
+			// an older node would ignore the field
+			NodeResponse known = askForPlatform(old, "keep the image in an update", context);
+			return known.isError() ? known : send(recreate, old.node(), "update containers");
+		}
+		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
+		PullPolicy pull = (change.has("image") || !(change.has("env") || change.has("spec")))
+				? pull(image, old.node(), context) : pullIfMissing(old, context);
+		String login = (registryAuth == null && pull != PullPolicy.NEVER) ? login(image, old, context.caller())
+				: registryAuth;
+		JsonNode answer = (pull != PullPolicy.NEVER) ? askForPlatform(old, "tell the platform", context).json() : null;
+		String platform = (answer != null) ? answer.path("platform").stringValue(null) : null;
+		return this.images.supply(
+				new ContainerOrder(JsonNodeFactory.instance.objectNode().put("Image", image), null, null, pull,
+						old.node(), null, platform, null, login, context),
+				old.node(), () -> send(recreate, old.node(), "update containers"));
+	}
+
+	private NodeResponse askForPlatform(Target old, String purpose, RequestContext context) {
+		return send(EngineRequest.of("GET", DockerPath.of("containers", old.id(), "platform"), context.privileged(),
+				this.images.deadlines().waiting()), old.node(), purpose);
 	}
 
 	/**
@@ -129,12 +147,12 @@ public final class ContainerUpdater {
 				? this.registries.logins().find(image) : null;
 	}
 
-	private NodeResponse send(EngineRequest recreate, NodeName node) {
-		NodeResponse response = this.cluster.executeOn(List.of(node), recreate).getFirst();
+	private NodeResponse send(EngineRequest request, NodeName node, String purpose) {
+		NodeResponse response = this.cluster.executeOn(List.of(node), request).getFirst();
 		return (response.status() == NOT_FOUND && response.errorMessage().contains("page not found"))
 				? new NodeResponse.Failed(node,
 						new EngineException(ErrorCode.NOT_SUPPORTED, node,
-								node + " has an older version of DockerMod, which cannot update containers: upgrade "
+								node + " has an older version of DockerMod, which cannot " + purpose + ": upgrade "
 										+ node + " first"))
 				: response;
 	}

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -39,8 +40,11 @@ final class ImageCheck {
 	/** A registry that hangs costs its time once, and not for each tag. */
 	private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
-	ImageCheck(Registries registries, RequestContext context) {
+	private final List<FailedUpdate> failures;
+
+	ImageCheck(Registries registries, List<FailedUpdate> failures, RequestContext context) {
 		this.registries = registries;
+		this.failures = failures;
 		this.context = context;
 	}
 
@@ -82,7 +86,36 @@ final class ImageCheck {
 			.stream()
 			.map((result) -> new ImageVersion(tag, result.getKey(), (result.getKey() == Status.UNKNOWN) ? error : null,
 					result.getValue()))
+			.flatMap((version) -> (version.status() == Status.OUTDATED) ? byFailure(version, newest, tagged)
+					: Stream.of(version))
 			.toList();
+	}
+
+	/** The failure of one service says nothing about the others with the same image. */
+	private Stream<ImageVersion> byFailure(ImageVersion outdated, Newest newest, List<JsonNode> tagged) {
+		// the registry can have a newer image than the one that failed
+		boolean hasNewest = newest.digest() == null || tagged.stream()
+			.flatMap(Registries::digests)
+			.anyMatch((name) -> name.endsWith("@" + newest.digest()));
+		Set<String> ids = tagged.stream().map((image) -> image.path("Id").asString("")).collect(Collectors.toSet());
+		Map<String, String> byService = new HashMap<>();
+		this.failures.stream()
+			.filter((failure) -> hasNewest && ids.contains(failure.imageId()))
+			.forEach((failure) -> byService.put(failure.service(), describe(failure)));
+		return outdated.containers()
+			.stream()
+			.collect(Collectors.groupingBy((target) -> byService.getOrDefault(target.service(), ""), TreeMap::new,
+					Collectors.toList()))
+			.entrySet()
+			.stream()
+			.map((group) -> new ImageVersion(outdated.image(), Status.OUTDATED, null, group.getValue(),
+					group.getKey().isEmpty() ? null : group.getKey()));
+	}
+
+	private String describe(FailedUpdate failure) {
+		return this.context.caller().owns(failure.owner().isEmpty() ? null : failure.owner())
+				? "The update of " + failure.name() + " to this image failed: " + failure.reason()
+				: "An update to this image failed";
 	}
 
 	private static String key(Target target) {

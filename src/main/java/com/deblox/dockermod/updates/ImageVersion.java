@@ -14,8 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param status the result
  * @param error why the result is unknown, or {@code null}
  * @param containers the containers of this image with this result
+ * @param failure why an update of their service to the newer image has failed, or
+ * {@code null}
  */
-public record ImageVersion(String image, Status status, @Nullable String error, List<Target> containers) {
+public record ImageVersion(String image, Status status, @Nullable String error, List<Target> containers,
+		@Nullable String failure) {
+
+	public ImageVersion(String image, Status status, @Nullable String error, List<Target> containers) {
+		this(image, status, error, containers, null);
+	}
 
 	/**
 	 * Describes the result for clients.
@@ -26,6 +33,9 @@ public record ImageVersion(String image, Status status, @Nullable String error, 
 			.put("image", this.image)
 			.put("status", this.status.name().toLowerCase(Locale.ROOT));
 		json.putArray("containers").addAll(this.containers.stream().map(Target::toJson).toList());
+		if (this.failure != null) {
+			json.put("failure", this.failure);
+		}
 		return (this.error != null) ? json.put("error", this.error) : json;
 	}
 

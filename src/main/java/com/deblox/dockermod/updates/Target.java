@@ -1,5 +1,7 @@
 package com.deblox.dockermod.updates;
 
+import java.util.Objects;
+
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.ImageReference;
@@ -64,6 +66,16 @@ public record Target(NodeName node, String id, String name, String image, String
 	static @Nullable String tagOf(String image) {
 		boolean isId = image.length() >= DockerFormat.SHORT_ID && DockerFormat.isIdOrBeginning(image);
 		return isId ? null : ImageReference.toTag(image);
+	}
+
+	/**
+	 * Tells whether an update that failed for another container would be a risk here.
+	 * @param other the other container
+	 * @return whether both have the same image or belong to one service
+	 */
+	public boolean sharesFateWith(Target other) {
+		return this.service.equals(other.service) || Objects.requireNonNullElse(tag(), this.image)
+			.equals(Objects.requireNonNullElse(other.tag(), other.image));
 	}
 
 	/** Stays true when an update gives the container another id. */

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.updates;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -12,6 +13,7 @@ import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.provisioning.ImageSupply;
+import com.deblox.dockermod.replication.DurableMaps;
 import com.deblox.dockermod.rights.ImageResolver;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
@@ -51,8 +53,13 @@ class UpdatesConfiguration {
 
 	@Bean
 	ContainerUpdater containerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries,
-			RoleRights rights, ImageResolver names) {
-		return new ContainerUpdater(cluster, images, registries, rights, names);
+			RoleRights rights, ImageResolver names, FailedUpdates failures) {
+		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad);
+	}
+
+	@Bean
+	FailedUpdates failedUpdates(DurableMaps maps, ContainerIndex index, NodeName self, Clock clock) {
+		return new FailedUpdates(maps.open("failed-updates", FailedUpdate.class), index, self, clock);
 	}
 
 	@Bean

@@ -3,7 +3,7 @@
  * and lets the containers of a service take turns.
  */
 @ApplicationModule(allowedDependencies = { "recreation", "provisioning", "placement", "routing", "tokens", "index",
-		"rights", "images", "cluster", "observability", "security", "settings", "engine" })
+		"rights", "images", "replication", "cluster", "observability", "security", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.updates;
 

@@ -35,8 +35,9 @@ class UpdatesApiTests extends ServedApi {
 		engine.answers((request) -> switch (request.operation().name()) {
 			case "GET /containers/json" -> engine.answer(200, list);
 			case "GET /containers/{id}/json" -> engine.answer(200,
-					"{\"Id\": \"" + request.path().containerReference() + "\", \"Config\": {\"Image\": \"shop\"}}");
-			case "POST /containers/{id}/recreate" -> request.path().containerReference().equals("web1001")
+					"{\"Id\": \"" + request.path().containerReference() + "\", \"Config\": {\"Image\": \""
+							+ (request.path().containerReference().equals("db") ? "db" : "shop") + "\"}}");
+			case "POST /containers/{id}/recreate" -> request.path().containerReference().matches("web1001|bad")
 					? engine.answer(409, "{\"message\": \"it ended\"}")
 					: engine.answer(201, "{\"Id\": \"new\", \"Warnings\": []}");
 			case "GET /distribution/**/json" -> engine.answer(200, "{\"Descriptor\": {\"digest\": \"sha256:new\"}}");
@@ -69,8 +70,24 @@ class UpdatesApiTests extends ServedApi {
 			.anyMatch((request) -> String.valueOf(request.path().parameter("filters")).contains("team=a,b"));
 	}
 
+	@Test
+	void updateThatKeepsGoingSkipsOnlyTheContainersOfTheBadImage() {
+		List<JsonNode> lines = post("/cluster/updates?container=bad&container=twin&container=db",
+				"{\"env\": {\"A\": \"1\"}, \"keepGoing\": true}")
+			.body()
+			.lines()
+			.map(JsonMapper.shared()::readTree)
+			.toList();
+		assertThat(lines)
+			.allSatisfy((line) -> assertThat(this.api.whyNot(line, this.api.schema("UpdateLine"))).isEmpty())
+			.extracting((line) -> line.path("status").asString(""))
+			.containsExactly("updating", "failed", "skipped", "updating", "updated", "");
+		assertThat(lines.getLast().toString()).contains("\"done\":1,\"total\":3");
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
+			?name=web | {"image": "a", "keepImage": true}
 			''        | {}
 			?name=    | {}
 			?lable=a  | {}

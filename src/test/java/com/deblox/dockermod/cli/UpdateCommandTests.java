@@ -60,6 +60,24 @@ class UpdateCommandTests {
 	}
 
 	@Test
+	void updateThatKeepsGoingReportsEachFailure() {
+		answers("""
+				{"name": "a", "status": "failed", "error": "it ended"}
+				{"name": "b", "status": "skipped", "after": "a"}
+				{"name": "c", "status": "failed", "error": "it hangs"}
+				{"name": "d", "status": "unchanged"}
+				{"complete": true, "done": 1, "total": 4}
+				""");
+		CommandResult result = CommandResult.at(this.node, "update", "--keep-going", "--keep-image", "-p", "shop");
+		assertThat(result.status()).isEqualTo(1);
+		assertThat(result.out()).contains("b is skipped, because the update of a failed");
+		assertThat(result.err()).contains("a is not updated: it ended", "c is not updated: it hangs",
+				"2 failed, 1 skipped, 1 done");
+		assertThat(this.messages)
+			.containsExactly(JsonMapper.shared().readTree("{\"keepGoing\": true, \"keepImage\": true}"));
+	}
+
+	@Test
 	void publishKeepsEachPartOfAnyBinding() {
 		Random random = new Random(30);
 		for (int i = 0; i < 100; i++) {

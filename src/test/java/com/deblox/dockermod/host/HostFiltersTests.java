@@ -6,6 +6,7 @@ import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.Operations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.beans.BeanUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,10 +27,10 @@ class HostFiltersTests {
 				.toArray());
 
 	@ParameterizedTest
-	@CsvSource({ "GET, containers/x/json, RightsFilter OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter RestartFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+	@CsvSource({ "GET, containers/x/json, RightsFilter RecordFilter OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter RestartFilter RecordFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter RestartFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter RestartFilter RecordFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, networks/create, IndexFilter RightsFilter LimitsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",
 			"GET, files/list, FilesFilter RightsFilter", "POST, files/invented, RightsFilter",
 			"GET, networks, RightsFilter NetworkIdFilter", "DELETE, volumes/data, IndexFilter RightsFilter",

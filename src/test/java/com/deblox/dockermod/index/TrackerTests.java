@@ -72,10 +72,20 @@ class TrackerTests {
 	void reset() {
 		this.map = IndexFixtures.containers("node1");
 		this.tracker = new Tracker(new NodeName("node1"), node.engine, node.identity, this.map, JsonMapper.shared(),
-				(id) -> null, this.clock);
+				(id) -> null, (id) -> null, this.clock);
 		this.map.addListener((id, before, now) -> this.written.add(id));
 		node.engine.asked.clear();
 		node.engine.answers(200, "[" + A + "," + B + "]");
+	}
+
+	@Test
+	void reconcileWhenATagMeansAnotherImageKeepsItsNameAndAsksOnce() {
+		node.engine.answers((request) -> node.engine.answer(200, request.operation().isOnContainer()
+				? "{\"Config\":{\"Image\":\"shop:1\"}}" : "[{\"Id\":\"a\",\"Image\":\"sha256:1\"}]"));
+		this.tracker.reconcile(Map.of());
+		this.tracker.reconcile(Map.of());
+		assertThat(this.map.get("a")).extracting(ContainerEntry::image).isEqualTo("shop:1");
+		assertThat(node.engine.asked).filteredOn((request) -> request.operation().isOnContainer()).hasSize(1);
 	}
 
 	@Test
@@ -287,7 +297,7 @@ class TrackerTests {
 			ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 			later.engine.answers(200, "[" + A + "]");
 			new Tracker(new NodeName("node1"), later.engine, later.identity, containers, JsonMapper.shared(),
-					(id) -> null, this.clock)
+					(id) -> null, (id) -> null, this.clock)
 				.reconcile(Map.of());
 			assertThat(containers.all().size()).isZero();
 		}

@@ -34,7 +34,7 @@ abstract class AbstractUpgradeLabTests extends LabTests {
 
 	/** Everything that a node stores in the folder of its host. */
 	private static final List<String> STATE = List.of("members", "revoked-tokens", "neighbours", "image-tags",
-			"compose-projects", "restarts", "leftovers", "leases", "audit", "compose");
+			"compose-projects", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates");
 
 	private static final Logger logger = LoggerFactory.getLogger(AbstractUpgradeLabTests.class);
 

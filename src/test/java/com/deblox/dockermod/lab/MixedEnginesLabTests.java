@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,6 +88,49 @@ class MixedEnginesLabTests extends LabTests {
 	@Test
 	void containerMovesBetweenTheEngines() {
 		MoveLab.checkThereAndBack("node3");
+	}
+
+	/** Docker 20.10 drops without a word what it does not know. */
+	@Test
+	void moveThatWouldLoseASettingIsRefusedWhileTheContainerRuns() {
+		try {
+			OverlayLab.docker("run -d --name web -e constraint:node==~node1 --annotation note=kept --stop-signal KILL "
+					+ MoveLab.HEALTHY + " busybox sleep 1000");
+			JsonNode started = MoveLab.inspect("node1", "web").at("/State/StartedAt");
+			ObjectNode order = MoveLab.order("container", "web", "node3");
+			assertThat(MoveLab.end(node2, MoveLab.begin(node2, order)).toString()).contains("undone",
+					"would differ from web in Annotations.");
+			assertThat(MoveLab.inspect("node1", "web").at("/State/StartedAt")).isEqualTo(started);
+			MoveLab.checkOnlyOn("node1", List.of("web"), List.of());
+			assertThat(MoveLab.move(node2, order.put("acceptDifferences", true)).path("warnings").toString())
+				.contains("web differs from the old container in Annotations.");
+			assertThat(node1.action("update-container", "id", "web", "env", Map.of("A", "1"))
+				.json()
+				.path("statusCode")
+				.asInt()).isEqualTo(201);
+		}
+		finally {
+			MoveLab.clear();
+		}
+	}
+
+	@Test
+	void failoverThatLosesASettingNamesIt() {
+		try {
+			OverlayLab.docker("run -d --name web -e " + RestartLab.SIMPLE
+					+ " -e constraint:node!=node1 -e constraint:node==~node2"
+					+ " --annotation note=kept --stop-signal KILL busybox sleep 1000");
+			breaks("kill-host", "node2");
+			RestartLab.await(120)
+				.untilAsserted(() -> assertThat(node1.send("GET", "/cluster/restarts").text())
+					.contains("The Docker engine of node3 has dropped its Annotations\""));
+			assertThat(MoveLab.inspect("node3", "web").at("/State/Running").asBoolean()).isTrue();
+		}
+		finally {
+			lab.run("start-host", "node2");
+			awaitWhole();
+			RestartLab.clear();
+		}
 	}
 
 	@Test

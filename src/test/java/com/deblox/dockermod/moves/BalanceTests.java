@@ -42,8 +42,8 @@ class BalanceTests {
 	}
 
 	private static Unit unit(String name, NodeName node, List<String> services, Set<String> ports) {
-		return new Unit(new MoveOrder(MoveOrder.CONTAINER, name, null, node.value(), List.of()), node, List.of(name),
-				services, ports);
+		return new Unit(new MoveOrder(MoveOrder.CONTAINER, name, null, node.value(), List.of(), false), node,
+				List.of(name), services, ports);
 	}
 
 	private static List<Unit> randomUnits(Random random, List<NodeName> nodes, int heaviest) {

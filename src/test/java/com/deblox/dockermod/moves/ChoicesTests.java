@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.recreation.ChangedFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,7 +102,7 @@ class ChoicesTests {
 	}
 
 	private static FolderChoice choice(String container) {
-		MoveOrder order = new MoveOrder(MoveOrder.PROJECT, "shop", null, null, List.of("/srv/left"));
+		MoveOrder order = new MoveOrder(MoveOrder.PROJECT, "shop", null, null, List.of("/srv/left"), false);
 		return new FolderChoice(new Selection(order, List.of(json(container)), List.of(), List.of()),
 				(path) -> path.startsWith("/mnt/shared"));
 	}
@@ -117,18 +118,6 @@ class ChoicesTests {
 			""")
 	void volumeOfTheTargetCountsOnlyIfItIsTheSameStorage(String ofSource, String ofTarget, boolean isSame) {
 		assertThat(Volumes.isSame(json(ofSource), json(ofTarget))).isEqualTo(isSame);
-	}
-
-	@Test
-	void changedFilesLeaveOutMountsAndWhatTheirFoldersBring() {
-		JsonNode changes = json(
-				"""
-						[{'Path':'/etc','Kind':0},{'Path':'/etc/passwd','Kind':0},{'Path':'/etc/motd','Kind':2},
-						 {'Path':'/app','Kind':1},{'Path':'/app-old','Kind':1},{'Path':'/app/a','Kind':1},{'Path':'/app/a/b','Kind':1},
-						 {'Path':'/srv','Kind':1},{'Path':'/srv/data','Kind':1},{'Path':'/srv/log','Kind':1}]
-						""");
-		assertThat(ChangedFiles.choose(changes, List.of("/srv/data")))
-			.isEqualTo(Map.of("/app", true, "/app-old", true, "/etc/passwd", false, "/srv/log", true));
 	}
 
 	@Test

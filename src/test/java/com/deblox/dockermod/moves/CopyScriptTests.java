@@ -18,10 +18,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Runs the commands of {@code copy.sh} between two folders of this machine, as
@@ -112,6 +112,23 @@ class CopyScriptTests {
 		run("echo new >source/volumes/one/file; touch -d @1000 source/volumes/one/file");
 		pass(Instant.now().getEpochSecond() - 2);
 		assertThat(this.folder.resolve("target/volumes/one/file")).hasContent("new");
+	}
+
+	@Test
+	void fileOfALaterPassInheritsNoAccessList() throws Exception {
+		String setDefault = """
+				import os, struct
+				entries = [(1, 7, -1), (2, 7, 1234), (4, 5, -1), (16, 7, -1), (32, 0, -1)]
+				os.setxattr('source/volumes/one', 'system.posix_acl_default',
+				            struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *entry) for entry in entries))
+				""";
+		Files.writeString(this.folder.resolve("acl.py"), setDefault);
+		assumeTrue(run("touch source/volumes/one/file; python3 acl.py 2>&1 || true").isEmpty(), "The test needs python3, and a file system with access lists");
+		pass(0);
+		run("echo changed >source/volumes/one/file");
+		pass(0);
+		assertThat(run("cd target/volumes/one; python3 -c 'import os; print(os.listxattr(\".\"), os.listxattr(\"file\"))'"))
+			.containsOnlyOnce("posix_acl").contains("posix_acl_default");
 	}
 
 	@Test

@@ -17,10 +17,11 @@ import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -73,8 +74,8 @@ class ReleasedMovesTests {
 				.requireNonNull(ReflectionTestUtils.invokeMethod(Backups.class, "unpack", helper, upload));
 			assertThat(folder.resolve(Volumes.tree("shop_data")).resolve("table")).hasContent("rows");
 
-			Selection selection = new Selection(new MoveOrder("project", "shop", null, null, List.of()), List.of(),
-					manifest.path("volumes").valueStream().toList(), List.of());
+			Selection selection = new Selection(new MoveOrder("project", "shop", null, null, List.of(), false),
+					List.of(), manifest.path("volumes").valueStream().toList(), List.of());
 			Folder bound = new Folder("/srv/shop", false);
 			JsonNode today = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(Backups.class, "manifest",
 					selection, List.of(bound), new NodeName("node1")));

@@ -134,7 +134,8 @@ class ContainerWatchTests {
 		Problem problem = Problem.of(Kind.UNHEALTHY, entry("c1", "running", 0, "ann"), 1, 2, "why", "password");
 		assertThat(TestMembers.copy(node.hazelcast, problem)).isEqualTo(problem);
 		this.shared.put(problem.key(), problem);
-		JsonNode list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), this.clock)
+		JsonNode list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), List::of,
+				this.clock)
 			.describe(Caller.parse(caller), "c1", 10);
 		assertThat(list.path("total").asInt()).isEqualTo(total);
 		assertThat(list.toString().contains("password")).isEqualTo(hasOutput);

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.problems;
 
 import java.time.Clock;
+import java.util.List;
 
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.index.ContainerIndex;
@@ -15,7 +16,7 @@ public final class ProblemFixtures {
 	}
 
 	public static Problems on(TestNode node, ContainerIndex index) {
-		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index,
+		return new Problems(node.nodes, ShardFixtures.alone(node.nodes.self().value(), Problem::node), index, List::of,
 				Clock.systemUTC());
 	}
 

@@ -1,5 +1,14 @@
 package com.deblox.dockermod.recreation;
 
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.Engine;
+import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.Requests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CreateSpec}.
+ * Tests for {@link CreateSpec}, with a recorded request and with a {@link Guess}.
  */
 class CreateSpecTests {
 
@@ -25,7 +34,9 @@ class CreateSpecTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			Env          | ["A=1", "PATH=/bin", "OFF"]      | ["PATH=/bin", "A=2"]             | ["A=1", "OFF"]
+			Env          | ["A=1", "OFF", "PATH=/bin"]      | ["PATH=/bin", "A=2"]             | ["A=1", "OFF"]
+			Env          | ["DATA=/old", "PATH=/bin"]       | ["PATH=/bin", "DATA=/old"]       | ["DATA=/old"]
+			Env          | ["PATH=/bin", "DATA=/old"]       | ["PATH=/bin", "DATA=/old"]       | null
 			Labels       | {"a": "1", "b": "2"}             | {"a": "1", "b": "3"}             | {"b": "2"}
 			Volumes      | {"/a": {}, "/b": {}}             | {"/a": {}}                       | {"/b": {}}
 			User         | "www"                            | "www"                            | null
@@ -56,12 +67,53 @@ class CreateSpecTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0123456789ab, bridge, false", "mine, bridge, true", "mine, host, false", "mine, container:1, false" })
+	@CsvSource({ "0123456789ab, bridge, false", "mine, bridge, true", "mine, host, true", "server, host, false",
+			"mine, container:1, false" })
 	void hostnameIsWrittenOnlyIfTheUserChoseIt(String hostname, String mode, boolean isWritten) {
 		this.container.withObject("/Config").put("Hostname", hostname);
 		this.container.withObject("/HostConfig").put("NetworkMode", mode);
 		this.container.withObject("/NetworkSettings").remove("Networks");
 		assertThat(spec().has("Hostname")).isEqualTo(isWritten);
+	}
+
+	@Test
+	void requestDecidesAboutValuesOfTheImageAndOfTheDaemon() {
+		this.container.set("Config", read("""
+				{"Image": "shop:1", "Env": ["PATH=/bin", "DATA=/old"], "User": "www", "Cmd": ["run"], "Tty": true}
+				"""));
+		this.container.withObject("/HostConfig").put("Runtime", "nvidia").put("ShmSize", 5).put("Memory", 7);
+		ObjectNode spec = CreateSpec.of(this.container, read("""
+				{"env": ["DATA=/old"], "CMD": "run", "User": null, "hostconfig": {"ShmSize": 5, "Memory": 1}}
+				"""));
+		assertThat(spec.deepCopy().remove(List.of("HostConfig", "NetworkingConfig"))).isEqualTo(read("""
+				{"Image": "shop:1", "Env": ["DATA=/old"], "Cmd": ["run"], "Tty": true}
+				"""));
+		assertThat(spec.path("HostConfig").has("Runtime")).as("a default of the daemon").isFalse();
+		assertThat(spec.at("/HostConfig/ShmSize").asInt()).isEqualTo(5);
+		assertThat(spec.at("/HostConfig/Memory").asInt()).as("a later update").isEqualTo(7);
+	}
+
+	@Test
+	void anonymousVolumeKeepsItsOptions() {
+		this.container.withArray("/HostConfig/Mounts")
+			.add(read("{\"Type\": \"volume\", \"Target\": \"/data/\", \"VolumeOptions\": {\"NoCopy\": true}}"));
+		this.container.withArray("/Mounts")
+			.add(read("{\"Type\": \"volume\", \"Name\": \"abc\", \"Destination\": \"/data\", \"RW\": true}"));
+		assertThat(spec().at("/HostConfig/Mounts")).containsExactly(read("""
+				{"Type": "volume", "Source": "abc", "Target": "/data/", "VolumeOptions": {"NoCopy": true}}
+				"""));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "dockermod.owner=ada, true, ada", "dockermod.owner=ada, false, ada", "'', true, ''", "'', false, ''" })
+	void ownerStaysOnlyIfANodeHasWrittenIt(String proof, boolean isImageKnown, String owner) {
+		this.container.withObject("/HostConfig").put("ContainerIDFile", proof);
+		this.container.withObject("/Config/Labels").put(Caller.OWNER, "ada");
+		this.image.withObject("/Config/Labels").put(Caller.OWNER, "ada");
+		if (!isImageKnown) {
+			this.image.removeAll();
+		}
+		assertThat(spec().path("Labels").path(Caller.OWNER).asString("")).isEqualTo(owner);
 	}
 
 	@Test
@@ -106,7 +158,10 @@ class CreateSpecTests {
 	}
 
 	private ObjectNode spec() {
-		return CreateSpec.of(this.container, this.image);
+		Engine daemon = (request) -> EngineResponse.of(new NodeName("a"), 200, Map.of(),
+				Requests.bytes("{\"Name\": \"server\"}"));
+		return CreateSpec.of(this.container,
+				Guess.of(this.container, this.image, new Containers(daemon, RequestContext.ofNode())).spec());
 	}
 
 	private static ObjectNode read(String json) {

@@ -99,6 +99,9 @@ final class FakeDaemon implements Engine {
 			throw new EngineException(ErrorCode.ENGINE_DOWN, NODE, "The daemon is down");
 		}
 		this.asked.add(request.method() + " " + String.join("/", request.path().segments()));
+		if (request.path().segments().getLast().equals("record")) {
+			return answer(404, "{\"message\":\"page not found\"}");
+		}
 		if (request.method().equals("GET")) {
 			return read(request);
 		}

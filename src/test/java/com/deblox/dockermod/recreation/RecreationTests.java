@@ -155,7 +155,8 @@ class RecreationTests {
 			.of("POST", DockerPath.of("containers", "web", "recreate"), RequestContext.ofNode(),
 					Deadline.untilCallerLeaves())
 			.withBody(Requests.bytes("{\"image\": \"shop:2\"}"));
-		try (RecreationFilter filter = new RecreationFilter(new NodeName("a"), new NameLocks(), () -> atOnce)) {
+		try (RecreationFilter filter = new RecreationFilter(new NodeName("a"), new NameLocks(), () -> atOnce,
+				() -> mock(UpdateListener.class))) {
 			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> filter.execute(request, (step) -> {
 				if (step.path().segments().getLast().equals("start")) {
 					this.daemon.crashAfter(0);

@@ -66,6 +66,9 @@ final class FakeDaemon implements Engine {
 
 	@Override
 	public EngineResponse execute(EngineRequest request) {
+		if (request.path().segments().getLast().equals("record")) {
+			return error(404, "The container has no record");
+		}
 		if (request.operation().isOnContainer()) {
 			ObjectNode container = find(request.path().containerReference());
 			return (container != null) ? onContainer(container, request) : error(404, "No such container");

@@ -9,12 +9,14 @@ import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.FakeEngine;
 import com.deblox.dockermod.engine.Labels;
+import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.engine.ReschedulePolicy;
 import com.deblox.dockermod.engine.TemporaryName;
 import com.deblox.dockermod.index.IndexFixtures;
-import com.deblox.dockermod.recreation.CreateSpec;
+import com.deblox.dockermod.recreation.ContainerBuilder;
+import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.routing.RoutingCluster;
 import com.deblox.dockermod.routing.SharedCluster;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -262,7 +263,9 @@ class RestartFilterTests {
 
 	/** Returns the spec that an update sends. */
 	private ObjectNode specOfWeb() {
-		ObjectNode spec = CreateSpec.of(this.daemon.get("web"), MissingNode.getInstance());
+		ObjectNode spec = new ContainerBuilder(new Containers(this.daemon, RequestContext.ofNode()))
+			.describe(this.daemon.get("web"))
+			.spec();
 		spec.withObjectProperty("Labels").put(RequestId.LABEL, "update");
 		return spec;
 	}

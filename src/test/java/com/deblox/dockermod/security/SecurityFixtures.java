@@ -1,5 +1,6 @@
 package com.deblox.dockermod.security;
 
+import java.nio.file.Path;
 import java.time.Clock;
 
 /**
@@ -18,6 +19,10 @@ public final class SecurityFixtures {
 
 	public static PersonalCertificates personalCertificates() {
 		return new PersonalCertificates(SECRET, signedTokens());
+	}
+
+	public static ClusterSecret secretOf(Path file) {
+		return ClusterSecret.of(new SecurityProperties(null, file, null, null, null), Clock.systemUTC());
 	}
 
 }

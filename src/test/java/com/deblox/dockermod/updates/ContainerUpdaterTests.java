@@ -3,6 +3,7 @@ package com.deblox.dockermod.updates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.engine.Caller;
@@ -84,6 +85,16 @@ class ContainerUpdaterTests {
 		assertThat(response.errorMessage()).contains("b has an older version of DockerMod");
 	}
 
+	@Test
+	void updateThatKeepsTheImageIsRefusedForAnOlderNode() {
+		this.cluster.dockerB.engine().answers(this::recreate);
+		NodeResponse response = updater(Map.of(), null).update(DockerPath.of("containers", "b/web"),
+				JsonNodeFactory.instance.objectNode().put("keepImage", true), null, Requests.ORIGIN);
+		assertThat(response.errorMessage())
+			.contains("b has an older version of DockerMod, which cannot keep the image");
+		assertThat(this.cluster.dockerB.engine().asked).noneMatch(ContainerUpdaterTests::isRecreation);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "token, secret:1, true", "user/alice/, docker.io/library/shop:1, true", "user/alice/, shop:2, false",
 			"user/alice/, secret:1, false", "user/alice/, shop:1@sha256:12, false" })
@@ -123,7 +134,8 @@ class ContainerUpdaterTests {
 				new ImageSupply.Sources(index, this.cluster.nodeA.nodes, this.cluster.fanOut, this.cluster.deadlines,
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),
-				new RoleRights(), (name, caller) -> name.equals("own") ? "user.localhost/alice/own:latest" : name);
+				new RoleRights(), (name, caller) -> name.equals("own") ? "user.localhost/alice/own:latest" : name,
+				List::of);
 	}
 
 	private EngineResponse recreate(EngineRequest request) {
@@ -131,6 +143,9 @@ class ContainerUpdaterTests {
 			return this.cluster.dockerB.images.isEmpty()
 					? this.cluster.nodeB.engine.answer(404, "{\"message\":\"No such image: " + IMAGE + "\"}")
 					: this.cluster.nodeB.engine.answer(201, "{\"Id\":\"new\"}");
+		}
+		if (request.path().segments().getLast().equals("platform")) {
+			return this.cluster.nodeB.engine.answer(404, "{\"message\":\"page not found\"}");
 		}
 		boolean isInspect = request.operation().name().equals("GET /containers/{id}/json");
 		return isInspect

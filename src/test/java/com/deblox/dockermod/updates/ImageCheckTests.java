@@ -44,7 +44,22 @@ class ImageCheckTests {
 
 	private final List<String> questions = new CopyOnWriteArrayList<>();
 
+	private final List<FailedUpdate> failures = new ArrayList<>();
+
 	private boolean hangs;
+
+	@Test
+	void runMarksABadImageOnlyForItsServiceAndUntilTheRegistryHasAnother() {
+		runs("a", "api", "1", "shop@sha256:old");
+		this.targets.add(new Target(new NodeName("a"), "worker", "worker", TAG, "api", "other"));
+		this.failures.add(new FailedUpdate("a", "api", "", "", TAG, "bad", "it ended", true, 0));
+		runs("a", "bad", "2", "shop@sha256:new");
+		this.targets.removeLast();
+		assertThat(check()).containsExactly("OUTDATED [worker]", "OUTDATED [api] failed");
+		runs("a", "bad", "2", "shop@sha256:between");
+		this.targets.removeLast();
+		assertThat(check()).containsExactly("OUTDATED [api, worker]");
+	}
 
 	@Test
 	void runWhenHostsHaveCopiesUsesTheDigestOfTheOriginal() {
@@ -117,10 +132,11 @@ class ImageCheckTests {
 	private List<String> check() {
 		List.of("a", "b", "c").forEach((node) -> this.cluster.engine(node).answers((request) -> answer(node, request)));
 		return new ImageCheck(new Registries(this.cluster, this.index, new RegistryLogins(null, this.cluster.self())),
-				Requests.ORIGIN)
+				this.failures, Requests.ORIGIN)
 			.run(this.targets)
 			.stream()
-			.map((version) -> version.status() + " " + version.containers().stream().map(Target::name).toList())
+			.map((version) -> version.status() + " " + version.containers().stream().map(Target::name).toList()
+					+ ((version.failure() != null) ? " failed" : ""))
 			.toList();
 	}
 

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.updates;
 
+import java.util.List;
+
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.images.ImageFixtures;
 import com.deblox.dockermod.images.ImageIndex;
@@ -28,7 +30,7 @@ public class UpdateBeans {
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
-				(name, caller) -> name);
+				(name, caller) -> name, List::of);
 	}
 
 }
