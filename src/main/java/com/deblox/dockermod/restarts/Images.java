@@ -60,7 +60,10 @@ record Images(ImageSupply.Sources sources) {
 			if (!holders.isEmpty()) {
 				String known = this.sources.copies()
 					.bring(reference, holders.getFirst(), target, RequestContext.ofNode());
-				return holders(known, copy, List.of(target)).isEmpty() ? copy.summary().imageId() : known;
+				// a name can get another image meanwhile; the other image store has its
+				// own id
+				boolean isSame = !reference.equals(name) || !holders(known, copy, List.of(target)).isEmpty();
+				return isSame ? known : copy.summary().imageId();
 			}
 		}
 		return pull(copy, target);

@@ -117,14 +117,14 @@ class MixedEnginesLabTests extends LabTests {
 	@Test
 	void failoverThatLosesASettingNamesIt() {
 		try {
-			OverlayLab.docker("run -d --name web -e " + RestartLab.SIMPLE
+			OverlayLab.docker("run -d --name job -e " + RestartLab.SIMPLE
 					+ " -e constraint:node!=node1 -e constraint:node==~node2"
 					+ " --annotation note=kept --stop-signal KILL busybox sleep 1000");
 			breaks("kill-host", "node2");
 			RestartLab.await(120)
 				.untilAsserted(() -> assertThat(node1.send("GET", "/cluster/restarts").text())
 					.contains("The Docker engine of node3 has dropped its Annotations\""));
-			assertThat(MoveLab.inspect("node3", "web").at("/State/Running").asBoolean()).isTrue();
+			assertThat(MoveLab.inspect("node3", "job").at("/State/Running").asBoolean()).isTrue();
 		}
 		finally {
 			lab.run("start-host", "node2");

@@ -15,6 +15,7 @@ import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class RecreationLabTests extends LabTests {
 
 	/** The containers never run, so none must prove itself for ten seconds. */
 	@Test
+	@Tag("release-faults")
 	void anyCombinationOfFieldsOutlastsAnUpdateAndAMove() {
 		long seed = Long.parseLong(Objects.requireNonNullElse(System.getenv("DOCKERMOD_SEED"), "1"));
 		Random random = new Random(seed);

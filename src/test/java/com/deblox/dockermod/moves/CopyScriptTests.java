@@ -123,12 +123,15 @@ class CopyScriptTests {
 				            struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *entry) for entry in entries))
 				""";
 		Files.writeString(this.folder.resolve("acl.py"), setDefault);
-		assumeTrue(run("touch source/volumes/one/file; python3 acl.py 2>&1 || true").isEmpty(), "The test needs python3, and a file system with access lists");
+		assumeTrue(run("touch source/volumes/one/file; python3 acl.py 2>&1 || true").isEmpty(),
+				"The test needs python3, and a file system with access lists");
 		pass(0);
 		run("echo changed >source/volumes/one/file");
 		pass(0);
-		assertThat(run("cd target/volumes/one; python3 -c 'import os; print(os.listxattr(\".\"), os.listxattr(\"file\"))'"))
-			.containsOnlyOnce("posix_acl").contains("posix_acl_default");
+		assertThat(run(
+				"cd target/volumes/one; python3 -c 'import os; print(os.listxattr(\".\"), os.listxattr(\"file\"))'"))
+			.containsOnlyOnce("posix_acl")
+			.contains("posix_acl_default");
 	}
 
 	@Test
