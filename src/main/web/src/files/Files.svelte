@@ -151,7 +151,7 @@
   {:else if opened.entries}
     {@const folder = opened.path}
     {#if !opened.complete}
-      <p class="warn">Entries may be missing: this folder has more than 5,000, or more data than Docker reads in three seconds. To open a missing one, type its path.</p>
+      <p class="warn">Entries may be missing: this folder has more than 5,000, very long names, or more data than Docker reads in three seconds. To open a missing one, type its path.</p>
     {/if}
     {#if opened.entries.length > 0}
       <Entries entries={opened.entries} linkTo={(entry) => linkTo(inside(folder, entry))} ondownload={(entry) => save(inside(folder, entry.name), entry)} />

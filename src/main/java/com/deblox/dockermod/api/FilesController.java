@@ -51,13 +51,9 @@ class FilesController {
 
 	@GetMapping("/cluster/files")
 	void list(@ModelAttribute FileAddress file, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
-		byte[] listing = execute(
-				address("GET", DockerPath.of("files", "list"), file, request).withStreaming(Streaming.ANSWER))
-			.takeBody();
-		response.setContentType("application/json");
-		response.setHeader("Cache-Control", "no-store");
-		response.getOutputStream().write(listing);
+			throws IOException, ServletException {
+		send(execute(address("GET", DockerPath.of("files", "list"), file, request).withStreaming(Streaming.ANSWER)),
+				request, response);
 	}
 
 	@GetMapping("/cluster/files/content")
@@ -68,6 +64,12 @@ class FilesController {
 		// a browser must never show a file as a page of this node
 		response.setHeader("Content-Disposition", "attachment");
 		response.setHeader("Content-Security-Policy", "sandbox; default-src 'none'");
+		send(content, request, response);
+	}
+
+	/** Passes an answer on in pieces, so this node never holds all of it. */
+	private static void send(EngineResponse content, HttpServletRequest request, HttpServletResponse response)
+			throws IOException, ServletException {
 		response.setHeader("Cache-Control", "no-store");
 		if (request.getMethod().equals("HEAD") || "0".equals(content.header("Content-Length"))) {
 			try (content) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.files;
 
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,6 @@ import com.deblox.dockermod.engine.Operation;
 import com.deblox.dockermod.engine.ProducedStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Lists, reads and writes the files of a container or a volume of this host. The requests
@@ -40,6 +40,8 @@ public final class FilesFilter implements EngineFilter {
 	private final VolumeHelpers helpers;
 
 	private final Uploads uploads;
+
+	private final ListTurns turns = new ListTurns();
 
 	FilesFilter(NodeName self, VolumeHelpers helpers, Uploads uploads) {
 		this.self = self;
@@ -63,18 +65,30 @@ public final class FilesFilter implements EngineFilter {
 			this.uploads.write(request, path, () -> open(request, next));
 			return EngineResponse.of(this.self, NO_CONTENT, Map.of(), new byte[0]);
 		}
-		FileTree tree = open(request, next);
 		if (request.operation().name().equals("GET /files/list")) {
-			try (tree) {
-				return EngineResponse.of(this.self, OK, Map.of(TYPE, List.of("application/json")),
-						JsonMapper.shared().writeValueAsBytes(Listing.of(tree, path)));
-			}
+			return list(request, path, next);
 		}
+		FileTree tree = open(request, next);
 		try {
 			return download(tree, tree.get(path));
 		}
 		catch (RuntimeException ex) {
 			tree.close();
+			throw ex;
+		}
+	}
+
+	/** A list is in memory until its reader has it, so its turn lasts as long. */
+	private EngineResponse list(EngineRequest request, String path, Engine next) {
+		Runnable endTurn = this.turns.await(request.caller(), request.deadline());
+		try (FileTree tree = open(request, next)) {
+			byte[] json = Listing.of(tree, path);
+			return new EngineResponse(this.self, OK,
+					Map.of(TYPE, List.of("application/json"), "Content-Length", List.of(String.valueOf(json.length))),
+					new ByteArrayInputStream(json), endTurn);
+		}
+		catch (RuntimeException ex) {
+			endTurn.run();
 			throw ex;
 		}
 	}

@@ -5,16 +5,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.docker.TarEntry;
+import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Requests;
@@ -25,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,6 +80,54 @@ class FilesFilterTests {
 		assertThat(listing.path("complete").asBoolean()).isFalse();
 	}
 
+	/** JSON needs one, two, three and six bytes for these characters. */
+	@ParameterizedTest
+	@ValueSource(chars = { 'a', '"', '€', 1 })
+	void listWhenEntriesAreLongEndsAtItsSizeInJson(char character) {
+		String text = String.valueOf(character).repeat(1_000);
+		for (int i = 0; i < 1_000; i++) {
+			this.archive.writeBytes(new TarEntry(i + text, TarEntry.FILE, 0, 0, 0, 0, 0, "").headers());
+		}
+		this.archive.writeBytes(new byte[1024]);
+		byte[] json = answerToList("/" + text).takeBody();
+		assertThat(json.length).isBetween(Listing.LARGEST - 8_000, Listing.LARGEST);
+		JsonNode listing = JsonMapper.shared().readTree(json);
+		assertThat(listing.path("complete").asBoolean(true)).isFalse();
+		assertThat(listing.findValuesAsString("name")).allMatch((name) -> name.endsWith(text));
+	}
+
+	@Test
+	void listWhenUserDoesNotReadEarlierOnesWaitsAndHoldsUpNobodyElse() throws IOException {
+		pack(List.of("a"));
+		List<EngineResponse> unread = hold(Requests.ofUser("ada"), ListTurns.MOST_OF_ONE_USER);
+		assertIsBusy(Requests.ofUser("ada"));
+		CompletableFuture<EngineResponse> waiting = CompletableFuture
+			.supplyAsync(() -> listAs(Requests.ofUser("ada"), Duration.ofMinutes(1)), Thread::startVirtualThread);
+		hold(Requests.ofUser("bob"), 1);
+		assertThat(waiting).isNotDone();
+		unread.getFirst().close();
+		assertThat(waiting).succeedsWithin(Duration.ofMinutes(1));
+	}
+
+	@Test
+	void listWhenUsersHoldAllTheirTurnsLeavesSomeToAdministrators() throws IOException {
+		pack(List.of("a"));
+		IntStream.range(0, ListTurns.MOST_OF_USERS).forEach((i) -> hold(Requests.ofUser("user" + i), 1));
+		assertIsBusy(Requests.ofUser("ada"));
+		List<EngineResponse> unread = hold(Requests.ORIGIN, ListTurns.MOST - ListTurns.MOST_OF_USERS);
+		assertIsBusy(Requests.ORIGIN);
+		unread.getFirst().close();
+		hold(Requests.ORIGIN, 1);
+	}
+
+	@Test
+	void listWhenItFailsEndsItsTurn() {
+		for (int i = 0; i <= ListTurns.MOST; i++) {
+			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> hold(Requests.ORIGIN, 1))
+				.matches((ex) -> ex.errorCode() != ErrorCode.BUSY);
+		}
+	}
+
 	@Test
 	void listWhenArchiveBreaksOffFailsAndRemovesTheHelper() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> list("/"));
@@ -107,8 +162,32 @@ class FilesFilterTests {
 	}
 
 	private JsonNode list(String path) {
-		return FileTree.json(this.filter.execute(
-				Requests.request("GET", DockerPath.parse("/files/list?volume=data").with("path", path)), this::answer));
+		return FileTree.json(answerToList(path));
+	}
+
+	private EngineResponse answerToList(String path) {
+		return this.filter.execute(
+				Requests.request("GET", DockerPath.parse("/files/list?volume=data").with("path", path)), this::answer);
+	}
+
+	private EngineResponse listAs(RequestContext context, Duration patience) {
+		return this.filter.execute(
+				EngineRequest.of("GET", DockerPath.parse("/files/list?container=web"), context, Deadline.in(patience)),
+				this::answer);
+	}
+
+	/** Asks for lists that get their turn at once, and does not read them. */
+	private List<EngineResponse> hold(RequestContext context, int lists) {
+		List<EngineResponse> unread = new ArrayList<>();
+		while (unread.size() < lists) {
+			unread.add(listAs(context, Duration.ZERO));
+		}
+		return unread;
+	}
+
+	private void assertIsBusy(RequestContext context) {
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> hold(context, 1))
+			.matches((ex) -> ex.errorCode() == ErrorCode.BUSY);
 	}
 
 	/** Each file has one byte. */
