@@ -48,17 +48,15 @@ class TestcontainersLabTests extends LabTests {
 	}
 
 	private void day(String node, List<String> before) {
-		Path report = this.home.resolve("nodes");
 		List<String> command = new ArrayList<>(before);
 		// the lab has neither the image of Ryuk nor the small one that is asked for the
 		// gateway when the tests themselves are in a container
 		command.addAll(List.of("TESTCONTAINERS_RYUK_DISABLED=true", "TESTCONTAINERS_TINYIMAGE_CONTAINER_IMAGE=busybox",
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
 				"-XX:+UseSerialGC", "-Duser.home=" + this.home, "-cp", System.getProperty("java.class.path"),
-				TestcontainersDay.class.getName(), report.toString(), REMOTE_IMAGE));
+				"-Dday.node=" + node, "-Dday.image=" + REMOTE_IMAGE, DayWithTestcontainers.class.getName()));
 		Docker day = Docker.other(lab.socket(node), command.toArray(String[]::new));
 		assertThat(day.exit()).as(day.output()).isZero();
-		assertThat(report).hasContent(node);
 		assertThat(idsOfEngines()).isEmpty();
 		assertThat(made("network")).isEmpty();
 		// without Ryuk they stay, as on one daemon

@@ -1,20 +1,27 @@
 package com.deblox.dockermod.lab;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.InspectContainerResponse;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.ContainerLaunchException;
@@ -27,54 +34,74 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 import org.testcontainers.images.builder.Transferable;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.utility.MountableFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A working day with Testcontainers, the same on one daemon and on a cluster, in a
- * process of its own: it reads where Docker is once, from its environment. Writes the
- * nodes that its containers were on into the file that it is given.
+ * A test class as the users of Testcontainers write it. Testcontainers reads the address
+ * of Docker once, from its environment, so {@link TestcontainersLabTests} starts this
+ * class in a process of its own. Surefire does not take its name for that of a test.
  */
-final class TestcontainersDay {
+@Testcontainers
+class DayWithTestcontainers {
 
 	private static final String IMAGE = "busybox:latest";
 
-	private final Set<String> nodes = new TreeSet<>();
+	private static final Network network = Network.newNetwork();
+
+	/** All tests share this container. */
+	@Container
+	private static final GenericContainer<?> store = store();
 
 	private final WaitingConsumer said = new WaitingConsumer();
 
-	private TestcontainersDay() {
-	}
+	/** Each test gets a new one. */
+	@Container
+	private final GenericContainer<?> shop = shop(this.said);
 
-	public static void main(String... arguments) throws Exception {
-		TestcontainersDay day = new TestcontainersDay();
-		day.work(arguments[1]);
-		Files.writeString(Path.of(arguments[0]), String.join(" ", day.nodes));
-	}
-
-	private void work(String remoteImage) throws Exception {
-		try (Network network = Network.newNetwork();
-				GenericContainer<?> store = store(network);
-				GenericContainer<?> shop = shop(network).dependsOn(store)) {
-			shop.start();
-			serves(shop, "hello");
-			runs(shop);
-			copies(shop);
-			talks(shop);
-			callsItsNeighbour(shop, store);
-			pauses(shop);
-			for (GenericContainer<?> container : Set.of(shop, store)) {
-				noteNode(container);
-			}
+	/** Runs the tests, and fails unless all of them pass. */
+	public static void main(String... arguments) {
+		SummaryGeneratingListener listener = new SummaryGeneratingListener();
+		// Ryuk would remove the network
+		try (network) {
+			LauncherFactory.create()
+				.execute(LauncherDiscoveryRequestBuilder.request()
+					.selectors(DiscoverySelectors.selectClass(DayWithTestcontainers.class))
+					.build(), listener);
 		}
-		isBuilt();
-		endsByItself(remoteImage);
-		doesNotStart();
+		TestExecutionSummary summary = listener.getSummary();
+		summary.printFailuresTo(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+		assertThat(summary.getTotalFailureCount()).isZero();
+		assertThat(summary.getTestsSucceededCount()).isPositive().isEqualTo(summary.getTestsFoundCount());
+		// before the hook with which Testcontainers cleans up at the end of the process
+		assertThat(containersOfSession()).isEmpty();
 	}
 
-	private static GenericContainer<?> store(Network network) {
+	@Test
+	void containersWhenStartedByExtensionWorkAsOnOneDaemon() throws Exception {
+		isOnAskedNode(store);
+		isOnAskedNode(this.shop);
+		serves(this.shop, "hello");
+		runs(this.shop);
+		copies(this.shop);
+		talks(this.shop);
+		callsItsNeighbour(this.shop);
+		pauses(this.shop);
+	}
+
+	@Test
+	void containersWhenStartedByTestWorkAsOnOneDaemon() {
+		isBuilt();
+		endsByItself(System.getProperty("day.image"));
+		doesNotStart();
+		assertThat(containersOfSession()).containsExactlyInAnyOrder(store.getContainerId(), this.shop.getContainerId());
+	}
+
+	private static GenericContainer<?> store() {
 		return new GenericContainer<>(IMAGE).withNetwork(network)
 			.withNetworkAliases("store", "warehouse")
 			.withEnv("STOCK", "nails")
@@ -83,12 +110,12 @@ final class TestcontainersDay {
 			.waitingFor(Wait.forHttp("/").forStatusCode(200));
 	}
 
-	private GenericContainer<?> shop(Network network) {
+	private static GenericContainer<?> shop(WaitingConsumer said) {
 		return new GenericContainer<>(IMAGE).withNetwork(network)
 			.withCopyToContainer(Transferable.of("hello"), "/www/index.html")
 			.withCommand("sh", "-c", "echo the shop is open; echo bad >&2; exec httpd -f -p 80 -h /www")
 			.withExposedPorts(80)
-			.withLogConsumer(this.said)
+			.withLogConsumer(said)
 			.waitingFor(new WaitAllStrategy().withStrategy(Wait.forLogMessage(".*shop is open.*", 1))
 				.withStrategy(Wait.forListeningPort()));
 	}
@@ -132,8 +159,7 @@ final class TestcontainersDay {
 		consumer.waitUntil((frame) -> frame.getUtf8String().contains(words), 30, TimeUnit.SECONDS);
 	}
 
-	private static void callsItsNeighbour(GenericContainer<?> shop, GenericContainer<?> store)
-			throws IOException, InterruptedException {
+	private static void callsItsNeighbour(GenericContainer<?> shop) throws IOException, InterruptedException {
 		for (String name : Set.of("store", "warehouse")) {
 			ExecResult answer = shop.execInContainer("wget", "-qO-", "http://" + name + ":8000/");
 			assertThat(answer.getStdout()).as("%s: %s", name, answer.getStderr()).isEqualTo("nails\n");
@@ -152,23 +178,19 @@ final class TestcontainersDay {
 		assertThat(shop.isShouldBeReused()).isFalse();
 	}
 
-	private void isBuilt() {
+	private static void isBuilt() {
 		ImageFromDockerfile image = new ImageFromDockerfile().withFileFromTransferable("word", Transferable.of("built"))
 			.withDockerfileFromBuilder((file) -> file.from(IMAGE).copy("word", "/word").cmd("cat", "/word"));
 		try (GenericContainer<?> built = new GenericContainer<>(image)
 			.withStartupCheckStrategy(new OneShotStartupCheckStrategy())) {
 			built.start();
 			assertThat(built.getLogs()).isEqualTo("built");
-			noteNode(built);
+			isOnAskedNode(built);
 		}
 	}
 
-	/** One daemon says nothing of nodes. */
-	private void noteNode(GenericContainer<?> container) {
-		InspectContainerResponse.Node node = container.getContainerInfo().getNode();
-		if (node != null) {
-			this.nodes.add(node.getName());
-		}
+	private static void isOnAskedNode(GenericContainer<?> container) {
+		assertThat(container.getContainerInfo().getNode().getName()).isEqualTo(System.getProperty("day.node"));
 	}
 
 	private static void endsByItself(String remoteImage) {
@@ -184,12 +206,18 @@ final class TestcontainersDay {
 			.withStartupCheckStrategy(new OneShotStartupCheckStrategy())) {
 			assertThatExceptionOfType(ContainerLaunchException.class).isThrownBy(broken::start);
 		}
+	}
+
+	private static List<String> containersOfSession() {
 		String session = DockerClientFactory.SESSION_ID;
-		assertThat(DockerClientFactory.lazyClient()
+		return DockerClientFactory.lazyClient()
 			.listContainersCmd()
 			.withShowAll(true)
 			.withLabelFilter(Map.of(DockerClientFactory.TESTCONTAINERS_SESSION_ID_LABEL, session))
-			.exec()).isEmpty();
+			.exec()
+			.stream()
+			.map((container) -> container.getId())
+			.toList();
 	}
 
 }
