@@ -35,6 +35,10 @@ need_prometheus() {
   has promtool || install_packages prometheus
 }
 
+need_restic() {
+  has restic || install_packages restic
+}
+
 # The proxy that the benchmark compares nodes with. Its service does not start.
 need_nginx() {
   has nginx || install_packages nginx-light

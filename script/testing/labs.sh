@@ -57,6 +57,7 @@ need_lab_programs() {
   need_perl
   need_clients
   need_prometheus
+  need_restic
 }
 
 prepare_labs() {

@@ -31,6 +31,24 @@ kibibytes() {
   echo $((${sum%+*} + 0))
 }
 
+# links TREE/PATH... finds the first symbolic link on each path. It prints the rest of the path after the link, and the link's target.
+links() {
+  local path walked rest
+  for path; do
+    walked=${path%%/*}
+    while rest=${path#"$walked"} && [[ -n $rest && ! -L $walked ]]; do
+      rest=${rest#/}
+      walked+=/${rest%%/*}
+    done
+    printf '%s\0' "$rest"
+    find "$walked" -maxdepth 0 -printf '%l\0'
+  done
+}
+
+types() {
+  find "$@" -maxdepth 0 -printf '%y\n'
+}
+
 # list TREE... prints a record for each file: type, mode, user, group, size, time and path. tar cannot copy sockets.
 list() {
   local tree
@@ -176,17 +194,39 @@ retire() {
   sync -f .
 }
 
-# backup live|final MANIFEST TREE... prints one archive. The manifest comes last, so an archive that has it is whole.
+# backup live|final MANIFEST TREE... -PATTERN... prints one archive, without the paths that match a pattern. The manifest comes last.
 backup() {
-  local MODE=$1 status=0
+  local MODE=$1 argument volumes=() folders=() left=()
   printf '%s\n' "$2" >manifest.json
-  "${CREATE[@]}" -- "${@:3}" manifest.json || status=$?
-  ((status == 0)) || { live && ((status == 1)); }
+  for argument in "${@:3}"; do
+    case $argument in
+      -*) left+=(-o -path "${argument#-}") ;;
+      folders/*) folders+=("$argument") ;;
+      *) volumes+=("$argument") ;;
+    esac
+  done
+  # The caller can write this archive into one of its folders. That file is new and still empty now, or comes later. So the lists
+  # are made before the first byte. They leave out such a file with the name of an archive, and others go first, while they are empty.
+  : >"$LISTS/first"
+  : >"$LISTS/files"
+  ((${#folders[@]} == 0)) || find "${folders[@]}" -ignore_readdir_race -regextype posix-extended \( -false "${left[@]}" \) -prune -o \
+    -type f -mmin -60 \( -empty -o -size -3 -regex '.*\.(age|gpg)' \) \
+    \( -regex '.*\.(tar|tgz|gz|zst|xz|bz2|age|gpg|part)' -o -fprint0 "$LISTS/first" \) -o -fprint0 "$LISTS/files" || live
+  "${CREATE[@]}" --null --verbatim-files-from --no-recursion --files-from="$LISTS/first" --recursion "${volumes[@]}" \
+    --no-recursion --files-from="$LISTS/files" manifest.json 2>"$LISTS/errors" ||
+    tolerate 'Read error|Input/output error|Permission denied|Stale file handle|Cannot write|Error is not recoverable'
 }
 
-# restore unpacks a backup, and prints its manifest.
+# pack TREE... prints an archive for "receive".
+pack() {
+  "${CREATE[@]}" --acls -- "$@"
+}
+
+# restore [folders] unpacks a backup, and prints its manifest.
 restore() {
-  "${EXTRACT[@]}" --anchored --exclude=folders
+  local exclude=(--anchored --exclude=folders)
+  (($# == 0)) || exclude=()
+  "${EXTRACT[@]}" "${exclude[@]}" 2>&1 | sed 's/Wrote only.*/No space left on device/' >&2
   cat >/dev/null
   [[ -f manifest.json && ! -L manifest.json ]] || fail "it has no manifest.json, so it is cut off, or is no backup of DockerMod"
   cat manifest.json

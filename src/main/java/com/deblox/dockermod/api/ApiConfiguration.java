@@ -12,6 +12,7 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.events.ClusterEvents;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.limits.ClusterUsage;
+import com.deblox.dockermod.moves.Backups;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.moves.Rebalancing;
@@ -71,6 +72,11 @@ class ApiConfiguration {
 	@Bean
 	MovesController movesController(Moves moves) {
 		return new MovesController(moves);
+	}
+
+	@Bean
+	BackupsController backupsController(Backups backups, Observations observations) {
+		return new BackupsController(backups, observations);
 	}
 
 	@Bean

@@ -3,20 +3,18 @@ package com.deblox.dockermod.api;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.actions.JsonBodies;
-import com.deblox.dockermod.engine.EngineException;
-import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.MoveOrder;
 import com.deblox.dockermod.moves.Moves;
+import com.deblox.dockermod.observability.RequestSubjects;
 import com.deblox.dockermod.observability.Subject;
 import com.deblox.dockermod.web.BadRequests;
-import com.deblox.dockermod.web.StreamedResponse;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Moves projects, containers and volumes to other nodes, and makes and restores backups
- * of their data. The node beside the data does the work.
+ * Moves projects, containers and volumes to other nodes. The node beside the data does
+ * the work.
  */
 @RestController
 class MovesController {
@@ -48,10 +46,11 @@ class MovesController {
 		RequestContext context = ObservedRequests.context(request);
 		if (preview) {
 			ObservedRequests.onlyReads(request);
-			write(HttpServletResponse.SC_OK, this.moves.preview(order(request, ""), context), response);
+			write(HttpServletResponse.SC_OK, this.moves.preview(order(request, "", MoveOrder::read), context),
+					response);
 		}
 		else {
-			accept(this.moves.start(order(request, ""), context), request, response);
+			accept(this.moves.start(order(request, "", MoveOrder::read), context), request, response);
 		}
 	}
 
@@ -77,50 +76,13 @@ class MovesController {
 		write(HttpServletResponse.SC_OK, this.moves.clean(name, ObservedRequests.context(request)), response);
 	}
 
-	@PostMapping("/cluster/backups")
-	void backup(@RequestParam(defaultValue = "false") boolean live, HttpServletRequest request,
-			HttpServletResponse response) throws IOException, ServletException {
-		EngineResponse archive = this.moves.backup(order(request, live ? " live=true" : ""), live,
-				ObservedRequests.context(request));
-		response.setHeader("Content-Disposition", "attachment");
-		response.setHeader("Cache-Control", "no-store");
-		StreamedResponse.send(request, response, archive, null, false);
-	}
-
-	/**
-	 * The web server limits only the pauses of an upload, and not its size or its time.
-	 */
-	@PostMapping("/cluster/backups/restore")
-	void restore(@RequestParam(required = false) @Nullable String node, HttpServletRequest request,
-			HttpServletResponse response) throws IOException {
-		if (node != null) {
-			ObservedRequests.describe(request, "node=" + node);
-		}
-		// after a refusal, another thread may still read from this connection
-		response.setHeader("Connection", "close");
-		try {
-			JsonNode result = this.moves.restore(node, request.getInputStream(), ObservedRequests.context(request));
-			ObservedRequests.describe(request, "node=" + result.path("dockerInstance").asString("") + " volumes="
-					+ result.path("volumes").valueStream().map(JsonNode::asString).collect(Collectors.joining(",")));
-			result.path("volumes")
-				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
-			write(HttpServletResponse.SC_OK, result, response);
-		}
-		catch (EngineException ex) {
-			if (!response.isCommitted()) {
-				throw ex;
-			}
-			// Tomcat has ended the response, because the client broke the upload off
-			ObservedRequests.failed(request, ex);
-		}
-	}
-
 	/** Reads the order, and names its subject in the audit, also if it is refused. */
-	private static MoveOrder order(HttpServletRequest request, String options) throws IOException {
+	static MoveOrder order(HttpServletRequest request, String options, Function<JsonNode, MoveOrder> reader)
+			throws IOException {
 		JsonNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
 		ObservedRequests.describe(request,
 				fields(body, "project", "container", "volume", "name", "from", "to") + options);
-		MoveOrder order = MoveOrder.read(body);
+		MoveOrder order = reader.apply(body);
 		about(request, order.kind(), order.name());
 		return order;
 	}
@@ -136,16 +98,18 @@ class MovesController {
 		};
 	}
 
-	/** An order can leave open whether its name is that of a project or a container. */
 	private static void about(HttpServletRequest request, String kind, String name) {
-		ObservedRequests.about(request, (subjects) -> {
-			switch (kind) {
-				case "project" -> subjects.add(Subject.Kind.PROJECT, name);
-				case "container" -> subjects.add(Subject.Kind.CONTAINER, name);
-				case "volume" -> subjects.add(Subject.Kind.VOLUME, name);
-				default -> subjects.addProjectOrContainer(name);
-			}
-		});
+		ObservedRequests.about(request, (subjects) -> name(subjects, kind, name));
+	}
+
+	/** An order can leave open whether its name is that of a project or a container. */
+	static void name(RequestSubjects subjects, String kind, String name) {
+		switch (kind) {
+			case "project" -> subjects.add(Subject.Kind.PROJECT, name);
+			case "container" -> subjects.add(Subject.Kind.CONTAINER, name);
+			case "volume" -> subjects.add(Subject.Kind.VOLUME, name);
+			default -> subjects.addProjectOrContainer(name);
+		}
 	}
 
 	/** The status also has the nodes that the cluster chose. */
@@ -164,7 +128,7 @@ class MovesController {
 	}
 
 	/** A client that accepts only other types must still learn of its move. */
-	private static void write(int status, JsonNode body, HttpServletResponse response) throws IOException {
+	static void write(int status, JsonNode body, HttpServletResponse response) throws IOException {
 		response.setStatus(status);
 		response.setContentType("application/json");
 		response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(body));

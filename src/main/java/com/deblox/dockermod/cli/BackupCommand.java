@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.docker.BackupEnd;
 import com.deblox.dockermod.engine.DockerPath;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code dockermod backup}.
@@ -26,7 +28,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "backup",
 		description = "Writes the volumes and folders of a compose project or a container, or one volume, as a tar archive.",
 		exitCodeList = { "0:success", "1:the node refused the command, or the archive could not be written",
-				"2:wrong usage", "3:no node answered, or the archive broke off" })
+				"2:wrong usage", "3:no node answered, or the archive broke off",
+				"4:the archive lacks some data, or a container did not start again: standard error names it" })
 final class BackupCommand implements Callable<Integer> {
 
 	/** A node sends nothing while it searches a large sparse file for its data. */
@@ -34,8 +37,6 @@ final class BackupCommand implements Callable<Integer> {
 
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
 		.withZone(ZoneOffset.UTC);
-
-	private static final int BUFFER = 128 * ArchiveEnd.BLOCK;
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -52,15 +53,30 @@ final class BackupCommand implements Callable<Integer> {
 			description = "Copy the data although containers run. The copy of a running database can be unusable")
 	private boolean live;
 
+	@Option(names = "--stop",
+			description = "Stop the containers that write to the data, and start them again afterwards")
+	private boolean stop;
+
 	@Option(names = { "-o", "--output" }, paramLabel = "FILE", completionCandidates = FileWords.class,
 			description = "A new file, or a folder for the file NAME-TIME.tar (default: standard output)")
 	private String output = "-";
 
+	private List<String> errors = List.of();
+
 	@Override
 	public Integer call() {
+		if (this.live && this.stop) {
+			throw new CommandException(ExitStatus.USAGE, "--live and --stop exclude each other: use one of them");
+		}
+		write();
+		this.errors.forEach((error) -> this.parent.err().printNow("Warning: " + error));
+		return this.errors.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	private void write() {
 		if (this.output.equals("-")) {
 			writeToStandardOutput();
-			return ExitStatus.SUCCESS;
+			return;
 		}
 		Path path = path();
 		try (NewFile file = new NewFile(path)) {
@@ -68,7 +84,6 @@ final class BackupCommand implements Callable<Integer> {
 			file.publish();
 			this.parent.out()
 				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(size) + ").");
-			return ExitStatus.SUCCESS;
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED, "The backup cannot be written to " + path + " ("
@@ -104,37 +119,29 @@ final class BackupCommand implements Callable<Integer> {
 
 	/** Returns the size of the archive. An {@link IOException} is about the output. */
 	private long copyTo(OutputStream out) throws IOException {
-		DockerPath path = DockerPath.of("cluster", "backups").with("live", this.live ? true : null);
-		ArchiveEnd end = new ArchiveEnd();
-		byte[] bytes = new byte[BUFFER];
+		DockerPath path = DockerPath.of("cluster", "backups")
+			.with("live", this.live ? true : null)
+			.with("stop", this.stop ? true : null);
+		BackupEnd end = new BackupEnd();
 		long size = 0;
 		try (InputStream archive = this.parent.node()
 			.download(path, this.subject.toOrder(this.name), MoveCommand.PLANNING_TIME, IDLE_TIMEOUT)) {
-			for (int length = fill(bytes, archive); length > 0; length = fill(bytes, archive)) {
-				end.inspect(bytes, length);
-				out.write(bytes, 0, length);
-				size += length;
+			for (byte[] piece = end.readFrom(archive); piece.length > 0; piece = end.readFrom(archive)) {
+				out.write(piece);
+				size += piece.length;
 			}
 		}
-		if (!end.isReached()) {
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff());
+		BackupEnd.Parts parts = end.parts();
+		ObjectNode manifest = parts.manifest();
+		if (manifest == null || parts.note() != null) {
+			throw new CommandException(ExitStatus.NO_NODE,
+					"The backup of " + this.name + " broke off, so "
+							+ (this.output.equals("-") ? "the output is incomplete" : "there is no file")
+							+ ((parts.note() != null) ? ". " + parts.note()
+									: ": repeat the command. The log of the node with the data can show the reason"));
 		}
+		this.errors = Json.texts(manifest, "errors");
 		return size;
-	}
-
-	private int fill(byte[] bytes, InputStream archive) {
-		try {
-			return archive.readNBytes(bytes, 0, bytes.length);
-		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff(), ex);
-		}
-	}
-
-	private String brokeOff() {
-		return "The backup of " + this.name + " broke off, so "
-				+ (this.output.equals("-") ? "the output is incomplete" : "there is no file")
-				+ ": repeat the command. The log of the node with the data can show the reason";
 	}
 
 	/**

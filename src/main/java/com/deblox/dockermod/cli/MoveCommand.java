@@ -26,7 +26,7 @@ import static com.deblox.dockermod.cli.Json.text;
 				+ "there, it runs on its old node again.",
 		exitCodeList = { "0:success", "1:the node refused the command, or the move is undone", "2:wrong usage",
 				"3:no node answered, so the result of the move is unknown",
-				"4:a node did not answer --list or --clean: standard error names it" })
+				"4:the move left out some data, or a node did not answer --list or --clean: standard error names it" })
 final class MoveCommand implements Callable<Integer> {
 
 	/** A node measures the data before it answers, for up to two minutes. */
@@ -129,7 +129,7 @@ final class MoveCommand implements Callable<Integer> {
 				progress.warn(preview);
 			}
 			if (this.dryRun) {
-				return ExitStatus.SUCCESS;
+				return preview.path("complete").asBoolean(true) ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 			}
 			// the cluster must not choose other nodes than those that the user has read
 			order.put("from", text(preview, "from")).put("to", text(preview, "to"));
@@ -176,7 +176,8 @@ final class MoveCommand implements Callable<Integer> {
 		JsonNode end = new MoveFollower(this.parent, progress).follow(status);
 		if (text(end, "state").equals(wanted)) {
 			tell(wanted.equals("undone") ? MoveProgress.whyUndone(end) : "");
-			return ExitStatus.SUCCESS;
+			return (wanted.equals("undone") || end.path("complete").asBoolean(true)) ? ExitStatus.SUCCESS
+					: ExitStatus.PARTIAL;
 		}
 		throw new CommandException(ExitStatus.FAILED, wanted.equals("moved") ? MoveProgress.whyUndone(end)
 				: "The move could not be cancelled any more: to go back, move " + text(end, "name") + " again");

@@ -19,7 +19,8 @@ final class MoveSubject {
 	@Option(names = "--from", paramLabel = "NODE", description = "The node that has it, if several nodes have the name")
 	private @Nullable String from;
 
-	@Option(names = "--leave", paramLabel = "PATH", description = "Do not copy this folder of the host")
+	@Option(names = "--leave", paramLabel = "PATH",
+			description = "Do not copy this folder of the host. A backup also accepts the name of a volume")
 	private List<String> leave = new ArrayList<>();
 
 	boolean isEmpty() {

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.engine.DockerPath;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod restore}.
  */
 @Command(name = "restore",
-		description = "Creates the volumes of a backup on a node. It replaces no volume, and creates no container.")
+		description = "Creates the volumes of a backup on a node, and with --folders its folders. It replaces nothing, and creates no container.")
 final class RestoreCommand implements Callable<Integer> {
 
 	@ParentCommand
@@ -33,6 +35,14 @@ final class RestoreCommand implements Callable<Integer> {
 	@Parameters(index = "1", arity = "0..1", paramLabel = "NODE",
 			description = "The node for the volumes (default: the asked node)")
 	private @Nullable String node;
+
+	@Option(names = "--folders",
+			description = "Also write the folders of the backup, to their paths on the node's host")
+	private boolean folders;
+
+	@Option(names = "--leave", paramLabel = "PATH",
+			description = "Do not restore this folder, or the volume of this name")
+	private List<String> leave = new ArrayList<>();
 
 	@Override
 	public Integer call() {
@@ -51,6 +61,15 @@ final class RestoreCommand implements Callable<Integer> {
 		this.parent.out()
 			.printNow(volumes.isEmpty() ? "The backup contains no volume."
 					: Json.text(result, "dockerInstance") + " has these volumes now: " + String.join(", ", volumes));
+		if (this.folders && !result.has("folders")) {
+			throw new CommandException(ExitStatus.PARTIAL,
+					"The folders are not restored, because the node has an older version of DockerMod: unpack them with tar");
+		}
+		if (!result.path("folders").isEmpty()) {
+			this.parent.out()
+				.printNow(Json.text(result, "dockerInstance") + " has these folders now: "
+						+ String.join(", ", Json.texts(result, "folders")));
+		}
 		return ExitStatus.SUCCESS;
 	}
 
@@ -70,10 +89,14 @@ final class RestoreCommand implements Callable<Integer> {
 	}
 
 	private JsonNode send(Archive archive) throws IOException {
+		DockerPath path = DockerPath.of("cluster", "backups", "restore")
+			.with("node", this.node)
+			.with("folders", this.folders ? true : null);
+		for (String left : this.leave) {
+			path = path.with("leave", left);
+		}
 		try {
-			return this.parent.node()
-				.upload(DockerPath.of("cluster", "backups", "restore").with("node", this.node), "application/x-tar",
-						archive);
+			return this.parent.node().upload(path, "application/x-tar", archive);
 		}
 		catch (CommandException ex) {
 			IOException failure = archive.failure;

@@ -186,7 +186,9 @@ public record TarEntry(String name, char type, long size, long mode, long user, 
 
 	private byte[] header(char type, long size) {
 		byte[] header = new byte[BLOCK];
-		Slot.NAME.write("file", header);
+		// the extended header has the true name, and simple readers find a plain one here
+		String plain = this.name.matches("[\\w.-]{1,80}") ? this.name : "file";
+		Slot.NAME.write(((type == EXTENSION) ? "PaxHeaders/" : "") + plain, header);
 		Slot.MODE.write(Long.toOctalString(this.mode), header);
 		Slot.SIZE.write(Long.toOctalString(size), header);
 		Slot.TIME.write(Long.toOctalString(this.modified), header);

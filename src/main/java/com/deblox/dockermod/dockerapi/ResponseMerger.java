@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 record ResponseMerger(Cluster cluster) {
 
 	/** The header that names the nodes whose part is missing, with the reasons. */
-	static final String INCOMPLETE = "X-DockerMod-Incomplete";
+	static final String INCOMPLETE = EngineResponse.INCOMPLETE;
 
 	private static final int MAX_HEADER_LENGTH = 2000;
 

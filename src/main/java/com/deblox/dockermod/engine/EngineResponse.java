@@ -20,6 +20,9 @@ public final class EngineResponse implements AutoCloseable {
 	/** The longest body that a node holds in memory, in bytes. */
 	public static final int BODY_LIMIT = 64 * 1024 * 1024;
 
+	/** The header of an answer of the cluster that lacks a part. */
+	public static final String INCOMPLETE = "X-DockerMod-Incomplete";
+
 	private final NodeName node;
 
 	private final int status;

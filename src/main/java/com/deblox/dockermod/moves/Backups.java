@@ -1,182 +1,191 @@
 package com.deblox.dockermod.moves;
 
 import java.io.InputStream;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.Deadline;
+import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
-import com.deblox.dockermod.engine.Once;
+import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
-import com.deblox.dockermod.index.ResourceEntry;
-import com.deblox.dockermod.index.ResourceIndex;
-import com.deblox.dockermod.recreation.Containers;
-import com.deblox.dockermod.recreation.DaemonError;
+import com.deblox.dockermod.engine.Streaming;
+import com.deblox.dockermod.routing.Cluster;
+import com.deblox.dockermod.security.RoleRights;
 import com.deblox.dockermod.web.BadRequests;
-import tools.jackson.core.JacksonException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the volumes and folders of this host into a tar archive, and creates volumes
- * from such an archive. Its last file, {@code manifest.json}, describes the volumes.
- *
- * @param hosts the hosts
- * @param workshop keeps track of the helpers
- * @param resources knows the volumes of all hosts
- * @param isShared whether all hosts share a folder
+ * The backups of the cluster, as the node of the client serves them. The nodes beside the
+ * data do the work.
  */
-record Backups(Hosts hosts, Workshop workshop, ResourceIndex resources, Predicate<String> isShared) {
+public final class Backups {
 
-	private static final int FORMAT = 1;
+	private static final Duration PLAN_TIME = Duration.ofMinutes(2);
 
-	private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
+	private static final DockerPath PLAN = DockerPath.of("host", "move", "plan-backup");
 
-	EngineResponse backup(MoveOrder order, boolean isLive) {
-		Host self = this.hosts.self(RequestContext.ofNode());
-		Selection selection = Selection.ofBackup(self, order);
-		for (JsonNode container : selection.containers()) {
-			if (!isLive && Selection.runs(container)) {
-				throw Host
-					.refusal(Containers.nameOf(container) + " runs, and a copy of a running database may not open: "
-							+ "stop it first, or accept that (--live)");
-			}
-		}
-		FolderChoice choice = new FolderChoice(selection, this.isShared);
-		List<Folder> folders = choice.questions().isEmpty() ? List.of() : choice
-			.choose(Survey.of(self, new Survey.Question(choice.questions(), 0)), new Survey(0, Map.of()), null);
-		List<Helper.Mount> mounts = DataCopy.mountsAtSource(selection.copiedVolumes(), folders);
-		if (mounts.isEmpty()) {
-			throw Host.refusal(order.name() + " has no volume and no folder of its host, so a backup would be empty");
-		}
-		Runnable end = null;
-		try {
-			String work = this.workshop.begin();
-			end = new Once(() -> Thread.ofVirtual().name("backup-end").start(() -> this.workshop.end(work)));
-			Exec tar = Helper.start(self, work, "backup", mounts)
-				.open(mounts.stream().map(Helper.Mount::tree).toList(), "backup", isLive ? "live" : "final",
-						manifest(selection, folders, self.name()).toPrettyString());
-			EngineResponse response = new EngineResponse(self.name(), 200,
-					Map.of("Content-Type", List.of("application/x-tar")), tar, tar::close);
-			response.whenClosed(end);
-			end = null;
-			return response;
-		}
-		finally {
-			if (end != null) {
-				end.run();
-			}
-		}
+	private final Cluster cluster;
+
+	private final RoleRights rights;
+
+	private final Sources sources;
+
+	Backups(Cluster cluster, RoleRights rights, Sources sources) {
+		this.cluster = cluster;
+		this.rights = rights;
+		this.sources = sources;
 	}
 
-	private static ObjectNode manifest(Selection selection, List<Folder> folders, NodeName node) {
-		ObjectNode manifest = JsonNodeFactory.instance.objectNode()
-			.put("format", FORMAT)
-			.put("kind", selection.order().kind())
-			.put("name", selection.order().name())
-			.put("dockerInstance", node.value())
-			.put("time", Instant.now().toString());
-		ArrayNode volumes = manifest.putArray("volumes");
-		selection.volumes()
+	/**
+	 * Reads the volumes and folders of a subject, on each host that has some.
+	 * @param order the subject
+	 * @param mode the treatment of running containers
+	 * @param context the caller
+	 * @param onFailure learns of a failure in the middle of the archive
+	 * @return a tar archive. The caller closes it
+	 */
+	public EngineResponse backup(MoveOrder order, BackupMode mode, RequestContext context,
+			Consumer<EngineException> onFailure) {
+		this.rights.checkAdministration(context, Moves.USE);
+		if (order.to() != null) {
+			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
+		}
+		List<Sources.Found> found = this.sources.findAll(order, context);
+		MoveOrder subject = found.getFirst().order();
+		List<String> errors = new ArrayList<>();
+		List<NodeResponse> plans = this.cluster.executeOn(found.stream().map(Sources.Found::node).toList(),
+				request(mode.addTo(PLAN), subject, context));
+		Map<NodeName, MoveOrder> orders = (plans.size() == 1 && mode != BackupMode.STOP
+				&& Moves.isOlder(plans.getFirst())) ? Map.of(found.getFirst().node(), subject)
+						: divide(subject, summaries(plans, errors), errors);
+		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
-			.filter(Volumes::hasOwnData)
-			.forEach((volume) -> volumes.addObject()
-				.put("Name", Containers.nameOf(volume))
-				.set("Labels", volume.path("Labels")));
-		folders.stream().map(Folder::path).forEach(manifest.putArray("folders")::add);
-		return manifest;
+			.<Supplier<EngineResponse>>map((part) -> () -> execute(part.getKey(),
+					request(mode.addTo(DockerPath.of("host", "backup")), part.getValue(), context)
+						.withStreaming(Streaming.ANSWER)))
+			.toList(), errors, onFailure);
+		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
+		if (!errors.isEmpty()) {
+			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
+		}
+		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
 	}
 
-	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
-	JsonNode restore(InputStream tar) {
-		Host self = this.hosts.self(RequestContext.ofNode());
-		String work = this.workshop.begin();
-		try {
-			Helper helper = Helper.start(self, work, "restore", List.of(new Helper.Mount("", "", true)));
-			JsonNode manifest = unpack(helper, tar);
-			List<JsonNode> volumes = manifest.path("volumes").valueStream().map(this::check).toList();
-			String unpacked = Volumes.of(self.containers().inspect(helper.name())).findFirst().orElseThrow();
-			create(volumes, new Volumes(self, work), unpacked);
-			return result(manifest, self.name());
-		}
-		finally {
-			this.workshop.end(work);
-		}
-	}
-
-	private static JsonNode unpack(Helper helper, InputStream tar) {
-		try {
-			JsonNode manifest = JsonMapper.shared().readTree(helper.feed(tar, List.of(), "restore"));
-			if (manifest.path("format").asInt(0) != FORMAT || !manifest.path("volumes").isArray()) {
-				throw BadRequests.badRequest("The manifest.json of the archive does not have the format " + FORMAT
-						+ ": restore it with the version of DockerMod that made it");
+	/** A lost host leaves the data of the others worth saving. */
+	private static Map<NodeName, BackupPlan.Summary> summaries(List<NodeResponse> plans, List<String> errors) {
+		Map<NodeName, BackupPlan.Summary> summaries = new LinkedHashMap<>();
+		for (NodeResponse plan : plans) {
+			NodeName node = Objects.requireNonNull(plan.node());
+			if (plan instanceof NodeResponse.Failed failed) {
+				if (!failed.failure().errorCode().isHostUnavailable()
+						|| plans.stream().allMatch(NodeResponse::isError)) {
+					throw failed.failure();
+				}
+				errors.add("The backup lacks the data on " + node + ", if it has any: " + failed.errorMessage());
 			}
-			return manifest;
+			else if (plan.isError()) {
+				throw older(node, "cannot stop containers for a backup, or save a part of a project that spans hosts");
+			}
+			else {
+				summaries.put(node, JsonMapper.shared().treeToValue(plan.json(), BackupPlan.Summary.class));
+			}
 		}
-		catch (JacksonException ex) {
-			throw BadRequests.badRequest("The manifest.json of the archive is no JSON: send a backup of DockerMod");
-		}
-		catch (EngineException ex) {
-			throw (ex.errorCode() != ErrorCode.CONFLICT) ? ex : BadRequests.badRequest(
-					"Nothing was restored: send a whole backup, as a tar without compression. " + ex.getMessage());
-		}
+		return summaries;
 	}
 
-	/** Keeps only name and labels: options in a foreign archive could mount anything. */
-	private JsonNode check(JsonNode volume) {
-		String name = volume.path("Name").asString("");
-		if (!VOLUME.matcher(name).matches()) {
-			throw BadRequests.badRequest("The manifest.json names the volume \"" + BadRequests.shown(name)
-					+ "\": use letters, digits, '_', '.' and '-'");
-		}
-		this.resources.nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
-			throw Volumes.exists(name, node);
+	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
+	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
+			List<String> errors) {
+		Map<NodeName, MoveOrder> orders = new LinkedHashMap<>();
+		Map<String, NodeName> holders = new HashMap<>();
+		plans.forEach((node, plan) -> plan.sources().forEach((source, storage) -> {
+			NodeName first = storage.equals(BackupPlan.Summary.READ_ONLY) ? null : holders.putIfAbsent(source, node);
+			if (first != null && !storage.equals(Objects.requireNonNull(plans.get(first)).sources().get(source))) {
+				throw Host.refusal(first + " and " + node + " each have their own " + source
+						+ ": make one backup for each host (--from)");
+			}
+			if (first != null && plan.stops()) {
+				throw Host.refusal("Containers on " + first + " and " + node + " share " + source
+						+ ", and a backup stops those of one host at a time: stop them yourself, or leave it out (--leave "
+						+ source + ")");
+			}
+		}));
+		plans.forEach((node, plan) -> {
+			errors.addAll(plan.errors());
+			List<String> taken = plan.sources()
+				.keySet()
+				.stream()
+				.filter((source) -> !holders.computeIfAbsent(source, (same) -> node).equals(node))
+				.toList();
+			if (taken.size() < plan.sources().size()) {
+				orders.put(node, subject.leaving(taken));
+			}
 		});
-		ObjectNode plain = JsonNodeFactory.instance.objectNode().put("Name", name).put("Driver", "local");
-		plain.putObject("Options");
-		return plain.set("Labels", volume.path("Labels"));
+		if (subject.kind().equals(MoveOrder.PROJECT)
+				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)) {
+			errors.add(Selection.withoutContainers(subject.name()));
+		}
+		if (orders.isEmpty()) {
+			throw HostBackup.isEmpty(subject.name(), errors);
+		}
+		return orders;
 	}
 
-	private static void create(List<JsonNode> specs, Volumes volumes, String unpacked) {
-		List<String> created = new ArrayList<>();
-		try {
-			volumes.openFolders(volumes.host().get("volumes", unpacked));
-			for (JsonNode spec : specs) {
-				volumes.createLike(spec);
-				created.add(Containers.nameOf(spec));
-			}
-			volumes.adopt(created, (name) -> Volumes.folder(unpacked) + "/" + Volumes.tree(name));
+	/**
+	 * Creates the volumes of a backup.
+	 * @param node their node, or {@code null} for this one
+	 * @param tar the backup
+	 * @param choice the parts to restore
+	 * @param context the caller
+	 * @return the names of the volumes and folders
+	 */
+	public JsonNode restore(@Nullable String node, InputStream tar, RestoreChoice choice, RequestContext context) {
+		this.rights.checkAdministration(context, Moves.USE);
+		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
+		// an older node would ignore the choice
+		if (!choice.equals(RestoreChoice.VOLUMES) && Moves.isOlder(
+				this.cluster
+					.executeOn(List.of(target),
+							EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
+									Deadline.in(PLAN_TIME)))
+					.getFirst())) {
+			throw older(target, "restores all volumes and no folders");
 		}
-		catch (EngineException | DaemonError ex) {
-			created.forEach((name) -> volumes.host().delete("volumes", name));
-			throw ex;
-		}
+		return JsonMapper.shared()
+			.readTree(execute(target,
+					EngineRequest
+						.of("POST", choice.addTo(DockerPath.of("host", "restore")), context,
+								Deadline.untilCallerLeaves())
+						.withStreaming(Streaming.of(tar)))
+				.takeBody());
 	}
 
-	private static JsonNode result(JsonNode manifest, NodeName node) {
-		ObjectNode result = JsonNodeFactory.instance.objectNode().put("dockerInstance", node.value());
-		ArrayNode volumes = result.putArray("volumes");
-		ArrayNode warnings = result.putArray("warnings");
-		for (JsonNode volume : manifest.path("volumes")) {
-			volumes.add(Containers.nameOf(volume));
-			if (DockerFormat.isId(Containers.nameOf(volume))) {
-				warnings.add("The volume " + Containers.nameOf(volume) + " was anonymous: mount it by this name.");
-			}
-		}
-		manifest.path("folders")
-			.forEach((folder) -> warnings.add("A restore writes no folder of a host: unpack folders"
-					+ folder.asString("") + " from the archive with tar."));
-		return result;
+	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {
+		return EngineRequest.of("POST", path, context, Deadline.in(PLAN_TIME))
+			.withBody(JsonMapper.shared().writeValueAsBytes(order.toJson()));
+	}
+
+	private EngineResponse execute(NodeName node, EngineRequest request) {
+		return Moves.execute(this.cluster, node, request);
+	}
+
+	private static EngineException older(NodeName node, String limit) {
+		return new EngineException(ErrorCode.NOT_SUPPORTED, node,
+				node + " has an older version of DockerMod, which " + limit + ": upgrade " + node + " first");
 	}
 
 }

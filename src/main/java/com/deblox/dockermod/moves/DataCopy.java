@@ -65,7 +65,7 @@ final class DataCopy {
 		}
 	}
 
-	static List<Helper.Mount> mountsAtSource(List<String> volumes, List<Folder> folders) {
+	private static List<Helper.Mount> mountsAtSource(List<String> volumes, List<Folder> folders) {
 		return Stream
 			.concat(volumes.stream().map((name) -> new Helper.Mount(name, Volumes.tree(name), false)),
 					folders.stream().map(Folder::atSource))

@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import com.deblox.dockermod.docker.ContainerOutput;
 import com.deblox.dockermod.engine.Deadline;
@@ -20,6 +22,7 @@ import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FullDisk;
 import com.deblox.dockermod.engine.HijackedConnection;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ProducedStream;
@@ -27,11 +30,10 @@ import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.recreation.DaemonError;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.core.io.ClassPathResource;
 
 /**
  * One command of {@code copy.sh} that runs in a helper. This stream is its output. At the
@@ -43,6 +45,9 @@ final class Exec extends ProducedStream {
 	static final Duration SILENCE = Duration.ofMinutes(30);
 
 	private static final String SCRIPT = readScript();
+
+	private static final Pattern FULL_FOLDER = Pattern
+		.compile("tar: folders(/[^;:]*): [^;]*(No space left|quota exceeded)");
 
 	private static final Duration WATCH = Duration.ofMillis(250);
 
@@ -57,6 +62,8 @@ final class Exec extends ProducedStream {
 	private final Host host;
 
 	private final String id;
+
+	private final boolean writesFolders;
 
 	private final EngineResponse response;
 
@@ -77,6 +84,7 @@ final class Exec extends ProducedStream {
 			.put("AttachStderr", true);
 		arguments.forEach(spec.putArray("Cmd").add("bash").add("-c").add(SCRIPT).add("copy")::add);
 		this.host = host;
+		this.writesFolders = arguments.getFirst().equals("receive");
 		this.id = Containers
 			.idOf(host.containers().execute("POST", DockerPath.of("containers", container, "exec"), spec));
 		this.response = host.stream("POST", DockerPath.of("exec", this.id, "start"), Streaming.upgradeTo("tcp"),
@@ -222,12 +230,21 @@ final class Exec extends ProducedStream {
 		int code = exec.path("ExitCode").asInt(0);
 		if (code != 0) {
 			String error = this.errors.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s*\n", "; ");
-			throw Host.refusal("The copy failed on " + this.host.name() + ": "
-					+ (error.isEmpty() ? "its helper ended with exit code " + code : error));
+			String message = "The copy failed on " + this.host.name() + ": "
+					+ (error.isEmpty() ? "its helper ended with exit code " + code : error);
+			throw Host.refusal(
+					FullDisk.isCause(error) ? FullDisk.explain(message, this.host.name(), diskOf(error)) : message);
 		}
 		if (broken != null || exec.path("Running").asBoolean()) {
 			throw EngineException.brokeOff(this.host.name(), (broken != null) ? broken : new EOFException());
 		}
+	}
+
+	/** Volumes and the lists of a helper lie in the folder of the daemon. */
+	private String diskOf(String error) {
+		Matcher folder = FULL_FOLDER.matcher(error);
+		return (folder.find() && this.writesFolders) ? folder.group(1)
+				: this.host.get("info").path("DockerRootDir").asString("Docker's folder");
 	}
 
 	@Override

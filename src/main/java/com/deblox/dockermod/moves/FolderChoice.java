@@ -1,6 +1,7 @@
 package com.deblox.dockermod.moves;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.index.VolumeStorage;
+import com.deblox.dockermod.recreation.Containers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -27,6 +29,12 @@ final class FolderChoice {
 	private static final List<String> OF_HOST = List.of("/", "/proc", "/sys", "/dev", "/run", "/var/run",
 			"/var/lib/docker");
 
+	private static final String REMOVABLE_DISKS = "/run/media/";
+
+	private static final String VOLUMES = "/var/lib/docker/volumes/";
+
+	private static final int MOST_LINKS = 8;
+
 	/** A container that only reads them means those of any host. */
 	private static final List<String> OF_SYSTEM = List.of("/etc", "/usr", "/lib", "/lib64", "/bin", "/sbin", "/boot",
 			"/var/log");
@@ -37,9 +45,23 @@ final class FolderChoice {
 	/** The reasons, by path. */
 	private final Map<String, String> staying = new TreeMap<>();
 
+	/** The files that compose reads. They can be links to others. */
+	private final Set<String> projectFiles = new TreeSet<>();
+
+	/** The paths at which symbolic links end. */
+	private final Set<String> linked = new TreeSet<>();
+
+	private final Set<String> missing = new LinkedHashSet<>();
+
+	private final List<String> leave;
+
+	private final Predicate<String> isShared;
+
 	private final @Nullable Layout layout;
 
 	FolderChoice(Selection selection, Predicate<String> isShared) {
+		this.leave = selection.order().leave();
+		this.isShared = isShared;
 		selection.containers()
 			.stream()
 			.flatMap(Folder::bindsOf)
@@ -47,21 +69,41 @@ final class FolderChoice {
 					(bind) -> this.mounted.merge(Folder.pathOf(bind), bind.path("RW").asBoolean(), Boolean::logicalOr));
 		selection.volumes()
 			.stream()
-			.map(VolumeStorage::of)
-			.filter((storage) -> storage.kind() == VolumeStorage.Kind.FOLDER)
-			.forEach((storage) -> this.mounted.put(UnixPaths.clean(storage.folder()), true));
-		this.layout = findLayout(selection);
-		for (String path : paths()) {
-			if (UnixPaths.isIn(path, selection.order().leave())) {
-				this.staying.put(path, "the request leaves it");
-			}
-			else if (isShared.test(path)) {
-				this.staying.put(path, "all hosts share it");
-			}
-			else if (UnixPaths.isIn(path, OF_HOST)) {
-				this.staying.put(path, "each host has its own");
-			}
+			.filter((volume) -> Volumes.isFolder(volume) && !this.leave.contains(Containers.nameOf(volume)))
+			.forEach((volume) -> this.mounted.put(UnixPaths.clean(VolumeStorage.of(volume).folder()), true));
+		Layout layout = findLayout(selection);
+		this.layout = layout;
+		if (layout != null) {
+			Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"))
+				.flatMap(List::stream)
+				.forEach((name) -> this.projectFiles.add(UnixPaths.clean(layout.folder() + "/" + name)));
 		}
+		paths().forEach(this::classify);
+	}
+
+	/** A backup also takes the folders that hosts share. */
+	static FolderChoice ofBackup(Selection selection) {
+		return new FolderChoice(selection, (path) -> false);
+	}
+
+	private void classify(String path) {
+		if (UnixPaths.isIn(path, this.leave)) {
+			this.staying.put(path, "the request leaves it");
+		}
+		else if (this.isShared.test(path)) {
+			this.staying.put(path, "all hosts share it");
+		}
+		else if (isOfHost(path)) {
+			this.staying.put(path, "each host has its own");
+		}
+	}
+
+	static boolean isOfHost(String path) {
+		return UnixPaths.isIn(path, OF_HOST) && !path.startsWith(REMOVABLE_DISKS);
+	}
+
+	static boolean isOfSystem(String path) {
+		return UnixPaths.isIn(path, OF_SYSTEM);
 	}
 
 	/** Users can write any label, so their containers never lead to files of the host. */
@@ -78,6 +120,7 @@ final class FolderChoice {
 	/** A folder comes before everything in it. */
 	private Set<String> paths() {
 		Set<String> paths = new TreeSet<>(this.mounted.keySet());
+		paths.addAll(this.linked);
 		if (this.layout != null) {
 			paths.add(this.layout.folder());
 		}
@@ -89,11 +132,23 @@ final class FolderChoice {
 		return UnixPaths.clean(layout.folder() + "/" + layout.composeFiles().getFirst());
 	}
 
-	/** Returns the paths about which the choice needs a survey. */
-	List<String> questions() {
-		return Stream.concat(paths().stream(), Stream.ofNullable(this.layout).map(FolderChoice::composeFile))
-			.distinct()
-			.toList();
+	/**
+	 * Looks at the paths of the source, and at those to which their links lead.
+	 * @param volumes the names of the volumes to measure, too
+	 * @param seconds the time for adding up sizes
+	 */
+	Survey survey(Host source, List<String> volumes, int seconds) {
+		Set<String> sources = new LinkedHashSet<>(volumes);
+		sources.addAll(paths());
+		sources.addAll(this.projectFiles);
+		Survey survey = Survey.EMPTY;
+		boolean hasMore = !sources.isEmpty() || seconds > 0;
+		for (int round = 0; hasMore && round < MOST_LINKS; round++) {
+			survey = Survey.of(source, new Survey.Question(List.copyOf(sources), seconds));
+			hasMore = sources.addAll(
+					survey.entries().values().stream().flatMap((entry) -> Stream.ofNullable(entry.link())).toList());
+		}
+		return survey;
 	}
 
 	/**
@@ -104,6 +159,62 @@ final class FolderChoice {
 	 * @return the folders, none of them inside another one
 	 */
 	List<Folder> choose(Survey source, Survey target, @Nullable NodeName node) {
+		List<Folder> folders = pick(source, target, node);
+		while (followLinks(folders, source)) {
+			folders = pick(source, target, node);
+		}
+		this.mounted.forEach((path, isWritten) -> {
+			if (!source.get(path).exists() && !this.staying.containsKey(path)) {
+				this.missing
+					.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
+			}
+			else if (isWritten && path.startsWith(VOLUMES) && !UnixPaths.isIn(path, this.leave)) {
+				this.missing.add("A container mounts " + path
+						+ " as a folder: take that volume by its name, and leave this path out (--leave).");
+			}
+		});
+		return folders;
+	}
+
+	/**
+	 * A copy of a folder has its links, and not their data. Returns whether more paths
+	 * come along.
+	 */
+	private boolean followLinks(List<Folder> folders, Survey source) {
+		boolean hasMore = false;
+		for (String path : Stream.concat(paths().stream(), this.projectFiles.stream()).toList()) {
+			String link = source.get(path).link();
+			if (link == null || folders.stream().noneMatch((folder) -> path.startsWith(folder.path() + "/"))) {
+				continue;
+			}
+			if (!source.get(link).identity().equals(source.get(path).identity())) {
+				this.missing
+					.add(path + " is a symbolic link that the node cannot follow: give the link an absolute target.");
+			}
+			else if (this.linked.add(link)) {
+				if (this.mounted.containsKey(path)) {
+					this.mounted.merge(link, this.mounted.getOrDefault(path, false), Boolean::logicalOr);
+				}
+				classify(link);
+				hasMore = true;
+			}
+		}
+		return hasMore;
+	}
+
+	/** Whether a container can write to a folder, or to a part of it. */
+	boolean isWritten(String folder) {
+		return this.mounted.entrySet()
+			.stream()
+			.anyMatch((mount) -> mount.getValue() && UnixPaths.isIn(mount.getKey(), List.of(folder)));
+	}
+
+	/** Returns the sentences about the data that the chosen folders lack. */
+	List<String> missing() {
+		return List.copyOf(this.missing);
+	}
+
+	private List<Folder> pick(Survey source, Survey target, @Nullable NodeName node) {
 		List<Folder> folders = new ArrayList<>();
 		for (String path : paths()) {
 			Survey.Entry here = source.get(path);
@@ -115,7 +226,8 @@ final class FolderChoice {
 			}
 			String inside = this.staying.keySet()
 				.stream()
-				.filter((other) -> other.startsWith(path + "/"))
+				// a backup can leave out a part of a folder
+				.filter((other) -> node != null && other.startsWith(path + "/"))
 				.findFirst()
 				.orElse(null);
 			String reason = (inside != null && !isMounted) ? "it has the compose file, but also " + inside
@@ -158,7 +270,7 @@ final class FolderChoice {
 		if (!this.mounted.containsKey(path)) {
 			return there.hasContent() ? "it has the compose file, and " + node + " has other files there" : null;
 		}
-		boolean isOfSystem = UnixPaths.isIn(path, OF_SYSTEM) && !this.mounted.getOrDefault(path, false);
+		boolean isOfSystem = isOfSystem(path) && !this.mounted.getOrDefault(path, false);
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.moves;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -38,7 +39,12 @@ record Helper(Host host, String name) implements AutoCloseable {
 	 * @return the helper
 	 */
 	static Helper start(Host host, String work, String role, List<Mount> mounts) {
+		return start(host, work, role, mounts, Map.of());
+	}
+
+	static Helper start(Host host, String work, String role, List<Mount> mounts, Map<String, String> labels) {
 		ObjectNode spec = idleContainer(host);
+		labels.forEach(spec.putObject("Labels")::put);
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		// for the extended attributes that only root may see
 		hostConfig.putArray("CapAdd").add("SYS_ADMIN");
@@ -58,7 +64,7 @@ record Helper(Host host, String name) implements AutoCloseable {
 
 	private static Helper start(Helper helper, String work, ObjectNode spec) {
 		// the empty owner allows the volumes of users
-		spec.put("WorkingDir", ROOT).putObject("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
+		spec.put("WorkingDir", ROOT).withObjectProperty("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
 		spec.withObjectProperty("HostConfig").withArrayProperty("SecurityOpt").add("label=disable");
 		helper.host.containers().start(helper.host.containers().create(helper.name, spec));
 		return helper;

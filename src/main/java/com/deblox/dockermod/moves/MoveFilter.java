@@ -14,7 +14,10 @@ import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Once;
 import com.deblox.dockermod.engine.Operation;
+import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.index.ResourceIndex;
 import com.deblox.dockermod.recreation.DaemonError;
 import com.deblox.dockermod.security.RoleRights;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +103,32 @@ public final class MoveFilter implements EngineFilter {
 			case "tools" -> json(Map.of("Id", services.workshop().tools()));
 			case "survey" ->
 				json(services.workshop().survey(JsonMapper.shared().treeToValue(body, Survey.Question.class)));
-			case "backup" -> services.backups().backup(MoveOrder.read(body), request.flag("live"));
-			case "restore" -> json(services.backups()
-				.restore(Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload())));
+			case "plan-backup" -> json(planBackup(request, body, services));
+			case "backup" -> backup(request, body, services);
+			case "plan-restore" -> json(Map.of());
+			case "restore" -> json(new HostRestore(services.self(), services.workshop(), services.resources()).run(
+					Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
+					new RestoreChoice(request.flag("folders"), request.path().values("leave"))));
 			default -> EngineResponse.error(this.self, ErrorCode.NOT_FOUND.status(), "page not found");
 		};
+	}
+
+	private static BackupPlan.Summary planBackup(EngineRequest request, JsonNode order, Services services) {
+		Host host = services.self();
+		BackupPlan plan = BackupPlan.of(host, MoveOrder.readBackup(order));
+		return plan.summary(host, services.planner().isShared(), !plan.writers(host).toStop(modeOf(request)).isEmpty());
+	}
+
+	private EngineResponse backup(EngineRequest request, JsonNode order, Services services) {
+		Host host = services.self();
+		HostBackup archive = HostBackup.begin(host, services.workshop(),
+				BackupPlan.of(host, MoveOrder.readBackup(order)), modeOf(request));
+		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
+				new Once(archive::close));
+	}
+
+	private static BackupMode modeOf(EngineRequest request) {
+		return BackupMode.of(request.flag("live"), request.flag("stop"));
 	}
 
 	private EngineResponse json(Object body) {
@@ -116,10 +140,16 @@ public final class MoveFilter implements EngineFilter {
 	 * The services of this host.
 	 *
 	 * @param moves its moves
-	 * @param backups its backups
+	 * @param planner knows the hosts and their shared folders
+	 * @param resources knows the volumes of all hosts
 	 * @param workshop its helpers
 	 */
-	record Services(LocalMoves moves, Backups backups, Workshop workshop) {
+	record Services(LocalMoves moves, Planner planner, ResourceIndex resources, Workshop workshop) {
+
+		Host self() {
+			return this.planner.hosts().self(RequestContext.ofNode());
+		}
+
 	}
 
 }

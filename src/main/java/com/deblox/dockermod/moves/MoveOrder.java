@@ -3,6 +3,7 @@ package com.deblox.dockermod.moves;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.UnixPaths;
@@ -48,6 +49,19 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 	 * @return the order
 	 */
 	public static MoveOrder read(JsonNode json) {
+		return read(json, false);
+	}
+
+	/**
+	 * Reads the order for a backup, which can also leave out volumes by their names.
+	 * @param json the body of the request
+	 * @return the order
+	 */
+	public static MoveOrder readBackup(JsonNode json) {
+		return read(json, true);
+	}
+
+	private static MoveOrder read(JsonNode json, boolean leavesVolumes) {
 		for (String field : json.propertyNames()) {
 			if (!KINDS.contains(field) && !OTHER_FIELDS.contains(field)) {
 				throw BadRequests.badRequest("The field \"" + BadRequests.shown(field)
@@ -64,7 +78,7 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 					+ BadRequests.shown(json.path(ACCEPT).toString()) + ": it must be true or false");
 		}
 		return new MoveOrder(kinds.getFirst(), Objects.requireNonNull(name(json, kinds.getFirst())), name(json, "to"),
-				name(json, "from"), paths(json.path("leave")), json.path(ACCEPT).asBoolean(false));
+				name(json, "from"), paths(json.path("leave"), leavesVolumes), json.path(ACCEPT).asBoolean(false));
 	}
 
 	private static @Nullable String name(JsonNode json, String field) {
@@ -76,20 +90,28 @@ public record MoveOrder(String kind, String name, @Nullable String to, @Nullable
 		return value.stringValue(null);
 	}
 
-	private static List<String> paths(JsonNode leave) {
+	private static List<String> paths(JsonNode leave, boolean withVolumes) {
 		if (leave.isMissingNode() || leave.isNull()) {
 			return List.of();
 		}
 		if (!leave.isArray() || leave.size() > MOST_LEFT
-				|| !leave.valueStream().allMatch((path) -> path.stringValue("").startsWith("/"))) {
+				|| !leave.valueStream()
+					.allMatch((path) -> path.stringValue("").startsWith("/")
+							|| (withVolumes && path.stringValue("").matches("[a-zA-Z0-9][a-zA-Z0-9_.-]*")))) {
 			throw BadRequests.badRequest("The field \"leave\" is " + BadRequests.shown(leave.toString())
-					+ ": it must be a list of at most " + MOST_LEFT + " absolute paths, as in [\"/srv/cache\"]");
+					+ ": it must be a list of at most " + MOST_LEFT + " absolute paths"
+					+ (withVolumes ? " and names of volumes" : "") + ", as in [\"/srv/cache\"]");
 		}
 		return leave.valueStream().map((path) -> UnixPaths.clean(path.stringValue())).toList();
 	}
 
 	MoveOrder of(String kind, String name) {
 		return new MoveOrder(kind, name, this.to, this.from, this.leave, this.acceptsDifferences);
+	}
+
+	MoveOrder leaving(List<String> more) {
+		return new MoveOrder(this.kind, this.name, this.to, this.from,
+				Stream.concat(this.leave.stream(), more.stream()).toList(), this.acceptsDifferences);
 	}
 
 	MoveOrder towards(NodeName target) {

@@ -55,6 +55,8 @@ final class MoveStatus {
 
 	private boolean isOver;
 
+	private boolean isComplete = true;
+
 	MoveStatus(Journal journal, NodeName source) {
 		this.journal = journal;
 		this.source = source;
@@ -78,6 +80,7 @@ final class MoveStatus {
 	synchronized void expect(Plan plan) {
 		this.totalBytes = plan.bytes();
 		this.consequences = plan.warnings();
+		this.isComplete = plan.isComplete();
 	}
 
 	synchronized void beginPass(long bytes) {
@@ -185,6 +188,9 @@ final class MoveStatus {
 		}
 		if (this.awaySeconds != null) {
 			json.put("awaySeconds", this.awaySeconds);
+		}
+		if (!this.isComplete) {
+			json.put("complete", false);
 		}
 		if (this.waiting != null) {
 			json.put("waiting", this.waiting);

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.moves;
 
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
-import com.deblox.dockermod.engine.Streaming;
 import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
@@ -36,8 +34,8 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The moves and backups of the cluster, as the asked node serves them. The node beside
- * the data does the work, so this node can die during a move.
+ * The moves of the cluster, as the asked node serves them. The node beside the data does
+ * the work, so this node can die during a move.
  */
 public final class Moves {
 
@@ -177,46 +175,16 @@ public final class Moves {
 		return status.path("state").asString("").equals("running");
 	}
 
-	/**
-	 * Reads the volumes and folders of a subject.
-	 * @param order the subject
-	 * @param isLive whether its containers may run
-	 * @param context the caller
-	 * @return a tar archive. The caller closes it
-	 */
-	public EngineResponse backup(MoveOrder order, boolean isLive, RequestContext context) {
-		this.rights.checkAdministration(context, USE);
-		if (order.to() != null) {
-			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
-		}
-		Sources.Found found = this.sources.find(order, context);
-		return execute(found.node(),
-				EngineRequest
-					.of("POST", DockerPath.of("host", "backup").with("live", isLive), context, Deadline.in(PLAN_TIME))
-					.withBody(bytes(found.order().toJson()))
-					.withStreaming(Streaming.ANSWER));
-	}
-
-	/**
-	 * Creates the volumes of a backup.
-	 * @param node their node, or {@code null} for this one
-	 * @param tar the backup
-	 * @param context the caller
-	 * @return the names of the volumes
-	 */
-	public JsonNode restore(@Nullable String node, InputStream tar, RequestContext context) {
-		this.rights.checkAdministration(context, USE);
-		return read(execute((node != null) ? this.cluster.node(node).name() : this.cluster.self(),
-				EngineRequest.of("POST", DockerPath.of("host", "restore"), context, Deadline.untilCallerLeaves())
-					.withStreaming(Streaming.of(tar))));
-	}
-
 	private static EngineRequest request(String verb, RequestContext context, Duration time) {
 		return EngineRequest.of("POST", DockerPath.of("host", "move", verb), context, Deadline.in(time));
 	}
 
 	private EngineResponse execute(NodeName node, EngineRequest request) {
-		EngineResponse response = this.cluster.execute(request.withNode(node));
+		return execute(this.cluster, node, request);
+	}
+
+	static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
+		EngineResponse response = cluster.execute(request.withNode(node));
 		// a node that knows the operation reports each failure as an exception
 		if (response.isError()) {
 			response.close();
@@ -225,7 +193,7 @@ public final class Moves {
 		return response;
 	}
 
-	private static boolean isOlder(NodeResponse response) {
+	static boolean isOlder(NodeResponse response) {
 		return response instanceof NodeResponse.Answered && response.isError();
 	}
 

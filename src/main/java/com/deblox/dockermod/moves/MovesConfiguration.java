@@ -56,13 +56,17 @@ class MovesConfiguration {
 
 	@Bean
 	MoveFilter.Services moveServices(Planner planner, LocalMoves moves, Workshop workshop, ResourceIndex resources) {
-		return new MoveFilter.Services(moves, new Backups(planner.hosts(), workshop, resources, planner.isShared()),
-				workshop);
+		return new MoveFilter.Services(moves, planner, resources, workshop);
 	}
 
 	@Bean
 	Moves moves(Cluster cluster, RoleRights rights, ContainerIndex containers, ResourceIndex resources) {
 		return new Moves(cluster, rights, new Sources(cluster, containers, resources));
+	}
+
+	@Bean
+	Backups backups(Cluster cluster, RoleRights rights, ContainerIndex containers, ResourceIndex resources) {
+		return new Backups(cluster, rights, new Sources(cluster, containers, resources));
 	}
 
 	@Bean

@@ -19,9 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param survey the sizes of the volumes and folders
  * @param staying the reasons why some volumes and folders stay, by their names
  * @param warnings the consequences that the caller may not expect
+ * @param isComplete whether all data come along. Otherwise, a warning names the others
  */
 record Plan(Journal journal, Selection selection, List<JsonNode> networks, Survey survey, Map<String, String> staying,
-		List<String> warnings) {
+		List<String> warnings, boolean isComplete) {
 
 	/** A gigabit link with some other traffic. */
 	private static final long BYTES_A_SECOND = 80_000_000;
@@ -65,7 +66,7 @@ record Plan(Journal journal, Selection selection, List<JsonNode> networks, Surve
 				.put("bytes", this.survey.get(folder.path()).bytes()));
 		ArrayNode staying = json.putArray("staying");
 		this.staying.forEach((name, reason) -> staying.addObject().put("name", name).put("reason", reason));
-		json.put("bytes", bytes()).put("awaySeconds", awaySeconds());
+		json.put("bytes", bytes()).put("awaySeconds", awaySeconds()).put("complete", this.isComplete);
 		this.warnings.forEach(json.putArray("warnings")::add);
 		return json;
 	}

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
@@ -20,9 +19,8 @@ import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.placement.PortFilter;
 import com.deblox.dockermod.recreation.Containers;
-import tools.jackson.databind.JsonNode;
-
 import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks a move from this host, and changes nothing.
@@ -56,17 +54,20 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
 
 		FolderChoice folders = new FolderChoice(selection, this.isShared);
-		Survey here = Survey.of(source,
-				new Survey.Question(
-						Stream.concat(selection.copiedVolumes().stream(), folders.questions().stream()).toList(),
-						MEASURE_SECONDS));
-		Survey there = Survey.of(target, new Survey.Question(folders.questions(), 0));
+		Survey here = folders.survey(source, selection.copiedVolumes(), MEASURE_SECONDS);
+		Survey there = Survey.of(target, new Survey.Question(
+				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));
 		List<Folder> chosen = folders.choose(here, there, node);
 		checkRoom(selection, here, there, node);
 		checkUnused(chosen, residents, node);
 
 		List<JsonNode> networks = networks(selection, project, source, node);
 		warnings.addAll(warnings(selection, chosen, networks, node));
+		List<String> missing = new ArrayList<>(folders.missing());
+		if (selection.isProject() && selection.containers().isEmpty()) {
+			missing.add(Selection.withoutContainers(order.name()));
+		}
+		warnings.addAll(missing);
 		Map<String, String> staying = new LinkedHashMap<>(folders.staying());
 		selection.volumes()
 			.stream()
@@ -76,7 +77,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 				new Journal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
 				node.value(), StartOrder.of(selection.containers()), selection.copiedVolumes(), chosen,
 				places(selection, project, networks, target));
-		return new Plan(journal, selection, networks, here, staying, warnings);
+		return new Plan(journal, selection, networks, here, staying, warnings, missing.isEmpty());
 	}
 
 	/**

@@ -38,15 +38,18 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 	private static final int MOST = 200;
 
 	static Selection of(Host source, MoveOrder order) {
-		return of(source, order, Bridges.of(source));
+		return of(source, order, Bridges.of(source), false);
 	}
 
-	/** A backup needs no containers that only share a network with its subject. */
+	/**
+	 * A backup needs no containers that only share a network with its subject, and none
+	 * of other projects.
+	 */
 	static Selection ofBackup(Host source, MoveOrder order) {
-		return of(source, order, new Bridges(Set.of()));
+		return of(source, order, new Bridges(Set.of()), true);
 	}
 
-	private static Selection of(Host source, MoveOrder order, Bridges bridges) {
+	private static Selection of(Host source, MoveOrder order, Bridges bridges, boolean isBackup) {
 		List<JsonNode> others = new ArrayList<>(source.listContainers());
 		others.removeIf(Helper::isOfNode);
 		Map<String, JsonNode> all = source.listVolumes()
@@ -54,9 +57,12 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 			.collect(Collectors.toMap(Containers::nameOf, Function.identity(), (one, other) -> one));
 		Selection selection = new Selection(order, new ArrayList<>(), new ArrayList<>(), others);
 		all.values().stream().filter((volume) -> selection.isNamed(volume, MoveOrder.VOLUME)).forEach(selection::add);
-		for (List<JsonNode> next = selection.next(bridges); !next.isEmpty(); next = selection.next(bridges)) {
+		for (List<JsonNode> next = selection.next(bridges, isBackup); !next.isEmpty(); next = selection.next(bridges,
+				isBackup)) {
 			for (JsonNode row : next) {
-				selection.checkPlain(row);
+				if (!isBackup) {
+					selection.checkPlain(row);
+				}
 				others.remove(row);
 				selection.containers.add(source.containers().inspect(Containers.idOf(row)));
 				Volumes.of(row).map(all::get).filter(Objects::nonNull).forEach(selection::add);
@@ -82,7 +88,16 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 		}
 	}
 
-	private List<JsonNode> next(Bridges bridges) {
+	private List<JsonNode> next(Bridges bridges, boolean isBackup) {
+		if (isBackup) {
+			boolean isAlone = this.order.kind().equals(MoveOrder.VOLUME) && this.volumes.stream()
+				.anyMatch(
+						(volume) -> isNamed(volume, MoveOrder.VOLUME) && !Host.label(volume, Labels.PROJECT).isEmpty());
+			return this.others.stream()
+				.filter((row) -> isNamed(row, MoveOrder.CONTAINER)
+						|| (!isAlone && Host.label(row, Labels.PROJECT).isEmpty() && isTied(row)))
+				.toList();
+		}
 		List<JsonNode> next = this.others.stream()
 			.filter((row) -> isNamed(row, MoveOrder.CONTAINER) || isTied(row)
 					|| this.containers.stream().anyMatch((container) -> bridges.ties(container, row)))
@@ -130,6 +145,13 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 									.collect(Collectors.joining(", "))
 								+ "): remove those that do not belong to it");
 			});
+	}
+
+	/** Only its containers tell the folders and the external volumes of a project. */
+	static String withoutContainers(String project) {
+		return "The project " + project
+				+ " has no containers, so its folders and external volumes are unknown and left out. "
+				+ "To include them, run 'docker compose create' first.";
 	}
 
 	boolean isProject() {
@@ -183,8 +205,7 @@ record Selection(MoveOrder order, List<JsonNode> containers, List<JsonNode> volu
 				throw Host
 					.refusal(Containers.nameOf(volume) + " belongs to another move: 'dockermod backup' can copy it");
 			}
-			if (VolumeStorage.of(volume).kind() == VolumeStorage.Kind.FOLDER
-					&& !volume.path("Options").path("o").asString("").contains("bind")) {
+			if (VolumeStorage.of(volume).kind() == VolumeStorage.Kind.FOLDER && !Volumes.isFolder(volume)) {
 				throw Host.refusal("The volume " + Containers.nameOf(volume) + " mounts the device "
 						+ VolumeStorage.of(volume).folder()
 						+ ", which cannot move: copy its files into an ordinary volume");

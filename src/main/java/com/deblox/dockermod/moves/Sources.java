@@ -1,9 +1,11 @@
 package com.deblox.dockermod.moves;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
@@ -14,6 +16,7 @@ import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceEntry;
 import com.deblox.dockermod.index.ResourceIndex;
@@ -46,12 +49,29 @@ record Sources(Cluster cluster, ContainerIndex containers, ResourceIndex resourc
 		return container(order, from, context);
 	}
 
+	/**
+	 * Finds each node of a project that spans hosts. Projects that only have the same
+	 * name are refused.
+	 */
+	List<Found> findAll(MoveOrder order, RequestContext context) {
+		boolean mayBeProject = order.from() == null
+				&& !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(order.kind());
+		Set<NodeName> nodes = mayBeProject ? nodesOfProject(order.name()) : Set.of();
+		if (nodes.size() > 1 && containersOf(order.name()).map((entry) -> entry.project() + " " + entry.home())
+			.distinct()
+			.count() == 1) {
+			return nodes.stream().map((node) -> new Found(node, order.of(MoveOrder.PROJECT, order.name()))).toList();
+		}
+		return List.of(find(order, context));
+	}
+
+	private Stream<ContainerEntry> containersOf(String project) {
+		return this.containers.all().stream().filter((entry) -> project.equals(entry.labels().get(Labels.PROJECT)));
+	}
+
 	private Set<NodeName> nodesOfProject(String name) {
 		Set<NodeName> nodes = new TreeSet<>(this.resources.nodesOfVolumesOfAnyOwner(name));
-		this.containers.all()
-			.stream()
-			.filter((entry) -> name.equals(entry.labels().get(Labels.PROJECT)))
-			.forEach((entry) -> nodes.add(entry.node()));
+		containersOf(name).forEach((entry) -> nodes.add(entry.node()));
 		return nodes;
 	}
 

@@ -1,6 +1,9 @@
 package com.deblox.dockermod.moves;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.recreation.DaemonError;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,6 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param entries the volumes by their names, and the paths that exist
  */
 record Survey(long freeBytes, Map<String, Entry> entries) {
+
+	static final Survey EMPTY = new Survey(0, Map.of());
 
 	private static final Pattern MISSING = Pattern.compile("does not exist: (/.*)", Pattern.DOTALL);
 
@@ -54,13 +62,42 @@ record Survey(long freeBytes, Map<String, Entry> entries) {
 			.text()
 			.lines()
 			.toList();
+		Map<String, String> links = findLinks(helper, sources);
 		Map<String, Entry> entries = new LinkedHashMap<>();
 		for (int i = 0; i < sources.size(); i++) {
 			String[] words = lines.get(i + 1).split(" +", -1);
 			entries.put(sources.get(i), new Entry(words[0], words[1], !words[2].equals("-"),
-					Long.parseLong(words[3]) * KIB, Long.parseLong(words[4]) * KIB));
+					Long.parseLong(words[3]) * KIB, Long.parseLong(words[4]) * KIB, links.get(sources.get(i))));
 		}
 		return new Survey(Long.parseLong(lines.getFirst()), entries);
+	}
+
+	/**
+	 * Finds the paths that the nearest folder above them reaches through a symbolic link.
+	 */
+	private static Map<String, String> findLinks(Helper helper, List<String> sources) {
+		Map<String, String> parents = new LinkedHashMap<>();
+		sources.forEach((path) -> sources.stream()
+			.filter((other) -> other.startsWith("/") && path.startsWith(other + "/"))
+			.max(Comparator.comparingInt(String::length))
+			.ifPresent((parent) -> parents.put(path, parent)));
+		List<String> trees = parents.entrySet()
+			.stream()
+			.map((each) -> mount(each.getValue(), sources).tree() + each.getKey().substring(each.getValue().length()))
+			.toList();
+		Iterator<String> words = List.of((trees.isEmpty() ? "" : helper.open(trees, "links").text()).split("\0", -1))
+			.iterator();
+		Map<String, String> links = new HashMap<>();
+		parents.keySet().forEach((path) -> {
+			String rest = words.next();
+			String target = words.next();
+			if (!target.isEmpty()) {
+				String folder = UnixPaths.parent(path.substring(0, path.length() - rest.length()));
+				links.put(path, UnixPaths.clean((target.startsWith("/") ? target : folder + "/" + target) + rest)
+					.replaceFirst("^(/\\.\\.)+/", "/"));
+			}
+		});
+		return links;
 	}
 
 	private static Helper.Mount mount(String source, List<String> sources) {
@@ -88,10 +125,13 @@ record Survey(long freeBytes, Map<String, Entry> entries) {
 	 * @param hasContent whether it is anything but an empty folder
 	 * @param bytes its size on the disk
 	 * @param recentBytes the size of the files that changed in the last minutes
+	 * @param link the path that this one means if a symbolic link lies between it and the
+	 * nearest folder above it in the survey, or {@code null}
 	 */
-	record Entry(String type, String identity, boolean hasContent, long bytes, long recentBytes) {
+	record Entry(String type, String identity, boolean hasContent, long bytes, long recentBytes,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String link) {
 
-		static final Entry MISSING = new Entry("", "", false, 0, 0);
+		static final Entry MISSING = new Entry("", "", false, 0, 0, null);
 
 		boolean exists() {
 			return !this.type.isEmpty();

@@ -42,6 +42,12 @@ record Volumes(Host host, String work) {
 				&& volume.path("Options").path("type").asString("").isEmpty();
 	}
 
+	/** Whether a volume stands for a folder of the host. */
+	static boolean isFolder(JsonNode volume) {
+		return VolumeStorage.of(volume).kind() == VolumeStorage.Kind.FOLDER
+				&& volume.path("Options").path("o").asString("").contains("bind");
+	}
+
 	/** Whether every host finds the same data in a volume. */
 	static boolean isShared(JsonNode volume) {
 		VolumeStorage.Kind kind = VolumeStorage.of(volume).kind();

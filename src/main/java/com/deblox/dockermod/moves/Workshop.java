@@ -1,7 +1,9 @@
 package com.deblox.dockermod.moves;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -86,18 +88,43 @@ final class Workshop implements DaemonListener, AutoCloseable {
 		return work;
 	}
 
-	/** Removes the helpers of a piece of work. */
-	void end(String work) {
+	/**
+	 * Removes the helpers of a piece of work, and starts the containers that it has
+	 * stopped.
+	 * @return the errors of these containers
+	 */
+	List<String> end(String work) {
+		List<String> errors = new ArrayList<>();
+		Host self = this.self.get();
+		boolean isStarted = false;
 		try {
-			Helper.removeAll(this.self.get(), work);
+			self.listContainers("label", Labels.HELPER + "=" + work)
+				.stream()
+				.filter(Helper::isOfNode)
+				.forEach((row) -> errors.addAll(restart(self, row)));
+			isStarted = true;
+			Helper.removeAll(self, work);
 		}
 		catch (EngineException | DaemonError ex) {
 			logger.debug("A helper stays until the next sweep: {}", ex.getMessage());
+			if (!isStarted) {
+				errors
+					.add(self.name() + " starts the stopped containers, if any, when its Docker engine answers again: "
+							+ ex.getMessage());
+			}
 		}
 		synchronized (this) {
 			this.inUse.remove(work);
 		}
 		sweepLater();
+		return errors;
+	}
+
+	private static List<String> restart(Host self, JsonNode helper) {
+		List<String> errors = StoppedContainers.start(self, helper);
+		// an error can have lines that a container wrote
+		errors.forEach((error) -> logger.warn("{}", error.replaceAll("\\p{Cntrl}+", " ")));
+		return errors;
 	}
 
 	Survey survey(Survey.Question question) {
@@ -126,6 +153,7 @@ final class Workshop implements DaemonListener, AutoCloseable {
 			this.resumeMoves.accept(self);
 			this.resumed.countDown();
 			if (!ToolImage.list(self).isEmpty()) {
+				removeLeftHelpers(self);
 				sweepLater();
 			}
 		}));
@@ -157,13 +185,18 @@ final class Workshop implements DaemonListener, AutoCloseable {
 		}
 	}
 
-	private void sweep(Host self) {
+	private void removeLeftHelpers(Host self) {
 		for (JsonNode row : self.listContainers("label", Labels.HELPER)) {
 			String work = Host.label(row, Labels.HELPER);
 			if (Helper.isOfNode(row) && work.startsWith(LOCAL) && !isInUse(work)) {
+				restart(self, row);
 				new Helper(self, Containers.nameOf(row)).close();
 			}
 		}
+	}
+
+	private void sweep(Host self) {
+		removeLeftHelpers(self);
 		if (!this.tools.removeUnused(self)) {
 			// a move of another node can still use the image
 			sweepLater();

@@ -19,8 +19,10 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.moves.BackupMode;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.MoveOrder;
+import com.deblox.dockermod.moves.RestoreChoice;
 import com.deblox.dockermod.observability.RequestObservation;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -146,13 +148,14 @@ class MovesApiTests extends ServedApi {
 	void wrongRequestChangesNothing(String path, String body) {
 		assertThat(post(path, body).statusCode()).isEqualTo(400);
 		then(this.moves).shouldHaveNoInteractions();
+		then(this.backups).shouldHaveNoInteractions();
 		then(this.evacuation).shouldHaveNoInteractions();
 		assertThat(json(get("/cluster/nodes/node1")).path("draining").asBoolean(true)).isFalse();
 	}
 
 	@Test
 	void backupStreamsTheArchive() {
-		given(this.moves.backup(any(), eq(true), any()))
+		given(this.backups.backup(any(), eq(BackupMode.LIVE), any(), any()))
 			.willReturn(archive(new ByteArrayInputStream("a tar".getBytes(StandardCharsets.UTF_8))));
 		HttpResponse<String> response = postAsForm("/cluster/backups?live=true", SHOP);
 		assertThat(response.body()).isEqualTo("a tar");
@@ -164,13 +167,13 @@ class MovesApiTests extends ServedApi {
 	void backupWhenTheSourceFailsBreaksOff() throws IOException {
 		InputStream failing = InputStream.nullInputStream();
 		failing.close();
-		given(this.moves.backup(any(), eq(false), any())).willReturn(archive(failing));
+		given(this.backups.backup(any(), eq(BackupMode.IDLE), any(), any())).willReturn(archive(failing));
 		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> post("/cluster/backups", SHOP));
 	}
 
 	@Test
 	void restoreTakesMoreThanEveryLimitOfBodies() {
-		given(this.moves.restore(eq("node2"), any(), any())).willAnswer((call) -> {
+		given(this.backups.restore(eq("node2"), any(), eq(RestoreChoice.VOLUMES), any())).willAnswer((call) -> {
 			long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
 			return parse("{\"dockerInstance\": \"node2\", \"volumes\": [\"a\", \"b\"], \"size\": " + size + "}");
 		});

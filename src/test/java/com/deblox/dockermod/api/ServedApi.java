@@ -31,6 +31,7 @@ import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.IndexFixtures;
 import com.deblox.dockermod.limits.ClusterUsage;
+import com.deblox.dockermod.moves.Backups;
 import com.deblox.dockermod.moves.Evacuation;
 import com.deblox.dockermod.moves.Moves;
 import com.deblox.dockermod.moves.Rebalancing;
@@ -98,6 +99,9 @@ abstract class ServedApi {
 
 	@MockitoBean
 	Moves moves;
+
+	@MockitoBean
+	Backups backups;
 
 	@MockitoBean
 	Evacuation evacuation;

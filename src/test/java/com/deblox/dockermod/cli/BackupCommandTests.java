@@ -116,6 +116,23 @@ class BackupCommandTests {
 		assertThat(this.folder).isEmptyDirectory();
 	}
 
+	@Test
+	void backupWhenTheNodeEndsWithAReasonPrintsIt() {
+		this.node.json("/cluster/backups", VOLUME + "\nDockerMod: The disk failed\n");
+		assertThat(backup()).isEqualTo(
+				new CommandResult(3, "", "The backup of shop broke off, so there is no file. The disk failed\n"));
+		assertThat(this.folder).isEmptyDirectory();
+	}
+
+	@Test
+	void backupThatLacksDataKeepsItsFileAndSaysSo() {
+		this.node.json("/cluster/backups", VOLUME + entry("manifest.json", "{\"errors\": [\"node2 is lost\"]}") + END);
+		CommandResult result = backup();
+		assertThat(result.status()).isEqualTo(4);
+		assertThat(result.err()).isEqualTo("Warning: node2 is lost\n");
+		assertThat(file()).exists();
+	}
+
 	/** A proxy can end a broken stream as if it were complete. */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 1024, 1500, 2560, 50_000, 105_472 })

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
+import com.deblox.dockermod.docker.BackupEnd;
 import com.deblox.dockermod.released.Inventory;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
@@ -53,10 +54,11 @@ class ReleasedCommandTests {
 	void backupCountsAsWhole() throws IOException {
 		for (Path file : Released.files("backup.tar.gz")) {
 			try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-				byte[] tar = in.readAllBytes();
-				ArchiveEnd end = new ArchiveEnd();
-				end.inspect(tar, tar.length);
-				assertThat(end.isReached()).as("%s", file).isTrue();
+				BackupEnd end = new BackupEnd();
+				while (end.readFrom(in).length > 0) {
+					end.takeOlder();
+				}
+				assertThat(end.parts().manifest()).as("%s", file).isNotNull();
 			}
 		}
 	}

@@ -71,6 +71,48 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
+	void dataBehindALinkComeAlong() throws IOException {
+		Path shop = MoveLab.project(OWN, "shop", """
+				services:
+				  web:
+				    image: busybox
+				    command: sleep 100000
+				    stop_signal: SIGKILL
+				    healthcheck: {test: [CMD, "true"], interval: 500ms}
+				    volumes: ["./data/photos:/photos"]
+				""");
+		Files.writeString(Files.createDirectories(OWN.resolve("disk/photos")).resolve("file"), "first");
+		Files.createSymbolicLink(shop.resolve("data"), Path.of("../disk"));
+		MoveLab.onDaemon("node1", "compose --project-directory " + shop + " up -d");
+		MoveLab.move(node2, MoveLab.order("project", "shop", "node3"));
+		assertThat(MoveLab.onDaemon("node3", "exec shop-web-1 cat /photos/file")).isEqualTo("first");
+	}
+
+	@Test
+	void fullDiskLosesNothingAndIsNamed() throws IOException {
+		Path data = Files.createDirectory(OWN.resolve("data"));
+		Files.write(Files.createDirectory(THIRD.resolve("data")).resolve("large"), new byte[3 << 20]);
+		MoveLab.run("node3", "web", "-v " + data + ":/data " + MoveLab.HEALTHY, MoveLab.IDLE);
+		Path tar = OWN.resolve("web.tar");
+		assertThat(Dockermod.run(node2, "backup", "web", "--live", "-o", tar.toString()).status()).isZero();
+		Lab.execute(List.of("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", data.toString()));
+		try {
+			String error = "The disk of " + data + "/large on node1 is full";
+			assertThat(MoveLab.end(node2, MoveLab.begin(node2, MoveLab.order("container", "web", "node1"))).toString())
+				.contains("undone", error);
+			assertThat(MoveLab.onDaemon("node3", "exec web stat -c %s /data/large")).isEqualTo(String.valueOf(3 << 20));
+			assertThat(Dockermod.run(node2, "restore", "--folders", tar.toString(), "node1").err()).contains(error);
+			assertThat(Dockermod.run(node2, "backup", "web", "--stop", "-o", data + "/web.tar").err())
+				.contains(data + "/web.tar (No space left on device)");
+			assertThat(data).isEmptyDirectory();
+			await(60).until(() -> MoveLab.inspect("node3", "web").at("/State/Running").asBoolean());
+		}
+		finally {
+			Lab.execute(List.of("umount", "--lazy", data.toString()));
+		}
+	}
+
+	@Test
 	void moveWhenTheTargetHasFilesThereIsRefusedUnlessTheFolderIsLeft() throws IOException {
 		Path data = runWithFolder();
 		Files.writeString(Files.createDirectory(THIRD.resolve("data")).resolve("file"), "third");

@@ -71,9 +71,9 @@ class ChoicesTests {
 			""")
 	void folderComesAlongOrStays(String path, boolean isWritable, String type, String there, String result) {
 		FolderChoice choice = choice("{'Mounts':[{'Type':'bind','Source':'" + path + "','RW':" + isWritable + "}]}");
-		Survey source = new Survey(0, Map.of(path, new Survey.Entry(type, "same", true, 0, 0)));
+		Survey source = new Survey(0, Map.of(path, new Survey.Entry(type, "same", true, 0, 0, null)));
 		Survey target = new Survey(0, there.equals("missing") ? Map.of()
-				: Map.of(path, new Survey.Entry("d", there, !there.equals("empty"), 0, 0)));
+				: Map.of(path, new Survey.Entry("d", there, !there.equals("empty"), 0, 0, null)));
 		String outcome;
 		try {
 			List<Folder> folders = choice.choose(source, target, TARGET);
@@ -95,7 +95,7 @@ class ChoicesTests {
 						'com.docker.compose.project.working_dir':'/srv/shop','com.docker.compose.project.config_files':'/srv/shop/c.yaml'}}}
 						"""
 					.replace("OWNER", owner));
-		Survey.Entry entry = new Survey.Entry("d", "1", true, 0, 0);
+		Survey.Entry entry = new Survey.Entry("d", "1", true, 0, 0, null);
 		Survey source = new Survey(0,
 				Map.of("/srv/shop", entry, "/srv/shop/data", entry, hasFile ? "/srv/shop/c.yaml" : "/other", entry));
 		assertThat(choice.choose(source, new Survey(0, Map.of()), TARGET)).containsExactly(new Folder(moved, true));

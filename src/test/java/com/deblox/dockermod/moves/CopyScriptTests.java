@@ -134,6 +134,21 @@ class CopyScriptTests {
 			.contains("posix_acl_default");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "shop.tar", "deep/shop.tar.gz", "any name" })
+	void backupNeverContainsItself(String name) throws Exception {
+		String listed = run(
+				"""
+						cd source; mkdir -p folders/shop/{deep,cache}; touch folders/shop/{.env,cache/file}
+						head -c 3000000 /dev/urandom >volumes/one/large
+						TMPDIR=../lists bash "$SCRIPT" backup final {} volumes/one folders/shop -folders/shop/cache >'folders/shop/NAME'
+						tar -tvf 'folders/shop/NAME' | awk '/^-/ { print $3, $6 }'
+						"""
+					.replace("NAME", name));
+		assertThat(listed.lines().filter((line) -> !line.equals("0 folders/shop/any")))
+			.containsExactly("0 folders/shop/.env", "3000000 volumes/one/large", "3 manifest.json");
+	}
+
 	@Test
 	void unchangedFileIsNotSentAgain() throws Exception {
 		run("head -c 3000000 /dev/urandom >source/volumes/one/large");

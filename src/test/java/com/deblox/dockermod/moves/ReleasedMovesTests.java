@@ -21,8 +21,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-import org.springframework.test.util.ReflectionTestUtils;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -70,15 +68,14 @@ class ReleasedMovesTests {
 			Helper helper = mock();
 			InputStream upload = InputStream.nullInputStream();
 			when(helper.feed(upload, List.of(), "restore")).thenReturn(printed);
-			ObjectNode manifest = Objects
-				.requireNonNull(ReflectionTestUtils.invokeMethod(Backups.class, "unpack", helper, upload));
+			ObjectNode manifest = (ObjectNode) HostRestore.unpack(helper, upload, false);
 			assertThat(folder.resolve(Volumes.tree("shop_data")).resolve("table")).hasContent("rows");
 
 			Selection selection = new Selection(new MoveOrder("project", "shop", null, null, List.of(), false),
 					List.of(), manifest.path("volumes").valueStream().toList(), List.of());
 			Folder bound = new Folder("/srv/shop", false);
-			JsonNode today = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(Backups.class, "manifest",
-					selection, List.of(bound), new NodeName("node1")));
+			JsonNode today = new BackupPlan(selection, List.of(bound), List.of(), Survey.EMPTY, List.of())
+				.manifest(new NodeName("node1"));
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
 			Files.createDirectories(folder.resolve(bound.tree()));
