@@ -52,8 +52,15 @@ class BackupsController {
 				MoveOrder::readBackup);
 		RequestContext context = ObservedRequests.context(request);
 		String from = CurrentCaller.from(request);
-		EngineResponse archive = this.backups.backup(order, BackupMode.of(live, stop), context,
-				(failure) -> audit(order, failure, context, from));
+		EngineResponse archive;
+		try {
+			archive = this.backups.backup(order, BackupMode.of(live, stop), context,
+					(failure) -> audit(order, failure, context, from));
+		}
+		catch (EngineException ex) {
+			ObservedRequests.add(request, reason(ex));
+			throw ex;
+		}
 		response.setHeader("Content-Disposition", "attachment");
 		response.setHeader("Cache-Control", "no-store");
 		StreamedResponse.send(request, response, archive, null, false);
@@ -64,7 +71,7 @@ class BackupsController {
 		try (LogContext _ = LogContext.of(context.id());
 				RequestObservation observation = this.observations.begin(EntryPoint.API, context, from)) {
 			observation.setOperation(BACKUP, true);
-			observation.setRequest(() -> BACKUP + " " + order.kind() + "=" + order.name());
+			observation.setRequest(() -> BACKUP + " " + order.kind() + "=" + order.name() + reason(failure));
 			MovesController.name(observation.subjects(), order.kind(), order.name());
 			observation.setFailure(failure);
 		}
@@ -94,12 +101,17 @@ class BackupsController {
 			MovesController.write(HttpServletResponse.SC_OK, result, response);
 		}
 		catch (EngineException ex) {
+			ObservedRequests.add(request, reason(ex));
 			if (!response.isCommitted()) {
 				throw ex;
 			}
 			// Tomcat has ended the response, because the client broke the upload off
 			ObservedRequests.failed(request, ex);
 		}
+	}
+
+	private static String reason(EngineException failure) {
+		return " failed: " + failure.getMessage();
 	}
 
 	private static String join(JsonNode names) {

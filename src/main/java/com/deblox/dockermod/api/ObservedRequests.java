@@ -52,6 +52,14 @@ final class ObservedRequests implements HandlerInterceptor {
 		}
 	}
 
+	/** Adds to what the audit says so far. */
+	static void add(HttpServletRequest request, String more) {
+		if (request.getAttribute(OBSERVATION) instanceof RequestObservation observation) {
+			String before = observation.request();
+			observation.setRequest(() -> before + more);
+		}
+	}
+
 	/** Lists a request with its query in the audit, also if it only reads. */
 	static void audit(HttpServletRequest request, @Nullable String container) {
 		if (request.getAttribute(OBSERVATION) instanceof RequestObservation observation) {

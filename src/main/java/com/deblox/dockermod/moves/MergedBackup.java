@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -45,7 +46,9 @@ final class MergedBackup extends ProducedStream {
 
 	private @Nullable EngineException failure;
 
-	private boolean isOver;
+	private volatile boolean isOver;
+
+	private final AtomicBoolean isReported = new AtomicBoolean();
 
 	/**
 	 * Opens the archive of the first host.
@@ -69,9 +72,7 @@ final class MergedBackup extends ProducedStream {
 		}
 		catch (EngineException ex) {
 			this.failure = ex;
-			if (!this.isClosed) {
-				this.onFailure.accept(ex);
-			}
+			report(ex);
 			return BackupEnd.note(String.valueOf(ex.getMessage()));
 		}
 	}
@@ -142,7 +143,17 @@ final class MergedBackup extends ProducedStream {
 	@Override
 	public void close() {
 		this.isClosed = true;
+		if (!this.isOver) {
+			report(new EngineException(ErrorCode.ENGINE_BROKE_OFF, null,
+					"The connection to the client ended before the archive did"));
+		}
 		this.part.close();
+	}
+
+	private void report(EngineException failure) {
+		if (this.isReported.compareAndSet(false, true)) {
+			this.onFailure.accept(failure);
+		}
 	}
 
 }

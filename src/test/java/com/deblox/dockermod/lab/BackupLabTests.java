@@ -125,8 +125,8 @@ class BackupLabTests extends LabTests {
 			assertThat(end.parts().manifest()).isNull();
 			assertThat(end.parts().note()).startsWith("Somebody started shop-db-1 during the backup");
 		}
-		await(30).untilAsserted(
-				() -> assertThat(node2.send("GET", "/cluster/audit").text()).contains("Somebody started shop-db-1"));
+		await(30).untilAsserted(() -> assertThat(node2.send("GET", "/cluster/audit?what=shop").text())
+			.contains("Somebody started shop-db-1"));
 	}
 
 	@Test
@@ -169,7 +169,7 @@ class BackupLabTests extends LabTests {
 		Files.createSymbolicLink(shop.resolve("photos"), Files.createDirectories(this.folder.resolve("disk/photos")));
 		Files.writeString(this.folder.resolve("shop.env"), "WORD=secret");
 		Files.createSymbolicLink(shop.resolve(".env"), Path.of("../shop.env"));
-		OverlayLab.done(lab.docker("node1", "volume", "create", "node1/outside"));
+		OverlayLab.done(lab.docker("node1", "volume", "create", "outside"));
 		OverlayLab.done(lab.compose("node1", shop, "up", "-d"));
 		MoveLab.onDaemon("node1", "exec shop-db-1 sh -c",
 				"for name in data photos outside; do echo $name >/$name/file; done; head -c 5000000 /dev/urandom >/data/large");
