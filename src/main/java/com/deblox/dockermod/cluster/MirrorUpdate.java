@@ -22,13 +22,17 @@ final class MirrorUpdate implements Callable<Boolean> {
 
 	final Set<String> keys;
 
-	/** Only on the node that runs the task. */
-	@Autowired
 	private @Nullable TaskHandlers handlers;
 
 	MirrorUpdate(String map, Set<String> keys) {
 		this.map = map;
 		this.keys = keys;
+	}
+
+	/** hazelcast-spring calls this on the node that runs the task. */
+	@Autowired
+	void setHandlers(TaskHandlers handlers) {
+		this.handlers = handlers;
 	}
 
 	@Override

@@ -97,9 +97,13 @@ record NodeReport(String node, String member, String version, String engineId, S
 	@SpringAware
 	static final class Task implements Callable<@Nullable NodeReport> {
 
-		/** Only on the node that runs the task. */
-		@Autowired
 		private @Nullable TaskHandlers handlers;
+
+		/** hazelcast-spring calls this on the node that runs the task. */
+		@Autowired
+		void setHandlers(TaskHandlers handlers) {
+			this.handlers = handlers;
+		}
 
 		/** Runs on the member. Returns null while the node is starting. */
 		@Override

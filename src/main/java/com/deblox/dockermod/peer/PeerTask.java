@@ -43,8 +43,6 @@ final class PeerTask implements Callable<PeerReply> {
 
 	final TimeLeft time;
 
-	/** Only on the node that runs the task. */
-	@Autowired
 	private @Nullable TaskHandlers handlers;
 
 	PeerTask(NodeName target, EngineRequest request) {
@@ -70,6 +68,12 @@ final class PeerTask implements Callable<PeerReply> {
 					new RequestContext(Caller.parse(this.caller), new RequestId(this.id)), this.time.toDeadline())
 			.withHeaders(this.headers)
 			.withBody(this.body);
+	}
+
+	/** hazelcast-spring calls this on the node that runs the task. */
+	@Autowired
+	void setHandlers(TaskHandlers handlers) {
+		this.handlers = handlers;
 	}
 
 	/** Runs on the peer, on a thread of a {@link PeerExecutor}. */

@@ -32,8 +32,6 @@ final class Message implements Callable<@Nullable Message> {
 	/** The sender's edits of the receiver's shard, as {@link Codec} writes them. */
 	final byte[] edits;
 
-	/** Only on the node that runs the task. */
-	@Autowired
 	private @Nullable TaskHandlers handlers;
 
 	Message(Kind kind, String map, UUID sender, List<WireDelta> deltas, byte[] edits) {
@@ -42,6 +40,12 @@ final class Message implements Callable<@Nullable Message> {
 		this.sender = sender;
 		this.deltas = deltas;
 		this.edits = edits;
+	}
+
+	/** hazelcast-spring calls this on the node that runs the task. */
+	@Autowired
+	void setHandlers(TaskHandlers handlers) {
+		this.handlers = handlers;
 	}
 
 	@Override

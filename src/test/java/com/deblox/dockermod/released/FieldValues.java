@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 import com.deblox.dockermod.DockerModApplication;
-import com.hazelcast.core.HazelcastInstance;
+import com.deblox.dockermod.cluster.TaskHandlers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.JsonNode;
@@ -64,7 +64,7 @@ final class FieldValues {
 
 	static void forEachField(Object value, BiConsumer<String, @Nullable Object> action) {
 		ReflectionUtils.doWithLocalFields(value.getClass(), (field) -> {
-			if (!Modifier.isStatic(field.getModifiers()) && field.getType() != HazelcastInstance.class) {
+			if (!Modifier.isStatic(field.getModifiers()) && field.getType() != TaskHandlers.class) {
 				ReflectionUtils.makeAccessible(field);
 				action.accept(field.getName(), field.get(value));
 			}
