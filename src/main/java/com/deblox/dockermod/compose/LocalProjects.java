@@ -9,6 +9,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.updates.RegistryLogins;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -73,7 +74,20 @@ final class LocalProjects {
 			this.files.save(project, loaded.layout(), draft, loaded.model()::isSecret, context)
 				.forEach(progress::print);
 			progress.add(Map.of("versions", Draft.versionsOf(draft.files())));
-		});
+		}, (error, progress) -> judge(project, loaded, error, progress, context));
+	}
+
+	private @Nullable String judge(Project project, Loaded loaded, @Nullable String error, Progress progress,
+			RequestContext context) throws InterruptedException {
+		Map<String, List<JsonNode>> after = this.containers.list(project, context);
+		List<JsonNode> rows = loaded.model()
+			.services()
+			.keySet()
+			.stream()
+			.flatMap((service) -> after.getOrDefault(service, List.of()).stream())
+			.toList();
+		ServiceHealth health = this.containers.health(project, loaded.containers(), context);
+		return (error != null) ? health.explain(error, rows) : health.await(rows, progress);
 	}
 
 	private Loaded load(Project project, Draft draft, Workspace workspace, RequestContext context)
@@ -99,7 +113,7 @@ final class LocalProjects {
 				new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
 						Map.of(), ""),
 				context, (progress) -> {
-				});
+				}, (error, progress) -> error);
 	}
 
 	Progress progress(Project project) {

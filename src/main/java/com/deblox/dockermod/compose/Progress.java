@@ -35,7 +35,7 @@ final class Progress {
 	private boolean isOver;
 
 	synchronized void print(String line) {
-		if (!line.isBlank()) {
+		if (!line.isBlank() && !this.isOver) {
 			this.last = line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
 			add(Map.of("line", this.last));
 		}

@@ -144,6 +144,11 @@ final class ProjectContainers {
 		return rows.valueStream();
 	}
 
+	/** Prepares the wait for the containers that a run is about to start. */
+	ServiceHealth health(Project project, Map<String, List<JsonNode>> before, RequestContext context) {
+		return new ServiceHealth(project, this.cluster, context, before, ServiceHealth.LIMIT, ServiceHealth.RESTARTS);
+	}
+
 	/** Returns the id of an image of this host, or an empty string. */
 	String imageId(String image, RequestContext context) {
 		JsonNode found = this.cluster

@@ -60,9 +60,10 @@ final class Runs {
 	 * Starts a run.
 	 * @param preparation runs first, while no other run can change the project. Its
 	 * exception refuses the run
+	 * @param verdict runs after compose, and still belongs to the run
 	 */
 	Progress start(Project project, ComposeProgram.Command command, RequestContext context,
-			Consumer<Progress> preparation) {
+			Consumer<Progress> preparation, Verdict verdict) {
 		Progress progress = reserve(project);
 		try {
 			preparation.accept(progress);
@@ -77,7 +78,7 @@ final class Runs {
 		Thread.ofPlatform()
 			.daemon()
 			.name("compose")
-			.start(() -> progress.end(run(project, command, context, progress)));
+			.start(() -> progress.end(judge(verdict, run(project, command, context, progress), context, progress)));
 		return progress;
 	}
 
@@ -129,6 +130,33 @@ final class Runs {
 			logger.warn("Compose did not run to its end [{}]", context.id(), ex);
 			return "Compose did not run to its end: " + ex.getMessage();
 		}
+	}
+
+	private static @Nullable String judge(Verdict verdict, @Nullable String error, RequestContext context,
+			Progress progress) {
+		try {
+			return verdict.judge(error, progress);
+		}
+		catch (InterruptedException | RuntimeException ex) {
+			logger.warn("The result of compose is not known [{}]", context.id(), ex);
+			return (error != null) ? error : ServiceHealth.unknown(ex.getMessage());
+		}
+	}
+
+	/**
+	 * Decides whether a run has succeeded.
+	 */
+	@FunctionalInterface
+	interface Verdict {
+
+		/**
+		 * Looks at the result of compose.
+		 * @param error the error of compose, or {@code null}
+		 * @param progress the output of the run
+		 * @return the error of the run, or {@code null}
+		 */
+		@Nullable String judge(@Nullable String error, Progress progress) throws InterruptedException;
+
 	}
 
 }

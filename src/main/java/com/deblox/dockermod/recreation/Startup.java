@@ -1,7 +1,9 @@
 package com.deblox.dockermod.recreation;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -77,22 +79,39 @@ public final class Startup {
 	}
 
 	public void await(String id) {
+		Failure failure = findFailure(id, 0, ChronoUnit.FOREVER.getDuration());
+		if (failure != null) {
+			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
+			throw new DaemonError(CONFLICT,
+					failure.reason() + (showsLog ? ". Its last lines: " + failure.lastLines() : ""));
+		}
+	}
+
+	/**
+	 * Waits for a started container.
+	 * @param id the container
+	 * @param restarts the number of its earlier restarts, which do not count
+	 * @param limit the longest time for its health check
+	 * @return the failure, or {@code null} if the container runs
+	 */
+	public @Nullable Failure findFailure(String id, int restarts, Duration limit) {
 		long began = System.nanoTime();
 		while (true) {
 			JsonNode container = this.containers.inspect(id);
 			JsonNode state = container.path(STATE);
 			String health = state.path("Health").path("Status").asString("");
 			if (!state.path("Running").asBoolean() || state.path("Restarting").asBoolean()
-					|| container.path("RestartCount").asInt() > 0 || health.equals("unhealthy")) {
-				throw failed(container);
+					|| container.path("RestartCount").asInt() > restarts || health.equals("unhealthy")) {
+				return failed(container);
 			}
 			long waited = System.nanoTime() - began;
 			boolean hasCheck = !health.isEmpty() && !health.equals("none");
 			if (hasCheck ? health.equals("healthy") : waited >= PROBATION.toNanos()) {
-				return;
+				return null;
 			}
-			if (hasCheck && waited > longest(container.path("Config").path("Healthcheck")).toNanos()) {
-				throw failed(container);
+			if (hasCheck && (waited > longest(container.path("Config").path("Healthcheck")).toNanos()
+					|| Duration.ofNanos(waited).compareTo(limit) > 0)) {
+				return failed(container);
 			}
 			this.containers.pause(INTERVAL);
 		}
@@ -112,19 +131,34 @@ public final class Startup {
 		return (nanos.asLong(0) > 0) ? Duration.ofNanos(nanos.asLong(0)) : CHECK;
 	}
 
-	private DaemonError failed(JsonNode container) {
+	private Failure failed(JsonNode container) {
 		JsonNode state = container.path(STATE);
-		JsonNode checks = state.path("Health").path("Log");
-		if (state.path("Running").asBoolean() && !state.path("Health").isMissingNode()) {
+		String lines = this.containers.lastOutput(Containers.idOf(container)).strip();
+		if (failsCheck(container)) {
+			JsonNode checks = state.path("Health").path("Log");
 			String output = checks.path(checks.size() - 1).path("Output").asString("").strip();
-			return new DaemonError(CONFLICT, "its health check fails" + (output.isEmpty() ? "" : ": " + output));
+			return new Failure(container, "its health check fails" + (output.isEmpty() ? "" : ": " + output), lines);
 		}
-		String output = this.containers.lastOutput(Containers.idOf(container)).strip();
 		String error = state.path("Error").asString("");
-		return new DaemonError(CONFLICT,
-				"it ended with exit code " + state.path("ExitCode").asInt()
-						+ (error.isEmpty() ? "" : " (" + error + ")")
-						+ (output.isEmpty() ? "" : ". Its last lines: " + output));
+		return new Failure(container, "it ended with exit code " + state.path("ExitCode").asInt()
+				+ (error.isEmpty() ? "" : " (" + error + ")"), lines);
+	}
+
+	/** Docker calls a container running while it waits for its restart. */
+	private static boolean failsCheck(JsonNode container) {
+		JsonNode state = container.path(STATE);
+		return state.path("Running").asBoolean() && !state.path("Restarting").asBoolean()
+				&& !state.path("Health").isMissingNode();
+	}
+
+	/**
+	 * A container that has not proved that it runs.
+	 *
+	 * @param container the inspected container
+	 * @param reason the reason, as a clause
+	 * @param lastLines the end of its log
+	 */
+	public record Failure(JsonNode container, String reason, String lastLines) {
 	}
 
 }
