@@ -13,6 +13,7 @@
   import Difference from './Difference.svelte';
   import Editor from './Editor.svelte';
   import { MAIN, nameIn } from './files';
+  import LastRun from './LastRun.svelte';
   import { filesOf, projectOf } from './link';
   import { projectAt, settle } from './project.svelte';
   import StoredProjects from './StoredProjects.svelte';
@@ -82,7 +83,7 @@
   }
 
   function goBack(): void {
-    project.files = { ...(project.isOnHost && project.saved), ...project.lastGood };
+    project.files = project.filesBefore;
     apply();
   }
 
@@ -156,19 +157,7 @@
           </div>
           <p class="soft">{project.isOnHost ? `This also saves your changes in ${project.opened?.folder} on ${project.host}, as an editor does.` : 'Every node keeps the files, encrypted.'}</p>
         </section>
-        {#if project.run}
-          <!-- the button that began the run is disabled or gone, and would drop the focus -->
-          <section class="panel" aria-label="Progress" tabindex="-1" {@attach (section) => void (project.isOwnRun && section.focus())}>
-            <h2 aria-live="polite">
-              {#if project.isRunning}Compose is at work …
-              {:else if project.run.isCutOff}The result of the last run is not known
-              {:else}The last run {project.run.error ? 'failed' : 'succeeded'}{/if}
-            </h2>
-            <pre>{project.run.lines.filter((line) => line !== project.run?.error).join('\n')}</pre>
-            {#if project.run.error}<p class="bad" role="alert">{project.run.error}</p>{/if}
-            {#if project.canGoBack}<p><button onclick={goBack}>Go back to the files before</button></p>{/if}
-          </section>
-        {/if}
+        {#if project.run || project.canGoBack}<LastRun {project} ongoback={goBack} />{/if}
         {#if members.length > 0}
           <section class="panel" aria-label="Containers of the project">
             {#each members.slice(0, MOST_SHOWN) as container (container.containerId)}
@@ -220,8 +209,7 @@
     margin-top: 0.75rem;
   }
 
-  p,
-  pre {
+  p {
     margin: 0;
     white-space: pre-wrap;
   }

@@ -9,6 +9,8 @@ interface Opened {
   files: Files;
   versions: Files;
   warnings: string[];
+  /** An older node does not keep them. */
+  previous?: Files;
 }
 
 export interface Checked {
@@ -26,6 +28,10 @@ interface Run {
   isCutOff?: boolean;
 }
 
+const differ = (one: Files, other: Files) => Object.keys({ ...one, ...other }).some((name) => (one[name] ?? '') !== (other[name] ?? ''));
+
+const unlessEmpty = (files?: Files) => (files && Object.keys(files).length > 0 ? files : undefined);
+
 /** A compose project in the editor. */
 export class Project {
   name = $state('');
@@ -34,8 +40,8 @@ export class Project {
   recreate = $state(false);
   /** The files as the cluster has them. */
   saved = $state.raw<Files>({});
-  /** The files before the runs that failed. */
-  lastGood = $state.raw<Files>({});
+  /** The files to roll back to, until a run succeeds. */
+  previous = $state.raw<Files>();
   opened = $state.raw<Opened>();
   run = $state<Run>();
   /** Whether a run is under way that the person began on this page. */
@@ -44,11 +50,16 @@ export class Project {
   private versions: Files = {};
 
   get isChanged(): boolean {
-    return Object.keys({ ...this.files, ...this.saved }).some((name) => (this.files[name] ?? '') !== (this.saved[name] ?? ''));
+    return differ(this.files, this.saved);
   }
 
   get canGoBack(): boolean {
-    return this.run?.error !== undefined && Object.entries(this.lastGood).some(([file, text]) => this.saved[file] !== text);
+    return !this.isRunning && this.previous !== undefined && differ(this.filesBefore, this.saved);
+  }
+
+  /** A folder on the host keeps the files that were added since. */
+  get filesBefore(): Files {
+    return { ...(this.isOnHost && this.saved), ...this.previous };
   }
 
   get isRunning(): boolean {
@@ -71,7 +82,8 @@ export class Project {
   async open(): Promise<void> {
     const opened = await node.json<Opened>(this.path('files'));
     this.host = opened.dockerInstance;
-    this.saved = this.lastGood = opened.files;
+    this.saved = opened.files;
+    this.previous = unlessEmpty(opened.previous);
     this.files = Object.keys(opened.files).length > 0 ? { ...opened.files } : { [MAIN]: '' };
     this.versions = opened.versions;
     this.opened = opened;
@@ -97,6 +109,7 @@ export class Project {
     try {
       const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? this.draft : undefined });
       if (verb === 'up') {
+        this.previous ??= unlessEmpty(this.saved);
         this.saved = files;
         this.recreate = false;
       }
@@ -106,8 +119,10 @@ export class Project {
       this.end((failure as Error).message);
     }
     this.isOwnRun = false;
-    if (!this.run.error) {
-      this.lastGood = this.saved;
+    if (this.run.error && this.previous) {
+      // the node also knows which files the folder on the host did not have
+      const opened = await node.json<Opened>(this.path('files')).catch(() => undefined);
+      this.previous &&= unlessEmpty(opened?.previous) ?? this.previous;
     }
   }
 
@@ -144,6 +159,9 @@ export class Project {
 
   private end(error: string | undefined, isCutOff = false): void {
     this.run = { lines: this.run?.lines ?? [], isOver: true, error, isCutOff };
+    if (!error) {
+      this.previous = undefined;
+    }
   }
 }
 

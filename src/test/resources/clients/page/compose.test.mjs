@@ -33,13 +33,16 @@ test('a person starts a project, breaks it through another node, goes back, and 
   const other = await open('/ui/', { url: NODES[2], colorScheme: 'dark' });
   await other.getByRole('link', { name: 'Edit the compose file of blog' }).click();
   await other.getByText(/blog-web-1 +Started/).waitFor();
-  await other.getByLabel('Text of compose.yaml').fill(FILE.replace('httpd', 'missing'));
+  await other.getByLabel('Text of compose.yaml').fill(FILE.replace('httpd -f', `sh -c 'echo no database; exit 3'`));
   await other.getByText('web is replaced').waitFor();
   assert.deepEqual(await barriers(other), []);
   await other.getByRole('button', { name: 'Apply' }).click();
-  await other.getByRole('alert').filter({ hasText: 'executable file not found' }).waitFor();
+  await other.getByRole('alert').filter({ hasText: /exit code 3.*no database/s }).waitFor();
   assert.ok(await hasFocus(other.getByRole('region', { name: 'Progress' })));
-  await other.getByRole('button', { name: 'Go back to the files before' }).click();
+  await other.reload();
+  await other.getByRole('alert').filter({ hasText: 'no database' }).waitFor();
+  assert.deepEqual(await barriers(other), []);
+  await other.getByRole('button', { name: 'Roll back to the previous files' }).click();
   await other.getByText('The last run succeeded').waitFor();
   assert.equal(await engine('node2', 'ps', '--format', '{{.Command}}'), '"httpd -f"');
 

@@ -74,7 +74,13 @@ final class LocalProjects {
 			this.files.save(project, loaded.layout(), draft, loaded.model()::isSecret, context)
 				.forEach(progress::print);
 			progress.add(Map.of("versions", Draft.versionsOf(draft.files())));
-		}, (error, progress) -> judge(project, loaded, error, progress, context));
+		}, (error, progress) -> {
+			String failure = judge(project, loaded, error, progress, context);
+			if (failure == null) {
+				this.files.confirm(project, draft);
+			}
+			return failure;
+		});
 	}
 
 	private @Nullable String judge(Project project, Loaded loaded, @Nullable String error, Progress progress,

@@ -3,6 +3,8 @@ package com.deblox.dockermod.compose;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The files of a project, as a caller gets them.
  *
@@ -13,13 +15,15 @@ import java.util.Map;
  * @param files the texts by name
  * @param versions the caller sends these back with a change
  * @param warnings the reasons why files are missing, or may be old
+ * @param previous the files to roll back to, if the last run has not succeeded
  */
 record OpenedProject(String name, String dockerInstance, String folder, boolean onHost, Map<String, String> files,
-		Map<String, String> versions, List<String> warnings) {
+		Map<String, String> versions, List<String> warnings, Map<String, String> previous) {
 
-	static OpenedProject of(Project project, Layout layout, Map<String, String> files, String... warnings) {
+	static OpenedProject of(Project project, Layout layout, Map<String, String> files, @Nullable StoredProject stored,
+			String... warnings) {
 		return new OpenedProject(project.name(), project.node(), layout.folder(), layout.hasFilesOnHost(), files,
-				Draft.versionsOf(files), List.of(warnings));
+				Draft.versionsOf(files), List.of(warnings), (stored != null) ? stored.previousOf(files) : Map.of());
 	}
 
 }

@@ -72,7 +72,7 @@ final class ProjectFiles {
 		StoredProject stored = this.store.find(project);
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
 		if (!layout.hasFilesOnHost()) {
-			return OpenedProject.of(project, layout, kept);
+			return OpenedProject.of(project, layout, kept, stored);
 		}
 		Map<String, String> files = new LinkedHashMap<>();
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
@@ -83,8 +83,8 @@ final class ProjectFiles {
 				readMentioned(folder, files);
 			}
 		}
-		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files)
-				: OpenedProject.of(project, layout.withoutFiles(), kept,
+		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files, stored)
+				: OpenedProject.of(project, layout.withoutFiles(), kept, stored,
 						"Somebody started this project from " + String.join(", ", layout.composeFiles()) + ", which "
 								+ project.node() + " does not have in " + layout.folder() + ".");
 	}
@@ -125,9 +125,11 @@ final class ProjectFiles {
 	List<String> save(Project project, Layout layout, Draft draft, Predicate<String> isSecret, RequestContext context) {
 		if (!layout.hasFilesOnHost()) {
 			StoredProject stored = this.store.find(project);
-			draft.checkAgainst((stored != null) ? stored.files() : Map.of());
-			return this.store.put(project, layout, draft.files(), context.caller()) ? List.of() : List.of(project.node()
-					+ " has no folder to store the files in, so they can be lost when all nodes stop: keep a copy");
+			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
+			draft.checkAgainst(current);
+			return this.store.put(project, layout, draft.files(), previous(project, current, current), context.caller())
+					? List.of() : List.of(project.node()
+							+ " has no folder to store the files in, so they can be lost when all nodes stop: keep a copy");
 		}
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
 			if (folder == null) {
@@ -146,12 +148,30 @@ final class ProjectFiles {
 				.stream()
 				.sorted(Comparator.comparing((file) -> current.containsKey(file.getKey())))
 				.forEach((file) -> folder.write(file.getKey(), file.getValue(), isSecret.test(file.getKey())));
-			this.store.put(project, layout, draft.files(), context.caller());
+			Map<String, String> before = new HashMap<>(current);
+			// a new file stays in the folder, and compose reads this one unasked
+			if (changed.containsKey(".env")) {
+				before.putIfAbsent(".env", "");
+			}
+			this.store.put(project, layout, draft.files(),
+					previous(project, current, changed.isEmpty() ? Map.of() : before), context.caller());
 			return changed.keySet()
 				.stream()
 				.map((name) -> "File " + Path.of(layout.folder(), name) + "  Saved")
 				.toList();
 		}
+	}
+
+	/** After several failed runs, the way back leads to the files before the first. */
+	private Map<String, String> previous(Project project, Map<String, String> current, Map<String, String> before) {
+		StoredProject stored = this.store.find(project);
+		Map<String, String> earlier = (stored != null) ? stored.previousOf(current) : Map.of();
+		return earlier.isEmpty() ? before : earlier;
+	}
+
+	/** Notes that a run of a draft has succeeded. */
+	void confirm(Project project, Draft draft) {
+		this.store.confirm(project, draft.files());
 	}
 
 }

@@ -56,27 +56,49 @@ final class ProjectStore {
 	 * @return whether they are on the disk of this node
 	 */
 	boolean put(Project project, Layout layout, Map<String, String> files, Caller caller) {
+		return put(project, layout, files, Map.of(), caller);
+	}
+
+	/** Also keeps the files to roll back to, if there is room for them. */
+	boolean put(Project project, Layout layout, Map<String, String> files, Map<String, String> previous,
+			Caller caller) {
 		StoredProject before = this.map.copy().get(project.key());
 		long time = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 		if (!files.isEmpty()) {
 			checkRoom(project, layout, files);
 		}
-		return this.map.put(new StoredProject(project, layout, files, time, caller.name()));
+		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous);
+		boolean keepsPrevious = !previous.isEmpty() && !previous.equals(files) && findExceededLimit(whole) == null;
+		return this.map
+			.put(keepsPrevious ? whole : new StoredProject(project, layout, files, time, caller.name(), null));
+	}
+
+	/** Forgets the files to roll back to, because a run of these files has succeeded. */
+	void confirm(Project project, Map<String, String> files) {
+		StoredProject stored = find(project);
+		if (stored != null && stored.previous() != null && stored.files().equals(files)) {
+			// the time still tells which containers are younger than the files
+			this.map.put(new StoredProject(project, stored.layout(), files, stored.changed() + 1, stored.by(), null));
+		}
 	}
 
 	void checkRoom(Project project, Layout layout, Map<String, String> files) {
-		int size = new StoredProject(project, layout, files, 0, "").toJson().length();
+		String limit = findExceededLimit(new StoredProject(project, layout, files, 0, "", null));
+		if (limit != null) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null,
+					"The cluster keeps at most " + limit + ": delete the files of projects that nobody needs");
+		}
+	}
+
+	private @Nullable String findExceededLimit(StoredProject stored) {
+		Project project = stored.project();
+		int size = stored.toJson().length();
+		if (!project.owner().isEmpty() && size + sizeBeside(project, project.owner() + "/") > MOST_BYTES_OF_USER) {
+			return MOST_BYTES_OF_USER + " bytes of compose files for one user";
+		}
 		// users cannot take the room of the administrators
 		int most = project.owner().isEmpty() ? MOST_BYTES : MOST_BYTES * 2 / 3;
-		boolean isOverOwn = !project.owner().isEmpty()
-				&& size + sizeBeside(project, project.owner() + "/") > MOST_BYTES_OF_USER;
-		if (isOverOwn || size + sizeBeside(project, "") > most) {
-			throw new EngineException(ErrorCode.TOO_LARGE, null,
-					"The cluster keeps at most "
-							+ (isOverOwn ? MOST_BYTES_OF_USER + " bytes of compose files for one user"
-									: most + " bytes of compose files")
-							+ ": delete the files of projects that nobody needs");
-		}
+		return (size + sizeBeside(project, "") > most) ? most + " bytes of compose files" : null;
 	}
 
 	private long sizeBeside(Project project, String prefix) {

@@ -119,7 +119,7 @@ public final class Projects {
 				throw ex;
 			}
 			return ComposeFilter.json(this.cluster.self(), OpenedProject.of(project, stored.layout(), stored.files(),
-					ex.getMessage() + ". You see the files that " + stored.by() + " last applied."));
+					stored, ex.getMessage() + ". You see the files that " + stored.by() + " last applied."));
 		}
 	}
 
@@ -166,7 +166,8 @@ public final class Projects {
 		StoredProject stored = this.store.find(old);
 		if (stored != null) {
 			Caller by = new Caller(stored.by());
-			this.store.put(new Project(name, old.owner(), to.value()), stored.layout(), stored.files(), by);
+			this.store.put(new Project(name, old.owner(), to.value()), stored.layout(), stored.files(),
+					stored.previousOf(stored.files()), by);
 			this.store.put(old, stored.layout(), Map.of(), by);
 		}
 	}

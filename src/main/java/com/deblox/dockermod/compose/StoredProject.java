@@ -3,6 +3,8 @@ package com.deblox.dockermod.compose;
 import java.util.Map;
 
 import com.deblox.dockermod.replication.DurableMap;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -14,9 +16,21 @@ import tools.jackson.databind.json.JsonMapper;
  * @param files the texts by name. None if somebody has deleted them
  * @param changed the time of the change, in milliseconds since 1970
  * @param by the name of the caller who made it
+ * @param previous the files to roll back to, until a run has succeeded. Older nodes
+ * neither read nor write them
  */
-record StoredProject(Project project, Layout layout, Map<String, String> files, long changed,
-		String by) implements DurableMap.Value {
+record StoredProject(Project project, Layout layout, Map<String, String> files, long changed, String by,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> previous) implements DurableMap.Value {
+
+	/**
+	 * Returns the files to roll back to. There are none if somebody has changed the
+	 * applied files on the host.
+	 * @param current the files of the project as they are now
+	 */
+	Map<String, String> previousOf(Map<String, String> current) {
+		return (this.previous != null && current.entrySet().containsAll(this.files.entrySet())) ? this.previous
+				: Map.of();
+	}
 
 	@Override
 	public String key() {

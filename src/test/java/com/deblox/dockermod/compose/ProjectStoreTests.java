@@ -102,6 +102,27 @@ class ProjectStoreTests {
 	}
 
 	@Test
+	void previousFilesSurviveARestartUntilARunSucceeds() {
+		Map<String, String> bad = Map.of(".env", "PASSWORD=");
+		start("a", SECRET).put(SHOP, Layout.of("/srv"), bad, FILES, Caller.TOKEN);
+		ProjectStore store = restart("a", SECRET);
+		store.confirm(SHOP, FILES);
+		assertThat(store.of("").getFirst().previousOf(bad)).isEqualTo(FILES);
+		assertThat(store.of("").getFirst().previousOf(Map.of(".env", "edited on the host"))).isEmpty();
+		store.confirm(SHOP, bad);
+		assertThat(store.of("").getFirst().toJson()).doesNotContain("previous");
+	}
+
+	@Test
+	void putWhenOnlyThePreviousFilesLackRoomStoresTheOthers() {
+		ProjectStore store = start(null, SECRET);
+		Map<String, String> large = Map.of("a", "x".repeat(Draft.MOST_BYTES));
+		IntStream.range(0, 4).forEach((i) -> put(store, new Project("p" + i, "ann", "node1"), large));
+		store.put(new Project("more", "ann", "node1"), Layout.of("/srv"), FILES, large, Caller.TOKEN);
+		assertThat(store.of("ann")).hasSize(5).allMatch((stored) -> stored.previous() == null);
+	}
+
+	@Test
 	void parseReadsTheFirstFormatWithFieldsOfLaterVersions() {
 		assertThat(JsonMapper.shared()
 			.readValue(
@@ -110,7 +131,7 @@ class ProjectStoreTests {
 							 "layout": {"folder": "/srv", "composeFiles": ["c.yaml"], "envFiles": []}, "later": 1}""",
 					StoredProject.class))
 			.isEqualTo(new StoredProject(SHOP, new Layout("/srv", List.of("c.yaml"), List.of()), Map.of("c.yaml", "x"),
-					5, "ann"));
+					5, "ann", null));
 	}
 
 	private ProjectStore restart(String disk, @Nullable String secret) {
