@@ -23,6 +23,7 @@ test('the first compose file becomes the main one, and others keep their names',
   expect(placeOf('db.yml', TEXT, { 'compose.yaml': TEXT })).toBe('db.yml');
   expect(placeOf('compose.override.yaml', TEXT, { 'compose.yaml': '' })).toBe('compose.override.yaml');
   expect(missingIn('env file ./a/b.env not found: stat ./a/b.env: no such file or directory')).toBe('a/b.env');
+  expect(missingIn('The service web mounts ./conf/nginx.conf, which is not in the project, so …')).toBe('conf/nginx.conf');
 });
 
 test('the progress has one line for each thing', () => {

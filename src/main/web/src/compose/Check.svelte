@@ -30,7 +30,7 @@
   const isRunning = $derived(project.isRunning);
   const isHostUp = $derived(nodes.isUp(project.host));
   const lacksVariables = $derived(/variable is not set|required variable/.test(error + checked?.warnings) && !('.env' in project.files));
-  const missing = $derived(missingIn(error) ?? (lacksVariables ? '.env' : undefined));
+  const missing = $derived(missingIn(error + checked?.objections) ?? (lacksVariables ? '.env' : undefined));
 
   $effect(() => {
     void [node.returns, isHostUp, attempts];
@@ -45,6 +45,7 @@
       try {
         checked = await node.json<Checked>(path, { method: 'POST', body, signal: outdated.signal });
         [isValid, error] = [!isTaken, ''];
+        project.objections = checked.objections ?? [];
       } catch (failure) {
         if (!outdated.signal.aborted) {
           [checked, error] = [undefined, (failure as Error).message];
@@ -70,6 +71,10 @@
         <li><strong>{service}</strong> <span class={TONES[action]}>{WORDS[action]}</span> <span class="soft">· {containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}</span></li>
       {/each}
     </ul>
+    {#each checked.objections ?? [] as objection (objection)}<p class="bad">{objection}</p>{/each}
+    {#if checked.objections?.length}
+      <p><label><input type="checkbox" bind:checked={() => project.isAccepted, (isOn) => (project.accepted = isOn ? project.objections : [])} /> Apply anyway</label></p>
+    {/if}
     {#each checked.warnings as warning (warning)}<p class="warn">{warning}</p>{/each}
     {#if project.name}<p class="soft">Paths such as <code>./data</code> begin in <code>{checked.folder}</code> on {checked.dockerInstance}.</p>{/if}
   {:else}

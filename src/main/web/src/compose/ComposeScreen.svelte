@@ -84,6 +84,7 @@
 
   function goBack(): void {
     project.files = project.filesBefore;
+    project.accepted = [];
     apply();
   }
 
@@ -152,7 +153,7 @@
             <label><input type="checkbox" bind:checked={project.recreate} /> Also replace the containers without a change</label>
           {/if}
           <div class="bar">
-            <button class="main" form="project" disabled={!isValid}>{members.length > 0 ? 'Apply' : 'Start'}</button>
+            <button class="main" form="project" disabled={!isValid || !project.isAccepted}>{members.length > 0 ? 'Apply' : 'Start'}</button>
             {#if hasFiles && project.isChanged}<button onclick={() => project.open().catch((failure: Error) => notices.fail(failure.message))}>Discard my changes</button>{/if}
           </div>
           <p class="soft">{project.isOnHost ? `This also saves your changes in ${project.opened?.folder} on ${project.host}, as an editor does.` : 'Every node keeps the files, encrypted.'}</p>

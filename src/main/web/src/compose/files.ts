@@ -34,9 +34,9 @@ export function nameIn(text: string): string {
   return /^name:[ \t]*["']?([a-z0-9][a-z0-9_-]*)["']?[ \t]*(#.*)?$/m.exec(text)?.[1] ?? '';
 }
 
-/** The file that an error of compose misses. */
+/** The file that an error of compose, or an objection of the node, misses. */
 export function missingIn(error: string): string | undefined {
-  return /(?:open|stat) \.\/(.+?): no such file/.exec(error)?.[1];
+  return /(?:open|stat) \.\/(.+?): no such file/.exec(error)?.[1] ?? /mounts \.\/([^,]+), which is not in the project/.exec(error)?.[1];
 }
 
 /** A text field knows only LF. A file keeps the line ends that it had. */

@@ -18,6 +18,8 @@ export interface Checked {
   folder: string;
   services: { service: string; action: 'create' | 'recreate' | 'scale' | 'start' | 'remove' | 'keep'; image: string; containers: number }[];
   warnings: string[];
+  /** An older node has none. */
+  objections?: string[];
 }
 
 interface Run {
@@ -38,6 +40,9 @@ export class Project {
   host = $state('');
   files = $state<Files>({ [MAIN]: '' });
   recreate = $state(false);
+  /** The objections of the last check, and those that the person has accepted. */
+  objections = $state.raw<string[]>([]);
+  accepted = $state.raw<string[]>([]);
   /** The files as the cluster has them. */
   saved = $state.raw<Files>({});
   /** The files to roll back to, until a run succeeds. */
@@ -60,6 +65,10 @@ export class Project {
   /** A folder on the host keeps the files that were added since. */
   get filesBefore(): Files {
     return { ...(this.isOnHost && this.saved), ...this.previous };
+  }
+
+  get isAccepted(): boolean {
+    return this.objections.every((objection) => this.accepted.includes(objection));
   }
 
   get isRunning(): boolean {
@@ -104,14 +113,17 @@ export class Project {
   /** Starts a run, and calls back when the host has accepted it. */
   async start(verb: 'up' | 'down', onaccepted?: () => void): Promise<void> {
     const files = { ...this.files };
+    // an older node has no objections, and refuses the field
+    const draft = { ...this.draft, ...(this.objections.length > 0 && this.isAccepted && { accept: true }) };
     this.run = { lines: [], isOver: false };
     this.isOwnRun = true;
     try {
-      const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? this.draft : undefined });
+      const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? draft : undefined });
       if (verb === 'up') {
         this.previous ??= unlessEmpty(this.saved);
         this.saved = files;
         this.recreate = false;
+        this.objections = this.accepted = [];
       }
       onaccepted?.();
       await this.follow(response, true);

@@ -17,6 +17,7 @@ services:
     stop_signal: KILL
     network_mode: none
     env_file: web.env
+    volumes: ['./httpd.conf:/etc/httpd.conf:ro']
 `;
 
 test('a person starts a project, breaks it through another node, goes back, and removes it', async () => {
@@ -24,6 +25,12 @@ test('a person starts a project, breaks it through another node, goes back, and 
   await page.locator('input[type=file]').setInputFiles({ name: 'docker-compose.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${FILE}`, 'utf16le') });
   await page.getByRole('button', { name: 'Add web.env' }).click();
   await page.getByLabel('Text of web.env').fill('GREETING=<b>hello</b>');
+  await page.getByLabel('Apply anyway').check();
+  await page.getByRole('button', { name: 'Start', exact: true }).click({ trial: true });
+  await page.getByLabel('Apply anyway').uncheck();
+  assert.ok(await page.getByRole('button', { name: 'Start', exact: true }).isDisabled());
+  await page.getByRole('button', { name: 'Add httpd.conf' }).click();
+  await page.getByLabel('Text of httpd.conf').fill('A:*');
   await page.getByLabel('Host').selectOption('node2');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.getByText('The last run succeeded').waitFor();
@@ -32,7 +39,7 @@ test('a person starts a project, breaks it through another node, goes back, and 
 
   const other = await open('/ui/', { url: NODES[2], colorScheme: 'dark' });
   await other.getByRole('link', { name: 'Edit the compose file of blog' }).click();
-  await other.getByText(/blog-web-1 +Started/).waitFor();
+  await other.getByText(/blog-web-1 +Running/).waitFor();
   await other.getByLabel('Text of compose.yaml').fill(FILE.replace('httpd -f', `sh -c 'echo no database; exit 3'`));
   await other.getByText('web is replaced').waitFor();
   assert.deepEqual(await barriers(other), []);

@@ -3,6 +3,7 @@ package com.deblox.dockermod.compose;
 import java.time.Clock;
 
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.NodePorts;
 import com.deblox.dockermod.files.HostFolders;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
@@ -43,10 +44,11 @@ class ComposeConfiguration {
 	@Bean
 	LocalProjects localProjects(Cluster cluster, ComposeProperties properties, PrivateSockets sockets,
 			PlaceClaims claims, HostFolders folders, RegistryLogins logins, ProjectContainers containers,
-			ProjectStore store) {
+			ProjectStore store, NodePorts ports) {
 		ComposeProgram program = new ComposeProgram(cluster.self(), properties.program());
-		return new LocalProjects(program, new Runs(program, sockets, claims), containers,
-				new ProjectFiles(store, folders, properties.folder()), logins);
+		ProjectFiles files = new ProjectFiles(store, folders, properties.folder());
+		return new LocalProjects(new Checks(program, containers, files, ports), new Runs(program, sockets, claims),
+				containers, files, logins);
 	}
 
 	@Bean

@@ -23,8 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param versions the versions of the files that the caller has opened
  * @param onHost whether the files belong into the folder on the host
  * @param recreate whether compose also replaces the containers that have not changed
+ * @param accept whether the run starts in spite of the objections of its check
  */
-record Draft(Map<String, String> files, Map<String, String> versions, boolean onHost, boolean recreate) {
+record Draft(Map<String, String> files, Map<String, String> versions, boolean onHost, boolean recreate,
+		boolean accept) {
 
 	/** The limit for all files of a project together. */
 	static final int MOST_BYTES = 120_000;
@@ -35,7 +37,7 @@ record Draft(Map<String, String> files, Map<String, String> versions, boolean on
 
 	private static final int LONGEST_NAME = 200;
 
-	private static final List<String> FIELDS = List.of("files", "versions", "onHost", "recreate");
+	private static final List<String> FIELDS = List.of("files", "versions", "onHost", "recreate", "accept");
 
 	private static final String EXAMPLE = "send {\"files\": {\"compose.yaml\": \"services: ...\"}}";
 
@@ -55,7 +57,8 @@ record Draft(Map<String, String> files, Map<String, String> versions, boolean on
 		}
 		Map<String, String> files = texts(json.path("files"));
 		check(files);
-		return new Draft(files, texts(json.path("versions")), flag(json, "onHost"), flag(json, "recreate"));
+		return new Draft(files, texts(json.path("versions")), flag(json, "onHost"), flag(json, "recreate"),
+				flag(json, "accept"));
 	}
 
 	private static boolean flag(JsonNode json, String field) {

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class LocalProjects {
 
-	private final ComposeProgram program;
+	private final Checks checks;
 
 	private final Runs runs;
 
@@ -27,9 +27,8 @@ final class LocalProjects {
 
 	private final RegistryLogins logins;
 
-	LocalProjects(ComposeProgram program, Runs runs, ProjectContainers containers, ProjectFiles files,
-			RegistryLogins logins) {
-		this.program = program;
+	LocalProjects(Checks checks, Runs runs, ProjectContainers containers, ProjectFiles files, RegistryLogins logins) {
+		this.checks = checks;
 		this.runs = runs;
 		this.containers = containers;
 		this.files = files;
@@ -46,24 +45,21 @@ final class LocalProjects {
 	}
 
 	Checked check(Project project, Draft draft, RequestContext context) throws IOException, InterruptedException {
-		try (Workspace workspace = new Workspace()) {
-			Loaded loaded = load(project, draft, workspace, context);
-			Plan plan = new Plan(loaded.model(), loaded.containers());
-			Map<String, String> hashes = (draft.recreate() || loaded.containers().isEmpty()) ? Map.of()
-					: loaded.loader().hashes(plan.toHash());
-			return new Checked(project.node(), loaded.layout().folder(),
-					plan.steps(hashes, (image) -> this.containers.imageId(image, context)), loaded.loader().warnings());
-		}
+		Checks.Loaded loaded = this.checks.load(project, draft, context);
+		return new Checked(project.node(), loaded.layout().folder(), loaded.steps(), loaded.findings().warnings(),
+				loaded.findings().objections());
 	}
 
 	Progress up(Project project, Draft draft, RequestContext context) throws IOException, InterruptedException {
-		Loaded loaded;
-		try (Workspace workspace = new Workspace()) {
-			loaded = load(project, draft, workspace, context);
-		}
+		Checks.Loaded loaded = this.checks.load(project, draft, context);
 		if (!draft.onHost() && open(project, loaded.containers(), List.of(), context).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ loaded.layout().folder() + ": open the project to change them, or choose another name");
+		}
+		Findings findings = loaded.findings();
+		if (!draft.accept() && !findings.objections().isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", findings.objections())
+					+ " Nothing has changed. To go on all the same, tick \"Apply anyway\", or send \"accept\": true");
 		}
 		ComposeProgram.Command up = loaded.model()
 			.command("up", "--detach", "--no-build", "--remove-orphans", "--force-recreate=" + draft.recreate());
@@ -73,6 +69,8 @@ final class LocalProjects {
 		return this.runs.start(project, up, context, (progress) -> {
 			this.files.save(project, loaded.layout(), draft, loaded.model()::isSecret, context)
 				.forEach(progress::print);
+			findings.objections().forEach(progress::print);
+			findings.warnings().forEach(progress::print);
 			progress.add(Map.of("versions", Draft.versionsOf(draft.files())));
 		}, (error, progress) -> {
 			String failure = judge(project, loaded, error, progress, context);
@@ -83,7 +81,7 @@ final class LocalProjects {
 		});
 	}
 
-	private @Nullable String judge(Project project, Loaded loaded, @Nullable String error, Progress progress,
+	private @Nullable String judge(Project project, Checks.Loaded loaded, @Nullable String error, Progress progress,
 			RequestContext context) throws InterruptedException {
 		Map<String, List<JsonNode>> after = this.containers.list(project, context);
 		List<JsonNode> rows = loaded.model()
@@ -94,22 +92,6 @@ final class LocalProjects {
 			.toList();
 		ServiceHealth health = this.containers.health(project, loaded.containers(), context);
 		return (error != null) ? health.explain(error, rows) : health.await(rows, progress);
-	}
-
-	private Loaded load(Project project, Draft draft, Workspace workspace, RequestContext context)
-			throws IOException, InterruptedException {
-		Map<String, List<JsonNode>> existing = this.containers.list(project, context);
-		Layout known = this.files.layout(project, existing);
-		if (draft.onHost() && !known.hasFilesOnHost()) {
-			throw new EngineException(ErrorCode.CONFLICT, null,
-					"The project " + project.name() + " has no files in a folder of " + project.node()
-							+ " that you may change: open the project again");
-		}
-		Layout layout = draft.onHost() ? known : known.withoutFiles();
-		ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), layout);
-		Model model = loader.load(draft.files(), existing.keySet());
-		this.containers.checkAlone(project, context.caller(), model.owners());
-		return new Loaded(existing, layout, loader, model);
 	}
 
 	/** Removes containers and networks. Volumes and files stay. */
@@ -131,9 +113,6 @@ final class LocalProjects {
 		return last;
 	}
 
-	private record Loaded(Map<String, List<JsonNode>> containers, Layout layout, ModelLoader loader, Model model) {
-	}
-
 	/**
 	 * The result of a check.
 	 *
@@ -141,8 +120,10 @@ final class LocalProjects {
 	 * @param folder the folder in which relative paths begin
 	 * @param services the change of each service
 	 * @param warnings the warnings of compose, and of the node
+	 * @param objections the reasons why a run would be refused, unless it accepts them
 	 */
-	record Checked(String dockerInstance, String folder, List<Plan.Step> services, Set<String> warnings) {
+	record Checked(String dockerInstance, String folder, List<Plan.Step> services, Set<String> warnings,
+			Set<String> objections) {
 	}
 
 }

@@ -64,6 +64,19 @@ final class Model {
 		return this.json.withObjectProperty(name);
 	}
 
+	/** Returns one entry of a section, or a missing node. */
+	JsonNode entry(String section, String name) {
+		return this.json.path(section).path(name);
+	}
+
+	/** Returns the volumes that compose creates. */
+	List<JsonNode> volumes() {
+		return this.json.path("volumes")
+			.valueStream()
+			.filter((volume) -> !volume.path("external").asBoolean(false))
+			.toList();
+	}
+
 	Map<String, ObjectNode> services() {
 		Map<String, ObjectNode> services = new TreeMap<>();
 		this.json.path("services").forEachEntry((name, service) -> services.put(name, (ObjectNode) service));

@@ -27,6 +27,7 @@ import com.deblox.dockermod.recreation.OwnContainer;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.PlaceClaims;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds the containers of a compose project that a caller may change.
@@ -113,21 +114,36 @@ final class ProjectContainers {
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */
 	Map<String, List<JsonNode>> list(Project project, RequestContext context) {
-		List<NodeName> nodes = Stream.concat(Stream.of(this.cluster.self()),
-				indexed(project.name(), context.caller()).filter((entry) -> homeOf(entry).equals(project.node()))
-					.map(ContainerEntry::node))
-			.distinct()
-			.toList();
 		EngineRequest list = DockerFilters.of(get(DockerPath.of("containers", "json").with("all", true), context))
 			.add("label", Labels.PROJECT + "=" + project.name())
 			.add("label", Labels.ONE_OFF + "=False")
 			.write();
-		return this.cluster.executeOn(nodes, list)
+		return this.cluster.executeOn(nodesOf(project, context), list)
 			.stream()
 			.filter((response) -> !isUnavailable(response))
-			.flatMap(ProjectContainers::rows)
+			.flatMap((response) -> json(response).valueStream())
 			.collect(Collectors.groupingBy((row) -> row.path("Labels").path(Labels.SERVICE).asString(""), TreeMap::new,
 					Collectors.toList()));
+	}
+
+	/** Asks the daemons for the volumes that compose has created for a project. */
+	List<JsonNode> volumes(Project project, RequestContext context) {
+		EngineRequest list = DockerFilters.of(get(DockerPath.of("volumes"), context))
+			.add("label", Labels.PROJECT + "=" + project.name())
+			.write();
+		return this.cluster.executeOn(nodesOf(project, context), list)
+			.stream()
+			.filter((response) -> !isUnavailable(response))
+			.flatMap((response) -> json(response).path("Volumes").valueStream())
+			.toList();
+	}
+
+	private List<NodeName> nodesOf(Project project, RequestContext context) {
+		return Stream.concat(Stream.of(this.cluster.self()),
+				indexed(project.name(), context.caller()).filter((entry) -> homeOf(entry).equals(project.node()))
+					.map(ContainerEntry::node))
+			.distinct()
+			.toList();
 	}
 
 	/** Compose does not see the containers of such a host either. */
@@ -136,12 +152,12 @@ final class ProjectContainers {
 				&& failed.failure().errorCode().isHostUnavailable();
 	}
 
-	private static Stream<JsonNode> rows(NodeResponse response) {
-		JsonNode rows = response.json();
-		if (rows == null) {
+	private static JsonNode json(NodeResponse response) {
+		JsonNode json = response.json();
+		if (json == null) {
 			throw new EngineException(ErrorCode.NOT_ALL_ASKED, response.node(), response.errorMessage());
 		}
-		return rows.valueStream();
+		return json;
 	}
 
 	/** Prepares the wait for the containers that a run is about to start. */
@@ -151,15 +167,36 @@ final class ProjectContainers {
 
 	/** Returns the id of an image of this host, or an empty string. */
 	String imageId(String image, RequestContext context) {
-		JsonNode found = this.cluster
-			.executeOn(List.of(this.cluster.self()), get(DockerPath.of("images", image, "json"), context))
-			.getFirst()
-			.json();
-		return (found != null) ? found.path("Id").asString("") : "";
+		return find(this.cluster.self(), DockerPath.of("images", image, "json"), context).path("Id").asString("");
+	}
+
+	/** Inspects a listed container, and its image. */
+	Inspected inspect(Project project, JsonNode row, RequestContext context) {
+		String id = row.path("Id").asString("");
+		NodeName node = indexed(project.name(), context.caller()).filter((entry) -> entry.id().equals(id))
+			.map(ContainerEntry::node)
+			.findFirst()
+			.orElse(this.cluster.self());
+		return new Inspected(find(node, DockerPath.of("containers", id, "json"), context),
+				find(node, DockerPath.of("images", row.path("ImageID").asString(""), "json"), context));
+	}
+
+	private JsonNode find(NodeName node, DockerPath path, RequestContext context) {
+		JsonNode found = this.cluster.executeOn(List.of(node), get(path, context)).getFirst().json();
+		return (found != null) ? found : MissingNode.getInstance();
 	}
 
 	private static EngineRequest get(DockerPath path, RequestContext context) {
 		return EngineRequest.of("GET", path, context, Deadline.in(PATIENCE));
+	}
+
+	/**
+	 * A container and its image. Each is a missing node if Docker does not show it.
+	 *
+	 * @param container the inspected container
+	 * @param image the inspected image
+	 */
+	record Inspected(JsonNode container, JsonNode image) {
 	}
 
 }

@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
@@ -80,7 +82,12 @@ final class ProjectFiles {
 				Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"), more, kept.keySet())
 					.flatMap(Collection::stream)
 					.forEach((name) -> read(folder, name, files));
-				readMentioned(folder, files);
+				// an included file can name further ones
+				int known = 0;
+				while (known < files.size()) {
+					known = files.size();
+					readMentioned(folder, files);
+				}
 			}
 		}
 		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files, stored)
@@ -99,11 +106,13 @@ final class ProjectFiles {
 
 	/** A wrong guess costs one question to the daemon. */
 	private static void readMentioned(HostFolders.Folder folder, Map<String, String> files) {
-		List<String> names = files.values()
+		Stream<String> guessed = files.values()
 			.stream()
 			.flatMap((text) -> Stream.of(text.split("[^\\w./-]+", -1)))
 			.map((word) -> word.startsWith("./") ? word.substring(2) : word)
-			.filter((word) -> Draft.isName(word) && MENTIONED.matcher(word).matches())
+			.filter((word) -> MENTIONED.matcher(word).matches());
+		List<String> names = Stream.concat(new Mentions(files).envFiles().stream(), guessed)
+			.filter((name) -> Draft.isName(name) && !files.containsKey(name))
 			.distinct()
 			.limit(Math.max(0, Draft.MOST_FILES - files.size()))
 			.toList();
@@ -118,6 +127,30 @@ final class ProjectFiles {
 					throw ex;
 				}
 			}
+		}
+	}
+
+	/** Returns those of some names that are files in the folder on the host. */
+	Set<String> findOnHost(Layout layout, Set<String> names, RequestContext context) {
+		if (!context.caller().isAdmin()) {
+			return Set.of();
+		}
+		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
+			return (folder != null) ? names.stream().filter((name) -> isFile(folder, name)).collect(Collectors.toSet())
+					: Set.of();
+		}
+	}
+
+	private static boolean isFile(HostFolders.Folder folder, String name) {
+		try {
+			return folder.read(name, 0) != null;
+		}
+		catch (EngineException ex) {
+			// the file has a content, or is a link that only Docker follows
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return true;
 		}
 	}
 

@@ -37,6 +37,9 @@ final class Runs {
 
 	private static final int KILLED = 137;
 
+	/** Nobody answers, which compose takes for a no. */
+	private static final String QUESTION = "Recreate (data will be lost)?";
+
 	private final ComposeProgram program;
 
 	private final PrivateSockets sockets;
@@ -119,7 +122,7 @@ final class Runs {
 				Workspace workspace = new Workspace();
 				Closeable _ = this.sockets.open(workspace.socket(), context.caller())) {
 			return switch (this.program.run(workspace, command, LIMIT,
-					(line) -> progress.print(ModelLoader.plain(line)))) {
+					(line) -> progress.print(ModelLoader.plain(line).replace(QUESTION, "It stays as it is.")))) {
 				case 0 -> null;
 				case KILLED -> "Compose was killed, which happens after " + LIMIT.toMinutes()
 						+ " minutes: apply the files again to continue";

@@ -15,6 +15,7 @@ import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.NodePorts;
 import com.deblox.dockermod.engine.Operation;
 import org.springframework.core.env.Environment;
 import tools.jackson.core.JacksonException;
@@ -28,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param ofNode the ports of the node and of its daemon
  */
-public record TakenPorts(Set<Integer> ofNode) implements EngineFilter {
+public record TakenPorts(Set<Integer> ofNode) implements EngineFilter, NodePorts {
 
 	/** Docker's own ports, and those of the nodes without a setting. */
 	private static final Set<Integer> ALWAYS = Set.of(2375, 2376, 2377, 5700, 5701, 8080);

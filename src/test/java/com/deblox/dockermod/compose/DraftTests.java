@@ -52,7 +52,8 @@ class DraftTests {
 
 	@Test
 	void checkAgainstRefusesOnlyTextsThatTheCallerHasNotSeen() {
-		Draft draft = new Draft(Map.of("a", "new"), Draft.versionsOf(Map.of("a", "old", "dropped", "x")), false, false);
+		Draft draft = new Draft(Map.of("a", "new"), Draft.versionsOf(Map.of("a", "old", "dropped", "x")), false, false,
+				false);
 		draft.checkAgainst(Map.of("a", "old", "dropped", "x"));
 		draft.checkAgainst(Map.of("a", "new"));
 		assertThatThrownBy(() -> draft.checkAgainst(Map.of("a", "other")))

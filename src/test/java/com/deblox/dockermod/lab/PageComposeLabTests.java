@@ -104,6 +104,65 @@ class PageComposeLabTests extends LabTests {
 	}
 
 	@Test
+	void upWhenAServiceFailsHasItsLogAndKeepsThePreviousFiles() {
+		String services = """
+				services:
+				  job: {image: busybox, command: sh -c 'echo migrated; exit %d', network_mode: none}
+				  web: {%s, healthcheck: {test: '%s', interval: 200ms, retries: 1}, depends_on: {job: {condition: service_completed_successfully}}}
+				""";
+		ObjectNode good = draft("compose.yaml", services.formatted(0, SLEEPER, "true"));
+		up(good);
+		assertThat(send("up", edited("compose.yaml", services.formatted(0, SLEEPER, "echo sick; false"))).text())
+			.contains("paged-web-1 has failed: its health check fails: sick");
+		assertThat(send("up", edited("compose.yaml", services.formatted(3, SLEEPER, "true"))).text())
+			.contains("paged-job-1 has failed: it ended with exit code 3. Its last lines:", "migrated");
+		assertThat(node3.send("GET", PATH + "files").json().path("previous")).isEqualTo(good.path("files"));
+		up(edited("compose.yaml", services.formatted(0, SLEEPER, "true")));
+		assertThat(node3.send("GET", PATH + "files").json().required("previous")).isEmpty();
+	}
+
+	@Test
+	void upWhenItCannotReproduceTheProjectReplacesNothing() throws IOException {
+		String services = """
+				name: paged
+				services:
+				  web:
+				    image: busybox
+				    command: 'true'
+				    network_mode: bridge
+				    env_file: [{path: settings.conf, required: false}]
+				    environment: [TOKEN, OLD=1]
+				    volumes: ['data:/data']
+				  side: {image: busybox, command: 'echo ${WORD:-none}', network_mode: none}
+				volumes: {data: {labels: {kind: one}}}
+				""";
+		Files.writeString(this.folder.resolve("compose.yaml"), services);
+		Files.writeString(this.folder.resolve("settings.conf"), "MODE=fast\n");
+		Files.write(this.folder.resolve("site.db"), new byte[] { -1 });
+		assertThat(Docker
+			.other(lab.socket("node2"), "env", "TOKEN=hidden", "WORD=hidden", "docker", "compose", "-f",
+					this.folder + "/compose.yaml", "up", "-d")
+			.exit()).isZero();
+		Set<String> before = lab.engine("node2").ids();
+		ObjectNode draft = edited("compose.yaml",
+				services.replace(", OLD=1", "")
+					.replace("kind: one", "kind: two")
+					.replace("'data:/data'", "'data:/data', './site.db:/db', './a.conf:/a', '.\\start.sh:/start'"));
+		for (String verb : List.of("check", "up")) {
+			assertThat(send(verb, draft).text())
+				.contains("web would lose the variable TOKEN,", "started side with other settings", "variable WORD",
+						"paged_data exists with other labels", "./a.conf, which is not", "write ./start.sh")
+				.doesNotContain("hidden", "site.db");
+			assertThat(send(verb, edited("compose.yaml", services.replace("bridge", "bridge\n    ports: ['8080:80']")))
+				.text()).contains("port 8080, which is in use on node2");
+		}
+		assertThat(lab.engine("node2").ids()).containsAll(before);
+		assertThat(this.folder.resolve("compose.yaml")).hasContent(services);
+		up(draft.put("accept", true));
+		assertThat(lab.engine("node2").get("/containers/paged-web-1/json").text()).contains("MODE=fast");
+	}
+
+	@Test
 	void composeSeesNoFileVariableOrProgramOfTheHost() throws IOException {
 		Path file = Files.writeString(this.folder.resolve("host.yaml"), "services: {a: {image: hidden}}");
 		Map.of("services: {a: {image: x, env_file: " + file + "}}", "permission denied",
@@ -164,6 +223,12 @@ class PageComposeLabTests extends LabTests {
 		Answer opened = node3.send("GET", PATH + "files?node=node2");
 		assertThat(opened.json().get("warnings")).as(opened.text()).isEmpty();
 		return ((ObjectNode) opened.json()).retain("files", "versions", "onHost");
+	}
+
+	private static ObjectNode edited(String name, String text) {
+		ObjectNode draft = open();
+		draft.withObjectProperty("files").put(name, text);
+		return draft;
 	}
 
 	private static Answer send(String verb, JsonNode draft) {
