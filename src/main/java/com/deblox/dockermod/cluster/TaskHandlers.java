@@ -47,6 +47,12 @@ public final class TaskHandlers {
 		return type.cast(this.handlers.get(new Key(type, map)));
 	}
 
+	/**
+	 * The name of a handler.
+	 *
+	 * @param type its type
+	 * @param map the name of its map, or an empty text
+	 */
 	record Key(Class<?> type, String map) {
 	}
 

@@ -25,6 +25,7 @@ import com.deblox.dockermod.security.TlsPort;
 import com.deblox.dockermod.templates.Templates;
 import com.deblox.dockermod.tokens.IssuedTokens;
 import com.hazelcast.core.HazelcastInstance;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -62,12 +63,14 @@ class DoctorConfiguration {
 
 	@Bean
 	SelfCheck selfCheck(Nodes nodes, Identity identity, DaemonMonitor engine, Templates templates,
-			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights, OverlayCheck overlays,
-			TaskHandlers handlers) {
-		SelfCheck check = new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast,
-				clock, rights, overlays::findProblems);
-		check.open(handlers);
-		return check;
+			HazelcastInstance hazelcast, Clock clock, SelfCheck.Rights rights, OverlayCheck overlays) {
+		return new SelfCheck(ProgramVersion.current(), nodes, identity, engine::info, templates, hazelcast, clock,
+				rights, overlays::findProblems);
+	}
+
+	@Bean
+	InitializingBean selfCheckForPeers(SelfCheck check, TaskHandlers handlers) {
+		return () -> check.open(handlers);
 	}
 
 	@Bean

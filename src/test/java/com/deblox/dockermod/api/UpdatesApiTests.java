@@ -35,7 +35,8 @@ class UpdatesApiTests extends ServedApi {
 		engine.answers((request) -> switch (request.operation().name()) {
 			case "GET /containers/json" -> engine.answer(200, list);
 			case "GET /containers/{id}/json" -> engine.answer(200,
-					"{\"Id\": \"" + request.path().containerReference() + "\", \"Config\": {\"Image\": \""
+					"{\"Id\": \"" + request.path().containerReference() + "\", \"Name\": \"/"
+							+ request.path().containerReference() + "\", \"Config\": {\"Image\": \""
 							+ (request.path().containerReference().equals("db") ? "db" : "shop") + "\"}}");
 			case "POST /containers/{id}/recreate" -> request.path().containerReference().matches("web1001|bad")
 					? engine.answer(409, "{\"message\": \"it ended\"}")
