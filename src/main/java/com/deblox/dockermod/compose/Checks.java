@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -26,12 +27,16 @@ final class Checks {
 
 	private final ProjectFiles files;
 
+	private final FileVolumes volumes;
+
 	private final NodePorts ports;
 
-	Checks(ComposeProgram program, ProjectContainers containers, ProjectFiles files, NodePorts ports) {
+	Checks(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
+			NodePorts ports) {
 		this.program = program;
 		this.containers = containers;
 		this.files = files;
+		this.volumes = volumes;
 		this.ports = ports;
 	}
 
@@ -46,7 +51,8 @@ final class Checks {
 		Layout layout = draft.onHost() ? known : known.withoutFiles();
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), layout);
+			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), layout,
+					this.volumes.hasSubpaths());
 			Model model = loader.load(draft.files(), existing.keySet());
 			this.containers.checkAlone(project, context.caller(), model.owners());
 			Plan plan = new Plan(model, existing);
@@ -89,8 +95,8 @@ final class Checks {
 			loaded.containers()
 				.getOrDefault(service, List.of())
 				.stream()
-				.filter((row) -> Layout.ofLabels(row.path("Labels")) instanceof Layout layout
-						&& layout.hasFilesOnHost())
+				.filter((row) -> Stream.ofNullable(Layout.ofLabels(row.path("Labels")))
+					.anyMatch(Layout::hasFilesOnHost))
 				.findFirst()
 				.map((row) -> this.containers.inspect(project, row, context))
 				.ifPresent((found) -> lost.put(service,
@@ -118,7 +124,8 @@ final class Checks {
 			return null;
 		}
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), loaded.layout());
+			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), loaded.layout(),
+					this.volumes.hasSubpaths());
 			Model model = loader.load(texts, Set.of());
 			Plan plan = new Plan(model, loaded.containers());
 			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "")),

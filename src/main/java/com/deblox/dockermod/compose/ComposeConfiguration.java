@@ -42,13 +42,22 @@ class ComposeConfiguration {
 	}
 
 	@Bean
-	LocalProjects localProjects(Cluster cluster, ComposeProperties properties, PrivateSockets sockets,
-			PlaceClaims claims, HostFolders folders, RegistryLogins logins, ProjectContainers containers,
-			ProjectStore store, NodePorts ports) {
-		ComposeProgram program = new ComposeProgram(cluster.self(), properties.program());
-		ProjectFiles files = new ProjectFiles(store, folders, properties.folder());
-		return new LocalProjects(new Checks(program, containers, files, ports), new Runs(program, sockets, claims),
-				containers, files, logins);
+	ProjectFiles projectFiles(ProjectStore store, HostFolders folders, ComposeProperties properties) {
+		return new ProjectFiles(store, folders, properties.folder());
+	}
+
+	@Bean
+	FileVolumes fileVolumes(Cluster cluster, HostFolders folders, Clock clock) {
+		return new FileVolumes(cluster, folders, clock);
+	}
+
+	@Bean
+	LocalProjects localProjects(ComposeProperties properties, PrivateSockets sockets, PlaceClaims claims,
+			RegistryLogins logins, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
+			NodePorts ports) {
+		ComposeProgram program = new ComposeProgram(volumes.cluster().self(), properties.program());
+		return new LocalProjects(new Checks(program, containers, files, volumes, ports),
+				new Runs(program, sockets, claims), containers, files, volumes, logins);
 	}
 
 	@Bean

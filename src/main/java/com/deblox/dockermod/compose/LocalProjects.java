@@ -25,13 +25,17 @@ final class LocalProjects {
 
 	private final ProjectFiles files;
 
+	private final FileVolumes volumes;
+
 	private final RegistryLogins logins;
 
-	LocalProjects(Checks checks, Runs runs, ProjectContainers containers, ProjectFiles files, RegistryLogins logins) {
+	LocalProjects(Checks checks, Runs runs, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
+			RegistryLogins logins) {
 		this.checks = checks;
 		this.runs = runs;
 		this.containers = containers;
 		this.files = files;
+		this.volumes = volumes;
 		this.logins = logins;
 	}
 
@@ -67,6 +71,7 @@ final class LocalProjects {
 			up = up.withConfig(this.logins.configFor(loaded.model().images()));
 		}
 		return this.runs.start(project, up, context, (progress) -> {
+			this.volumes.fill(project, loaded.model().files(), context);
 			this.files.save(project, loaded.layout(), draft, loaded.model()::isSecret, context)
 				.forEach(progress::print);
 			findings.objections().forEach(progress::print);
@@ -94,14 +99,21 @@ final class LocalProjects {
 		return (error != null) ? health.explain(error, rows) : health.await(rows, progress);
 	}
 
-	/** Removes containers and networks. Volumes and files stay. */
+	/**
+	 * Removes containers and networks. The files stay, and so do the volumes with data.
+	 */
 	Progress down(Project project, RequestContext context) {
 		this.containers.checkAlone(project, context.caller(), Set.of());
 		return this.runs.start(project,
 				new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
 						Map.of(), ""),
 				context, (progress) -> {
-				}, (error, progress) -> error);
+				}, (error, progress) -> {
+					if (error == null) {
+						this.volumes.remove(project, context).forEach(progress::print);
+					}
+					return error;
+				});
 	}
 
 	Progress progress(Project project) {

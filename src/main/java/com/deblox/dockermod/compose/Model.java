@@ -3,6 +3,7 @@ package com.deblox.dockermod.compose;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,8 @@ final class Model {
 
 	private final Set<String> kept = new HashSet<>();
 
+	private final Set<FileVolumes.File> files = new LinkedHashSet<>();
+
 	Model(String project, String folder, ObjectNode json) {
 		this.project = project;
 		this.folder = folder;
@@ -67,6 +70,23 @@ final class Model {
 	/** Returns one entry of a section, or a missing node. */
 	JsonNode entry(String section, String name) {
 		return this.json.path(section).path(name);
+	}
+
+	Stream<JsonNode> all(String section) {
+		return this.json.path(section).valueStream();
+	}
+
+	/** Declares the volume of a file. The node creates it, and not compose. */
+	void add(FileVolumes.File file) {
+		this.files.add(file);
+		section("volumes").putObject(file.volume())
+			.put("external", true)
+			.put("name", FileVolumes.name(this.project, file.volume()));
+	}
+
+	/** Returns the files that the services mount from the {@link FileVolumes}. */
+	Set<FileVolumes.File> files() {
+		return this.files;
 	}
 
 	/** Returns the volumes that compose creates. */

@@ -40,15 +40,18 @@ final class ModelLoader {
 
 	private final Layout layout;
 
+	private final boolean hasSubpaths;
+
 	private final Set<String> warnings = new LinkedHashSet<>();
 
 	private Map<String, String> files = Map.of();
 
-	ModelLoader(ComposeProgram program, Workspace workspace, String project, Layout layout) {
+	ModelLoader(ComposeProgram program, Workspace workspace, String project, Layout layout, boolean hasSubpaths) {
 		this.program = program;
 		this.workspace = workspace;
 		this.project = project;
 		this.layout = layout;
+		this.hasSubpaths = hasSubpaths;
 	}
 
 	/**
@@ -62,7 +65,7 @@ final class ModelLoader {
 		Model model = new Model(this.project, this.layout.folder(), json(config("", "--format=json")));
 		this.warnings.addAll(model.check());
 		if (!this.layout.hasFilesOnHost()) {
-			this.warnings.addAll(new MountedFiles(model, files).embed());
+			this.warnings.addAll(new MountedFiles(model, files).embed(this.hasSubpaths));
 		}
 		model.setVariables(valuesOf(model.neededVariables()));
 		if (!model.services().keySet().containsAll(existing)) {

@@ -5,23 +5,32 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Sha256;
-import com.deblox.dockermod.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Brings the files of a project into the containers that mount them. The host does not
- * have these files, so each mount becomes a config with content, which compose copies
- * into the container.
+ * Brings the files of a project to the containers that mount them. The folder on the host
+ * does not have these files, so each one becomes a mount from one of the
+ * {@link FileVolumes}, or else one of the {@link FileCopies}.
  */
 final class MountedFiles {
 
-	private static final int EXECUTABLE = 0b101_101_101;
+	private static final int READABLE = 0b110_100_100;
+
+	private static final int EXECUTABLE = 0b111_101_101;
+
+	private static final int PERMISSIONS = 0b111_111_111;
+
+	private static final int OCTAL = 8;
 
 	private final Model model;
 
@@ -35,66 +44,109 @@ final class MountedFiles {
 		files.forEach((name, text) -> this.files.put(Path.of(model.folder(), name).toString(), text));
 	}
 
-	/** Changes the model, and returns warnings. */
-	List<String> embed() {
+	/**
+	 * Changes the model, and returns warnings.
+	 * @param hasSubpaths whether the daemon can mount one file of a volume
+	 */
+	List<String> embed(boolean hasSubpaths) {
+		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
-			List<ObjectNode> copies = new ArrayList<>();
-			removeIf(service, "volumes", (mount) -> embedBind(name, mount, copies));
-			removeIf(service, "configs", (use) -> embed("configs", "/", use, copies));
-			removeIf(service, "secrets", (use) -> embed("secrets", "/run/secrets/", use, copies));
-			if (!copies.isEmpty() && service.path("read_only").asBoolean(false)) {
-				throw BadRequests.badRequest("The service " + name + " has \"read_only:\", so compose cannot copy "
-						+ Model.text(copies.getFirst().path("target"))
-						+ " into it: remove read_only, or put the file into a volume");
-			}
-			copies.forEach((copy) -> service.withArrayProperty("configs").add(copy));
+			uses.addAll(take(service, "volumes", (mount) -> ofBind(name, mount)));
+			uses.addAll(take(service, "configs", (use) -> of(name, "configs", "/", use)));
+			uses.addAll(take(service, "secrets", (use) -> of(name, "secrets", "/run/secrets/", use)));
 		});
+		String obstacle = hasSubpaths ? FileCopies.obstacleToVolumes(this.model)
+				: "its host has a Docker before version 26";
+		Set<String> written = uses.stream().filter(Use::isWritable).map(Use::source).collect(Collectors.toSet());
+		for (Use use : uses) {
+			if (obstacle == null) {
+				mount(use, written.contains(use.source()));
+			}
+			else {
+				new FileCopies(this.model, obstacle).add(use, this.warnings::add);
+			}
+		}
 		return this.warnings;
 	}
 
-	private static void removeIf(ObjectNode service, String list, Predicate<JsonNode> isEmbedded) {
+	/** Removes the entries of a list that name a file of the project. */
+	private static List<Use> take(ObjectNode service, String list, Function<JsonNode, @Nullable Use> reader) {
+		List<Use> uses = new ArrayList<>();
 		if (service.path(list) instanceof ArrayNode entries) {
-			List<JsonNode> others = entries.valueStream().filter(isEmbedded.negate()).toList();
-			entries.removeAll().addAll(others);
+			entries.removeIf((entry) -> {
+				Use use = reader.apply(entry);
+				return use != null && uses.add(use);
+			});
 		}
+		return uses;
 	}
 
-	private boolean embedBind(String service, JsonNode mount, List<ObjectNode> copies) {
+	private @Nullable Use ofBind(String service, JsonNode mount) {
 		String source = Model.text(mount.path("source"));
 		if (source.startsWith(this.model.folder())
 				&& this.files.keySet().stream().anyMatch((file) -> file.startsWith(source + "/"))) {
 			this.warnings.add("The service " + service + " mounts the folder " + source
 					+ " of the host, which does not get the files of this project. Mount each file that it needs by its own name.");
 		}
-		if (this.files.containsKey(source) && !mount.path("read_only").asBoolean(false)) {
-			this.warnings.add("The service " + service + " gets a copy of " + source
-					+ ", and a new container loses what the service writes into it. Add :ro, or use a volume for data.");
-		}
-		return embed(source, JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString("")),
-				copies);
+		return use(service, source,
+				JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString("")),
+				!mount.path("read_only").asBoolean(false));
 	}
 
-	private boolean embed(String section, String folder, JsonNode use, List<ObjectNode> copies) {
-		String name = use.path("source").asString("");
-		String target = use.path("target").asString(name);
-		return embed(Model.text(this.model.section(section).path(name).path("file")),
-				((ObjectNode) use).deepCopy().put("target", target.startsWith("/") ? target : folder + target), copies);
+	private @Nullable Use of(String service, String section, String folder, JsonNode entry) {
+		String name = entry.path("source").asString("");
+		String target = entry.path("target").asString(name);
+		return use(service, Model.text(this.model.entry(section, name).path("file")),
+				((ObjectNode) entry).deepCopy().put("target", target.startsWith("/") ? target : folder + target),
+				false);
 	}
 
-	private boolean embed(String path, ObjectNode use, List<ObjectNode> copies) {
-		String text = this.files.get(path);
-		if (text == null) {
-			return false;
-		}
-		// the name follows the text, so that compose notices a change
-		String name = "file-" + Sha256.hex(text);
-		// compose refuses an empty content
-		this.model.section("configs").putObject(name).put("content", text.isEmpty() ? "\n" : text.replace("$", "$$"));
-		if (text.startsWith("#!") && !use.has("mode")) {
-			use.put("mode", EXECUTABLE);
-		}
-		copies.add(use.put("source", name));
-		return true;
+	private @Nullable Use use(String service, String source, ObjectNode entry, boolean isWritable) {
+		String text = this.files.get(source);
+		return (text != null) ? new Use(service, source, text, entry, isWritable) : null;
+	}
+
+	private void mount(Use use, boolean isWritten) {
+		JsonNode entry = use.entry();
+		long mode = number(entry.path("mode"), OCTAL, use.text().startsWith("#!") ? EXECUTABLE : READABLE)
+				& PERMISSIONS;
+		long user = number(entry.path("uid"), 10, 0);
+		long group = number(entry.path("gid"), 10, 0);
+		String name = use.source().substring(this.model.folder().length() + 1);
+		// the path follows the text, so compose notices a change, and a rollback finds
+		// the old file
+		String version = Sha256.hex(String.join("\0", name, use.text(), mode + " " + user + " " + group))
+			.substring(0, 16);
+		FileVolumes.File file = new FileVolumes.File(isWritten ? FileVolumes.WRITTEN : FileVolumes.READ,
+				version + "-" + Objects.toString(Path.of(name).getFileName()).replaceAll("[^\\w.-]", "_"), use.text(),
+				mode, user, group);
+		this.model.add(file);
+		ObjectNode mount = this.model.entry("services", use.service()).withArrayProperty("volumes").addObject();
+		mount.put("type", "volume")
+			.put("source", file.volume())
+			.put("read_only", !use.isWritable())
+			.set("target", entry.path("target"));
+		mount.putObject("volume").put("nocopy", true).put("subpath", file.path());
+	}
+
+	/** Compose prints a mode as a number, or as octal digits in a text. */
+	private static long number(JsonNode value, int radix, long otherwise) {
+		String digits = value.asString("");
+		return value.isNumber() ? value.asLong() : digits.matches((radix == OCTAL) ? "[0-7]{1,6}" : "\\d{1,9}")
+				? Long.parseLong(digits, radix) : otherwise;
+	}
+
+	/**
+	 * A service's use of a file.
+	 *
+	 * @param service the name of the service
+	 * @param source the path that the file would have on the host
+	 * @param text its content
+	 * @param entry the {@code target}, and perhaps {@code uid}, {@code gid} and
+	 * {@code mode}
+	 * @param isWritable whether the service may write to it
+	 */
+	record Use(String service, String source, String text, ObjectNode entry, boolean isWritable) {
 	}
 
 }

@@ -161,8 +161,8 @@ final class ProjectFiles {
 			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
 			draft.checkAgainst(current);
 			return this.store.put(project, layout, draft.files(), previous(project, current, current), context.caller())
-					? List.of() : List.of(project.node()
-							+ " has no folder to store the files in, so they can be lost when all nodes stop: keep a copy");
+					? List.of() : List.of("The files can be lost when all nodes stop, so keep a copy. " + project.node()
+							+ " " + this.store.failure());
 		}
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
 			if (folder == null) {

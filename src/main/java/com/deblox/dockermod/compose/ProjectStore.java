@@ -73,6 +73,10 @@ final class ProjectStore {
 			.put(keepsPrevious ? whole : new StoredProject(project, layout, files, time, caller.name(), null));
 	}
 
+	String failure() {
+		return this.map.failure();
+	}
+
 	/** Forgets the files to roll back to, because a run of these files has succeeded. */
 	void confirm(Project project, Map<String, String> files) {
 		StoredProject stored = find(project);

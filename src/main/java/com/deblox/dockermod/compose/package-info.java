@@ -3,7 +3,7 @@
  * projects.
  */
 @ApplicationModule(allowedDependencies = { "updates", "recreation", "files", "routing", "index", "replication",
-		"cluster", "web", "security", "settings", "engine" })
+		"cluster", "web", "security", "docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.compose;
 

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.engine;
 
+import java.io.IOException;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,15 @@ public final class FullDisk {
 
 	public static boolean isCause(@Nullable String error) {
 		return error != null && CAUSE.matcher(error).find();
+	}
+
+	/**
+	 * Chooses the remedy for a file that a node cannot write.
+	 * @param failure the failure
+	 * @return the remedy
+	 */
+	public static String remedy(IOException failure) {
+		return isCause(failure.getMessage()) ? "free space on its disk" : "let the node write to its folder";
 	}
 
 	/**

@@ -3,11 +3,14 @@ package com.deblox.dockermod.files;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Future;
 
+import com.deblox.dockermod.docker.TarEntry;
+import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -15,9 +18,9 @@ import com.deblox.dockermod.engine.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes small text files in folders of this host, for administrators. The
- * daemon does it, because the node's own user may not, and a node in a container does not
- * see them.
+ * Reads and writes small text files in the volumes of this host, and for administrators
+ * in its folders. The daemon does it, because the node's own user may not, and a node in
+ * a container does not see them.
  */
 public final class HostFolders {
 
@@ -52,6 +55,16 @@ public final class HostFolders {
 			}
 			throw ex;
 		}
+	}
+
+	/**
+	 * Opens a volume.
+	 * @param name the name of a volume that exists, and that the caller may use
+	 * @param context the caller
+	 * @return its folder
+	 */
+	public Folder openVolume(String name, RequestContext context) {
+		return new Folder(this.helpers.open(name, false, context));
 	}
 
 	/** An open folder. No name or link leads out of it. */
@@ -108,6 +121,20 @@ public final class HostFolders {
 			byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 			HostFolders.this.uploads.write(this.tree, FileTree.clean(name), true, new ByteArrayInputStream(bytes),
 					bytes.length, isSecret ? PRIVATE : Uploads.NEW_MODE);
+		}
+
+		/**
+		 * Writes a file into this very folder, unless an earlier call has written it. An
+		 * empty file beside it says so, because a full disk can leave a part of the file.
+		 * @param file the name, the owner and the mode
+		 * @param content the bytes
+		 */
+		public void add(TarEntry file, byte[] content) {
+			TarEntry mark = new TarEntry("." + file.name(), TarEntry.FILE, 0, PRIVATE, 0, 0, file.modified(), "");
+			if (this.tree.find("/" + mark.name()) == null || this.tree.find("/" + file.name()) == null) {
+				this.tree.write("/", file.archive(new ByteArrayInputStream(content)), Deadline.in(FileTree.TIME));
+				this.tree.write("/", mark.archive(InputStream.nullInputStream()), Deadline.in(FileTree.TIME));
+			}
 		}
 
 		@Override

@@ -120,6 +120,14 @@ public final class DurableMap<V extends DurableMap.Value> {
 		return isOnDisk;
 	}
 
+	/**
+	 * Says why a value is not on the disk.
+	 * @return the words that follow the name of this node in a message
+	 */
+	public String failure() {
+		return this.file.failure();
+	}
+
 	private boolean learn(String json) {
 		V value = parse(json);
 		if (value == null) {

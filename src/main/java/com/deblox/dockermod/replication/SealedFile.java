@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.engine.FullDisk;
 import com.deblox.dockermod.engine.Sha256;
 import com.deblox.dockermod.security.ClusterSecret;
 import org.slf4j.Logger;
@@ -32,6 +33,8 @@ public final class SealedFile {
 	private boolean isUnreadable;
 
 	private byte[] secretOfFile = {};
+
+	private String failure = "has no folder for its state, or cannot read its file there";
 
 	public SealedFile(CacheFile file, ClusterSecret secret) {
 		this.file = file;
@@ -68,6 +71,11 @@ public final class SealedFile {
 		return !this.file.isStored() || Arrays.equals(this.secretOfFile, this.secret.fileKeys().getFirst());
 	}
 
+	/** Says why the last write has failed, in words that follow the name of the node. */
+	synchronized String failure() {
+		return this.failure;
+	}
+
 	/** Replaces the texts, and returns whether they are on the disk. */
 	synchronized boolean write(Map<String, String> texts) {
 		return store(texts, false);
@@ -101,7 +109,8 @@ public final class SealedFile {
 		}
 		catch (IOException ex) {
 			this.secretOfFile = new byte[0];
-			logger.warn("This node cannot write {} ({}): make its folder writable", this.file, ex.toString());
+			this.failure = "cannot write " + this.file + " (" + ex + "): " + FullDisk.remedy(ex);
+			logger.warn("This node {}", this.failure);
 			return false;
 		}
 	}

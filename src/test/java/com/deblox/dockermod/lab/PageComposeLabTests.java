@@ -56,8 +56,11 @@ class PageComposeLabTests extends LabTests {
 		up(draft);
 		assertThat(lab.docker("node3", "exec", "paged-web-1", "/show").output().strip())
 			.isEqualTo("$1\u0085 grü$e grü$e");
-		assertThat(lab.engine("node2").get("/containers/paged-web-1/json").json().at("/Mounts/0/Source").asString())
-			.endsWith("node2/compose/paged/data");
+		assertThat(lab.engine("node2")
+			.get("/containers/paged-web-1/json")
+			.json()
+			.path("Mounts")
+			.findValuesAsString("Source")).anyMatch((source) -> source.endsWith("node2/compose/paged/data"));
 		await(30).untilAsserted(() -> assertThat(open().path("files")).isEqualTo(draft.path("files")));
 		assertThat(plan(draft)).containsExactly("web keep");
 		draft.withObjectProperty("files").put("one.txt", "other");
@@ -65,6 +68,67 @@ class PageComposeLabTests extends LabTests {
 		assertThat(send("up", draft).text()).contains("already has a file one.txt");
 		assertThat(node3.send("POST", PATH + "down").text()).contains("{\"done\":true}");
 		assertThat(idsOfEngines()).isEmpty();
+	}
+
+	@Test
+	void mountedFilesOfAUserAreMountsAndOutlastAnUpdateAndAMove() {
+		Person ann = Person.of(node1, this.folder, "ann", "user");
+		String services = """
+				services:
+				  web:
+				    image: busybox
+				    command: sleep 1000
+				    stop_signal: KILL
+				    healthcheck: {test: "true", interval: 200ms}
+				    read_only: true
+				    tmpfs: [/run]
+				    secrets: [{source: word, uid: "70", mode: 0440}]
+				    volumes: ['./hosts:/etc/hosts:ro', 'data:/data', './app.conf:/data/app.conf:ro', './state:/state']
+				secrets: {word: {file: word.txt}}
+				volumes: {data: {}}
+				""";
+		ObjectNode draft = draft("compose.yaml", services, "word.txt", "one", "hosts", "two", "app.conf", "three",
+				"state", "");
+		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", draft.toString()).text())
+			.contains("{\"done\":true}");
+		String show = "echo $(cat /run/secrets/word /etc/hosts /data/app.conf /state; stat -c %u:%a /run/secrets/word)";
+		assertThat(exec("printf four >/state; echo no >/data/app.conf; " + show)).endsWith("onetwothreefour70:440");
+
+		ObjectNode again = ((ObjectNode) ann.send(node3, "GET", PATH + "files?node=node2", null).json()).retain("files",
+				"versions");
+		again.withObjectProperty("files").put("word.txt", "ONE");
+		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", again.toString()).text()).contains("Recreated",
+				"{\"done\":true}");
+		assertThat(
+				ann.send(node1, "POST", "/cluster/updates?container=paged-web-1", "{\"env\": {\"A\": \"1\"}}").text())
+			.contains("\"updated\"");
+		MoveLab.move(node1, MoveLab.order("project", "paged", "node3"));
+		assertThat(exec(show)).isEqualTo("ONEtwothreefour70:440");
+
+		assertThat(ann.send(node1, "POST", PATH + "down", null).text()).contains("{\"done\":true}");
+		assertThat(MoveLab.volumes("node3")).containsExactlyInAnyOrder("paged_data", "paged_dockermod-data");
+		assertThat(ann.send(node1, "DELETE", PATH + "files?node=node3", null).status()).isEqualTo(204);
+		MoveLab.clear();
+	}
+
+	@Test
+	void serviceThatCanFailOverGetsCopiesOrARefusal() {
+		String services = """
+				services:
+				  web: {image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: "true", interval: 200ms},
+				        environment: ["%s"], secrets: [word], tmpfs: [%s]}
+				secrets: {word: {file: word.txt}}
+				""";
+		assertThat(send("up", draft("compose.yaml", services.formatted(RestartLab.SIMPLE, "/run"), "word.txt", "one"))
+			.text()).contains("because a service has a reschedule policy", "would hide /run/secrets/word");
+		up(draft("compose.yaml", services.formatted(RestartLab.SIMPLE, "/tmp"), "word.txt", "one"));
+		assertThat(exec("cat /run/secrets/word")).isEqualTo("one");
+		assertThat(MoveLab.volumes("node2")).isEmpty();
+		RestartLab.clear();
+	}
+
+	private static String exec(String script) {
+		return lab.docker("node1", "exec", "paged-web-1", "sh", "-c", script).output().strip();
 	}
 
 	@Test
