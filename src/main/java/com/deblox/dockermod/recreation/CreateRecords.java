@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.FullDisk;
 import com.deblox.dockermod.replication.Seal;
 import com.deblox.dockermod.security.ClusterSecret;
 import org.jspecify.annotations.Nullable;
@@ -117,9 +118,9 @@ final class CreateRecords implements RecordedImages {
 		write(id, record, false);
 	}
 
-	/** Waits until the disk has a new record. */
-	void flush(String id) {
-		for (Path path : Arrays.asList(file(id).path(), this.folder)) {
+	/** Waits until the disk has some new records. */
+	void flush(List<String> ids) {
+		for (Path path : Stream.concat(ids.stream().map((id) -> file(id).path()), Stream.of(this.folder)).toList()) {
 			try (FileChannel channel = (path != null) ? FileChannel.open(path) : null) {
 				if (channel != null) {
 					channel.force(true);
@@ -150,7 +151,9 @@ final class CreateRecords implements RecordedImages {
 			return false;
 		}
 		try {
-			Files.createDirectories(Objects.requireNonNull(this.folder));
+			if (!Files.isDirectory(Objects.requireNonNull(this.folder))) {
+				Files.createDirectories(this.folder);
+			}
 			List<String> lines = List.of(Seal.seal(JsonMapper.shared().writeValueAsString(record), this.seal.key()));
 			if (isAwaited) {
 				file.writeToDisk(lines);
@@ -162,8 +165,8 @@ final class CreateRecords implements RecordedImages {
 			return true;
 		}
 		catch (IOException ex) {
-			logger.warn("This node cannot write {} ({}), so an update of that container must guess its settings: "
-					+ "make room on this disk, and let the node write there", file, ex.toString());
+			logger.warn("This node cannot write {} ({}), so an update of that container must guess its settings: {}",
+					file, ex.toString(), FullDisk.remedy(ex));
 			// an outdated record would be worse than a guess
 			remove(id);
 			return false;

@@ -1,7 +1,9 @@
 package com.deblox.dockermod.recreation;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -30,11 +32,16 @@ final class RecordUpkeep implements EventListener, AutoCloseable {
 	 */
 	private static final int MOST_WAITING = 10_000;
 
+	/** A burst of creates shares one flush, which competes with those of the daemon. */
+	private static final Duration FLUSH_DELAY = Duration.ofSeconds(1);
+
 	private final CreateRecords records;
 
 	private final Engine daemon;
 
 	private final AtomicBoolean isSweepDue = new AtomicBoolean();
+
+	private final Set<String> unflushed = new HashSet<>();
 
 	private final Semaphore places = new Semaphore(MOST_WAITING);
 
@@ -50,7 +57,23 @@ final class RecordUpkeep implements EventListener, AutoCloseable {
 	}
 
 	void flushSoon(String id) {
-		soon(() -> this.records.flush(id));
+		synchronized (this.unflushed) {
+			if (this.unflushed.isEmpty()) {
+				this.thread.schedule(this::flush, FLUSH_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+			}
+			if (this.unflushed.size() < MOST_WAITING) {
+				this.unflushed.add(id);
+			}
+		}
+	}
+
+	private void flush() {
+		List<String> ids;
+		synchronized (this.unflushed) {
+			ids = List.copyOf(this.unflushed);
+			this.unflushed.clear();
+		}
+		this.records.flush(ids);
 	}
 
 	private void soon(Runnable work) {

@@ -18,6 +18,7 @@ import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FullDisk;
 import com.deblox.dockermod.engine.LogContext;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.Operation;
@@ -156,7 +157,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	private Recreation.Result replace(Recreation recreation, JsonNode old, Change change, Dependents dependents) {
 		Recreation.Result result = recreation.run(old, change, dependents, (image, reason) -> {
 			// any other change could be the cause, too
-			if (change.isEmpty()) {
+			if (change.isEmpty() && !FullDisk.isCause(reason)) {
 				this.listener.get().failed(old, image, reason);
 			}
 		});

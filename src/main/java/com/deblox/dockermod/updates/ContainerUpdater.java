@@ -8,7 +8,9 @@ import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
+import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FullDisk;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
@@ -92,6 +94,25 @@ public final class ContainerUpdater {
 			return inspected;
 		}
 		Target old = resolved(Target.ofInspected(inspected.node(), json), context);
+		NodeResponse response = update(old, change, registryAuth, context);
+		return (response.isError() && FullDisk.isCause(response.errorMessage().split("Its last lines", 2)[0]))
+				? nameFullDisk(response, old.node(), context) : response;
+	}
+
+	private NodeResponse nameFullDisk(NodeResponse response, NodeName node, RequestContext context) {
+		JsonNode info = this.cluster
+			.executeOn(List.of(node),
+					EngineRequest.of("GET", DockerPath.of("info"), context.privileged(),
+							this.images.deadlines().quick()))
+			.getFirst()
+			.json();
+		String folder = (info != null && context.caller().isAdmin()) ? info.path("DockerRootDir").asString("Docker")
+				: "Docker";
+		return NodeResponse.Answered
+			.of(EngineResponse.error(node, response.status(), FullDisk.explain(response.errorMessage(), node, folder)));
+	}
+
+	private NodeResponse update(Target old, ObjectNode change, @Nullable String registryAuth, RequestContext context) {
 		EngineRequest recreate = EngineRequest
 			.of("POST", DockerPath.of("containers", old.id(), "recreate"), context, this.images.deadlines().waiting())
 			.withBody(JsonMapper.shared().writeValueAsBytes(change));

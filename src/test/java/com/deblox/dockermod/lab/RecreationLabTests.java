@@ -13,11 +13,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Http.Answer;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,12 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An update, a move and a restart on another host make the container that its client
  * asked for. node3 has the containerd image store.
  */
-class RecreationLabTests extends LabTests {
-
-	private static final String QUICK = " " + MoveLab.HEALTHY + " --stop-signal KILL ";
-
-	@TempDir
-	Path folder;
+class RecreationLabTests extends AbstractRecreationLabTests {
 
 	@BeforeAll
 	static void oneHostHasTheOtherStore() {
@@ -46,16 +39,6 @@ class RecreationLabTests extends LabTests {
 	static void allHostsHaveTheSameStore() {
 		lab.run("start-host", "node3");
 		awaitWhole();
-	}
-
-	@AfterEach
-	void clean() {
-		repair();
-		RestartLab.clear();
-		MoveLab.clear();
-		docker("images --format {{.Repository}}:{{.Tag}} kept-*").lines()
-			.forEach((tag) -> OverlayLab.tried("rmi -f " + tag));
-		Lab.NODES.forEach((host) -> MoveLab.onDaemon(host, "image prune --force"));
 	}
 
 	@ParameterizedTest
@@ -304,38 +287,6 @@ class RecreationLabTests extends LabTests {
 		await(30).untilAsserted(() -> assertThat(record).doesNotExist());
 	}
 
-	@Test
-	void badImageIsAProblemUntilSomebodyActs() throws IOException {
-		Person alice = Person.of(node1, this.folder, "alice", "user");
-		Person bob = Person.of(node1, this.folder, "bob", "user");
-		for (String name : List.of("api", "app")) {
-			build("node1", "kept-" + name, "FROM busybox\nCMD sleep 3000");
-			OverlayLab.done(alice.docker(node1, ("run -d --name " + name + QUICK + "kept-" + name).split(" +", -1)));
-		}
-		build("node1", "kept-api", "FROM busybox\nCMD echo no database; exit 3");
-		build("node1", "kept-app", "FROM busybox\nCMD sleep 4000");
-
-		assertThat(alice.send(node2, "POST", "/cluster/updates?container=api&container=app", "{\"keepGoing\": true}")
-			.text()).containsSubsequence("\"failed\"", "no database", "\"updated\"");
-		await(30).untilAsserted(() -> assertThat(alice.send(node3, "GET", "/cluster/problems", "").text())
-			.contains("update-failed", "no database"));
-		assertThat(bob.send(node3, "GET", "/cluster/problems", "").text()).doesNotContain("update-failed");
-
-		assertThat(alice
-			.send(node2, "POST", "/cluster/updates?container=api", "{\"env\": {\"A\": \"1\"}, \"keepImage\": true}")
-			.text()).contains("\"updated\"");
-		assertThat(node3.send("GET", "/cluster/problems").text()).doesNotContain("update-failed");
-		assertThat(failureOf("api")).contains("no database");
-		build("node1", "kept-api", "FROM busybox\nCMD sleep 5000");
-		await(30).untilAsserted(() -> assertThat(failureOf("api")).isEmpty());
-	}
-
-	private static String failureOf(String name) {
-		JsonNode version = node3.send("GET", "/cluster/updates?container=" + name).json().at("/images/0");
-		assertThat(version.path("status").asString()).isEqualTo("outdated");
-		return version.path("failure").asString("");
-	}
-
 	/** No host can run the other platform, so only its daemon creates the container. */
 	@Test
 	void platformStays() {
@@ -357,58 +308,6 @@ class RecreationLabTests extends LabTests {
 		runOn("node1", false, "create --name web kept-app sleep 3000");
 		MoveLab.move(node2, Http.JSON.createObjectNode().put("container", "web"));
 		assertThat(MoveLab.hostOf("web")).isNotEqualTo("node1");
-	}
-
-	/** A container that is created at the daemon has no record. */
-	private static void runOn(String host, boolean hasRecord, String words) {
-		if (hasRecord) {
-			docker(words.replace("--name", "-e constraint:node==" + host + " --name"));
-			return;
-		}
-		MoveLab.onDaemon(host, words);
-		lab.nodes().forEach((node) -> await(30).until(() -> node.send("GET", "/containers/web/json").status() == 200));
-	}
-
-	private static void createNetworks(String host) {
-		List.of("front", "back").forEach((name) -> OverlayLab.done(lab.docker(host, "network", "create", name)));
-	}
-
-	private static void build(String host, String tag, String dockerfile) {
-		OverlayLab.done(Docker.run(lab.socket(host), dockerfile, "build", "-q", "-t", tag, "-"));
-	}
-
-	private static void create(String name, String host, ObjectNode spec) {
-		ObjectNode placed = spec.deepCopy();
-		placed.withArrayProperty("Env").add("constraint:node==" + host);
-		Answer answer = node1.send("POST", "/containers/create?name=" + name, placed.toString());
-		assertThat(answer.status()).as(answer.toString()).isEqualTo(201);
-	}
-
-	private static JsonNode update(String name, Object... fields) {
-		Answer answer = node1.action("update-container",
-				Stream.concat(Stream.of("id", name), Stream.of(fields)).toArray());
-		assertThat(answer.json().path("statusCode").asInt()).as(answer.toString()).isEqualTo(201);
-		return answer.body();
-	}
-
-	private static JsonNode inspect(String name) {
-		return node1.send("GET", "/containers/" + name + "/json").json();
-	}
-
-	private static JsonNode volumesOf(String name) {
-		return Http.JSON.valueToTree(inspect(name).path("Mounts")
-			.valueStream()
-			.map((mount) -> mount.path("Name").asString(""))
-			.sorted()
-			.toList());
-	}
-
-	private static String sh(String name, String script) {
-		return OverlayLab.done(lab.docker("node1", "exec", name, "sh", "-c", script));
-	}
-
-	private static String docker(String words) {
-		return OverlayLab.docker(words);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 
 import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.engine.NodeName;
@@ -124,7 +125,8 @@ class RecordFilterTests {
 	}
 
 	private Containers containers(CreateRecords records) {
-		return new Containers(new RecordFilter(new NodeName("a"), records, records::flush).before(this.daemon),
+		return new Containers(
+				new RecordFilter(new NodeName("a"), records, (id) -> records.flush(List.of(id))).before(this.daemon),
 				RequestContext.ofNode());
 	}
 
