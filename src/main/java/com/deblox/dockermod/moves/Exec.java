@@ -77,6 +77,9 @@ final class Exec extends ProducedStream {
 
 	private volatile @Nullable RuntimeException abortion;
 
+	private volatile Runnable onAbort = () -> {
+	};
+
 	Exec(Host host, String container, boolean hasInput, List<String> arguments) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode()
 			.put("AttachStdin", hasInput)
@@ -123,6 +126,12 @@ final class Exec extends ProducedStream {
 	private void abort(RuntimeException reason) {
 		this.abortion = reason;
 		close();
+		this.onAbort.run();
+	}
+
+	/** Sets what runs if the command is ended early, as after {@link #SILENCE}. */
+	void onAbort(Runnable action) {
+		this.onAbort = action;
 	}
 
 	/**

@@ -48,8 +48,8 @@ final class FolderChoice {
 	/** The files that compose reads. They can be links to others. */
 	private final Set<String> projectFiles = new TreeSet<>();
 
-	/** The paths at which symbolic links end. */
-	private final Set<String> linked = new TreeSet<>();
+	/** The ends of symbolic links, and the files of compose outside its folder. */
+	private final Set<String> further = new TreeSet<>();
 
 	private final Set<String> missing = new LinkedHashSet<>();
 
@@ -77,6 +77,7 @@ final class FolderChoice {
 			Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"))
 				.flatMap(List::stream)
 				.forEach((name) -> this.projectFiles.add(UnixPaths.clean(layout.folder() + "/" + name)));
+			this.projectFiles.stream().filter((file) -> !UnixPaths.isIn(file, List.of(layout.folder()))).forEach(this.further::add);
 		}
 		paths().forEach(this::classify);
 	}
@@ -120,7 +121,7 @@ final class FolderChoice {
 	/** A folder comes before everything in it. */
 	private Set<String> paths() {
 		Set<String> paths = new TreeSet<>(this.mounted.keySet());
-		paths.addAll(this.linked);
+		paths.addAll(this.further);
 		if (this.layout != null) {
 			paths.add(this.layout.folder());
 		}
@@ -191,7 +192,7 @@ final class FolderChoice {
 				this.missing
 					.add(path + " is a symbolic link that the node cannot follow: give the link an absolute target.");
 			}
-			else if (this.linked.add(link)) {
+			else if (this.further.add(link)) {
 				if (this.mounted.containsKey(path)) {
 					this.mounted.merge(link, this.mounted.getOrDefault(path, false), Boolean::logicalOr);
 				}

@@ -41,6 +41,8 @@ final class HostBackup extends ProducedStream {
 		// a stop can take long, and must not overtake the start after a caller has left
 		this.copy = CompletableFuture.supplyAsync(begin, Thread::startVirtualThread);
 		this.end = SingletonSupplier.of(end);
+		// a client that stops reading must not keep the containers stopped for ever
+		this.copy.thenAccept((copy) -> copy.tar().onAbort(this::release));
 	}
 
 	/** Begins a backup, or refuses it. The caller closes it. */
@@ -126,8 +128,12 @@ final class HostBackup extends ProducedStream {
 			if (copy != null) {
 				copy.tar().close();
 			}
-			this.end.get();
+			release();
 		});
+	}
+
+	private void release() {
+		logger.debug("The backup of {} has ended. The errors of its containers: {}", this.subject, this.end.get());
 	}
 
 	/**
