@@ -77,7 +77,9 @@ final class FolderChoice {
 			Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"))
 				.flatMap(List::stream)
 				.forEach((name) -> this.projectFiles.add(UnixPaths.clean(layout.folder() + "/" + name)));
-			this.projectFiles.stream().filter((file) -> !UnixPaths.isIn(file, List.of(layout.folder()))).forEach(this.further::add);
+			this.projectFiles.stream()
+				.filter((file) -> !UnixPaths.isIn(file, List.of(layout.folder())))
+				.forEach(this.further::add);
 		}
 		paths().forEach(this::classify);
 	}

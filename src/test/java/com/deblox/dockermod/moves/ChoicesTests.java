@@ -103,13 +103,16 @@ class ChoicesTests {
 
 	@Test
 	void envFileOutsideTheFolderOfTheProjectComesAlong() {
-		FolderChoice choice = choice("""
-				{'Config':{'Labels':{'com.docker.compose.project.working_dir':'/srv/shop',
-				'com.docker.compose.project.config_files':'/srv/shop/c.yaml','com.docker.compose.project.environment_file':'/srv/all.env'}}}
-				""");
+		FolderChoice choice = choice(
+				"""
+						{'Config':{'Labels':{'com.docker.compose.project.working_dir':'/srv/shop',
+						'com.docker.compose.project.config_files':'/srv/shop/c.yaml','com.docker.compose.project.environment_file':'/srv/all.env'}}}
+						""");
 		Survey.Entry file = new Survey.Entry("f", "1", true, 0, 0, null);
-		Survey source = new Survey(0, Map.of("/srv/shop", new Survey.Entry("d", "2", true, 0, 0, null), "/srv/shop/c.yaml", file, "/srv/all.env", file));
-		assertThat(choice.choose(source, Survey.EMPTY, null)).extracting(Folder::path).containsExactly("/srv/all.env", "/srv/shop");
+		Survey source = new Survey(0, Map.of("/srv/shop", new Survey.Entry("d", "2", true, 0, 0, null),
+				"/srv/shop/c.yaml", file, "/srv/all.env", file));
+		assertThat(choice.choose(source, Survey.EMPTY, null)).extracting(Folder::path)
+			.containsExactly("/srv/all.env", "/srv/shop");
 	}
 
 	private static FolderChoice choice(String container) {
