@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 import com.deblox.dockermod.engine.DockerFormat;
+import com.deblox.dockermod.engine.EventLines;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
@@ -97,30 +98,22 @@ record DockerEvent(NodeName node, long time, String home, @SuppressWarnings("Arr
 
 	/**
 	 * Reads the events of one daemon, one JSON object in each line. It skips lines that
-	 * are not events, or too long.
+	 * are not events.
 	 */
 	static final class Reader {
 
-		private static final int MAX_LINE_LENGTH = 1024 * 1024;
-
-		private final InputStream in;
+		private final EventLines lines;
 
 		private final NodeName node;
 
-		private final byte[] buffer = new byte[8 * 1024];
-
-		private int at;
-
-		private int end;
-
 		Reader(InputStream in, NodeName node) {
-			this.in = in;
+			this.lines = new EventLines(in);
 			this.node = node;
 		}
 
 		/** Waits for the next event; {@code null} at the end of the stream. */
 		@Nullable DockerEvent next() throws IOException {
-			for (byte[] line = line(); line != null; line = line()) {
+			for (byte[] line = this.lines.next(); line != null; line = this.lines.next()) {
 				DockerEvent event = parse(line);
 				if (event != null) {
 					return event;
@@ -150,30 +143,6 @@ record DockerEvent(NodeName node, long time, String home, @SuppressWarnings("Arr
 				// not an event
 			}
 			return null;
-		}
-
-		private byte @Nullable [] line() throws IOException {
-			ByteArrayOutputStream line = new ByteArrayOutputStream();
-			while (true) {
-				if (this.at == this.end) {
-					this.at = 0;
-					this.end = Math.max(0, this.in.read(this.buffer));
-					if (this.end == 0) {
-						return (line.size() > 0) ? line.toByteArray() : null;
-					}
-				}
-				int start = this.at;
-				while (this.at < this.end && this.buffer[this.at] != '\n') {
-					this.at++;
-				}
-				if (line.size() < MAX_LINE_LENGTH) {
-					line.write(this.buffer, start, this.at - start);
-				}
-				if (this.at < this.end) {
-					this.at++;
-					return line.toByteArray();
-				}
-			}
 		}
 
 	}

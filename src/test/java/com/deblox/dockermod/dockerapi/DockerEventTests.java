@@ -28,7 +28,24 @@ class DockerEventTests {
 	}
 
 	@Test
-	void nextWhenALineIsTooLongSkipsIt() throws IOException {
+	void nextWhenLabelsAreTooLargeLeavesThemOutAndSaysSo() throws IOException {
+		String large = """
+				{"Action":"die","Actor":{"ID":"c1","Attributes":{"a":"%s","exitCode":"3","name":"web","z":"1"}},"time":2}
+				"""
+			.replace("%s", "y\\n".repeat(1 << 20));
+		DockerEvent.Reader lines = lines(large + large + "{\"time\":1}\n");
+		for (int i = 0; i < 2; i++) {
+			assertThat(lines.next()).isNotNull().satisfies((event) -> assertThat(event.line()).asString().isEqualTo("""
+					{"Action":"die","Actor":{"ID":"c1","Attributes":{"exitCode":"3","name":"web",\
+					"dockermod.omitted":"labels","node":"a"}},"time":2}
+					"""));
+		}
+		assertThat(lines.next()).isNotNull().extracting(DockerEvent::time).isEqualTo(1_000_000_000L);
+		assertThat(lines.next()).isNull();
+	}
+
+	@Test
+	void nextWhenALineIsTooLongWithoutLabelsSkipsIt() throws IOException {
 		DockerEvent.Reader lines = lines("{\"x\":\"" + "y".repeat(3 << 20) + "\"}\n{\"time\":1}\n");
 		assertThat(lines.next()).isNotNull().extracting(DockerEvent::time).isEqualTo(1_000_000_000L);
 		assertThat(lines.next()).isNull();
