@@ -21,6 +21,9 @@ public final class LogReader {
 	/** The longest line, in bytes. The rest of a longer one is left out. */
 	public static final int MAX_LINE = 64 * 1024;
 
+	/** A daemon keeps a longer line in several pieces. */
+	private static final int PIECE = 16 * 1024;
+
 	/** No timestamp of a daemon is longer. */
 	private static final int MAX_TIMESTAMP = 36;
 
@@ -161,8 +164,25 @@ public final class LogReader {
 			}
 		}
 
+		/**
+		 * With a terminal, no frame marks the pieces of a long line. Each has the
+		 * timestamp of the first, and can end inside a character.
+		 */
+		private String withoutRepeatedTimestamp() {
+			if (this.bytes.size() <= PIECE) {
+				return this.bytes.toString(StandardCharsets.UTF_8);
+			}
+			String raw = this.bytes.toString(StandardCharsets.ISO_8859_1);
+			int space = raw.indexOf(' ');
+			if (isTimestamp(raw, space)) {
+				String timestamp = raw.substring(0, space + 1);
+				raw = timestamp + raw.replace(timestamp, "");
+			}
+			return new String(raw.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+		}
+
 		private void give() {
-			String line = this.bytes.toString(StandardCharsets.UTF_8);
+			String line = withoutRepeatedTimestamp();
 			this.bytes.reset();
 			int space = line.indexOf(' ');
 			int end = (space < 0) ? line.length() : space;

@@ -53,6 +53,18 @@ class LogReaderTests {
 	}
 
 	@Test
+	void nextWhenContainerHasTerminalJoinsPartsOfLongLine() throws IOException {
+		String text = "€".repeat(12_000) + time(2) + " end";
+		byte[] bytes = (text + "\r\n").getBytes(StandardCharsets.UTF_8);
+		List<byte[]> parts = new ArrayList<>();
+		for (int at = 0; at < bytes.length; at += 16_384) {
+			parts.add((time(1) + " ").getBytes(StandardCharsets.UTF_8));
+			parts.add(Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + 16_384)));
+		}
+		assertThat(read(parts.toArray(byte[][]::new))).containsExactly(new Line(time(1), false, text, false));
+	}
+
+	@Test
 	void nextWhenLineIsTooLongCutsIt() throws IOException {
 		List<Line> lines = read(line(1, "x".repeat(3 * LogReader.MAX_LINE)), line(2, "next"));
 		assertThat(lines).extracting(Line::cut).containsExactly(true, false);
