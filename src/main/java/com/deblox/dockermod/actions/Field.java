@@ -1,6 +1,6 @@
 package com.deblox.dockermod.actions;
 
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -47,7 +47,7 @@ record Field(String name, boolean required, String allowed, Predicate<JsonNode> 
 
 	static Field number(String name, long from, long to) {
 		return new Field(name, false, "a whole number from " + from + " to " + to,
-				(value) -> value.isIntegralNumber() && isWithin(value.bigIntegerValue(), from, to));
+				(value) -> isWholeNumber(value, from, to));
 	}
 
 	Field asRequired() {
@@ -83,8 +83,14 @@ record Field(String name, boolean required, String allowed, Predicate<JsonNode> 
 		return value.isString() && !value.stringValue().isEmpty();
 	}
 
-	private static boolean isWithin(BigInteger value, long from, long to) {
-		return value.bitLength() < Long.SIZE && value.longValue() >= from && value.longValue() <= to;
+	/** Some languages write a computed whole number as {@code 2.0}. */
+	static boolean isWholeNumber(JsonNode value, long from, long to) {
+		if (!value.isNumber()) {
+			return false;
+		}
+		BigDecimal number = value.decimalValue();
+		return number.compareTo(BigDecimal.valueOf(from)) >= 0 && number.compareTo(BigDecimal.valueOf(to)) <= 0
+				&& number.stripTrailingZeros().scale() <= 0;
 	}
 
 }

@@ -136,8 +136,8 @@ final class LogsAction {
 
 	/** Returns -1 if the value is not a number of lines. */
 	private static long lines(JsonNode value) {
-		if (value.isIntegralNumber() && value.bigIntegerValue().bitLength() < Integer.SIZE - 1) {
-			return (value.longValue() <= 1_000_000_000) ? value.longValue() : -1;
+		if (Field.isWholeNumber(value, 0, 1_000_000_000)) {
+			return value.longValue();
 		}
 		if (!value.isString()) {
 			return -1;

@@ -79,6 +79,10 @@ final class StrictJson {
 			String name = message.substring(message.indexOf('"') + 1, message.lastIndexOf('"'));
 			return "The field \"" + BadRequests.shown(name) + "\" is there twice" + position(ex) + ": use it once";
 		}
+		if (message.startsWith("Invalid UTF-8")) {
+			return "The body is not JSON: Invalid UTF-8" + position(ex)
+					+ "; send it in UTF-8, not in Latin-1 or a code page of Windows";
+		}
 		int detail = message.indexOf(": ");
 		String what = (detail > 0) ? message.substring(0, detail) : message;
 		return "The body is not JSON: " + shorten(what) + position(ex)

@@ -60,6 +60,7 @@ class BadInputTests {
 					{"action": "create-container", "image": "ubuntu", "instances": 1000001}|"instances" is 1000001: it must be a whole number from 1 to 1000
 					{"action": "create-container", "image": "ubuntu", "instances": 99999999999999999999}|it must be a whole number from 1 to 1000
 					{"action": "create-container", "image": "ubuntu", "instances": 1.5}|"instances" is 1.5: it must be a whole number from 1 to 1000
+					{"action": "create-container", "image": "ubuntu", "instances": 1e999999999}|it must be a whole number from 1 to 1000
 					{"action": "create-container", "image": "ubuntu", "instances": "3"}|"instances" is the text "3": it must be a whole number from 1 to 1000
 					{"action": "create-container", "image": "ubuntu", "pull": "often"}|"pull" is the text "often": it must be one of missing, never, always
 					{"action": "create-container", "image": "ubuntu", "name": "-web"}|The field "name" is "-web"
@@ -130,7 +131,16 @@ class BadInputTests {
 		byte[] message = "{\"action\":\"\u00e9\"}".getBytes(StandardCharsets.ISO_8859_1);
 		ActionResult result = this.actions.execute(message, null);
 		assertThat(result.status()).isEqualTo(400);
-		assertThat(ActionFixtures.text(result)).contains("The body is not JSON: Invalid UTF-8");
+		assertThat(ActionFixtures.text(result)).contains("The body is not JSON: Invalid UTF-8", "send it in UTF-8")
+			.doesNotContain("double quotes");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2.0, 2", "2e1, 20", "0.0, 0", "300e-2, 3" })
+	void executeWhenWholeNumberHasAFractionOfZeroAcceptsIt(String written, int seconds) {
+		this.actions.execute("{\"action\":\"stop-container\",\"id\":\"web\",\"timeout\":" + written + "}");
+		assertThat(this.actions.requests).extracting((asked) -> asked.path().toString())
+			.contains("/containers/web/stop?t=" + seconds);
 	}
 
 	@ParameterizedTest
