@@ -1,5 +1,8 @@
 package com.deblox.dockermod.engine;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.PatternSyntaxException;
 
 import com.google.re2j.Pattern;
@@ -13,6 +16,9 @@ public final class ClientPattern {
 
 	/** The greatest {@link #weight()} of the expressions of one request: about 2 MB. */
 	public static final int MAX_WEIGHT = 30_000;
+
+	/** Enough for each expression that {@link PatternCost} accepts. */
+	private static final long DEEP_STACK = 16L * 1024 * 1024;
 
 	private final Pattern pattern;
 
@@ -32,14 +38,33 @@ public final class ClientPattern {
 	public static ClientPattern compile(String expression) {
 		long weight = PatternCost.of(expression).weight();
 		try {
-			return new ClientPattern(Pattern.compile(expression), weight);
+			return new ClientPattern(compileOnAnyStack(expression), weight);
 		}
 		catch (com.google.re2j.PatternSyntaxException ex) {
 			throw new PatternSyntaxException(ex.getDescription(), expression, ex.getIndex());
 		}
-		catch (StackOverflowError ex) {
-			// the compiler is recursive, and shares no state with other threads
-			throw new PatternSyntaxException(PatternCost.TOO_LARGE, expression, -1);
+	}
+
+	/**
+	 * The compiler is recursive, and shares no state with other threads. How deep a
+	 * thread gets depends on what the JVM has optimized so far, and the answer must not.
+	 */
+	private static Pattern compileOnAnyStack(String expression) {
+		try {
+			return Pattern.compile(expression);
+		}
+		catch (StackOverflowError overflow) {
+			try {
+				return CompletableFuture
+					.supplyAsync(() -> Pattern.compile(expression),
+							(task) -> Thread.ofPlatform().name("pattern").daemon().stackSize(DEEP_STACK).start(task))
+					.orTimeout(10, TimeUnit.SECONDS)
+					.join();
+			}
+			catch (CompletionException ex) {
+				throw (ex.getCause() instanceof com.google.re2j.PatternSyntaxException wrong) ? wrong
+						: new PatternSyntaxException(PatternCost.TOO_LARGE, expression, -1);
+			}
 		}
 	}
 

@@ -71,6 +71,14 @@ class ClientPatternTests {
 		assertThat(search.get()).isTrue();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "ERROR.{0,700}refused", "ERROR.{0,1000}.{0,1000}refused" })
+	void compileDoesNotDependOnTheStackOfTheCaller(String expression) throws Exception {
+		FutureTask<ClientPattern> compilation = new FutureTask<>(() -> ClientPattern.compile(expression));
+		Thread.ofPlatform().stackSize(160 * 1024L).start(compilation);
+		assertThat(compilation.get().isIn("ERROR: connection refused")).isTrue();
+	}
+
 	@Test
 	void compileWhenExpressionLooksAheadThrows() {
 		assertThatExceptionOfType(PatternSyntaxException.class).isThrownBy(() -> ClientPattern.compile("a(?!b)"))
