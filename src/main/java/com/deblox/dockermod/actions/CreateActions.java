@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.BodyFields;
 import com.deblox.dockermod.engine.MergePatch;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.placement.ContainerOrder;
@@ -73,13 +74,14 @@ final class CreateActions {
 				.badRequest("Of the fields \"template\" and \"image\" one is needed: \"image\" names the image "
 						+ "of the container, \"template\" one of list-templates");
 		}
-		ObjectNode spec = (template != null) ? this.templates.get(template) : JsonNodeFactory.instance.objectNode();
+		ObjectNode spec = (template != null) ? BodyFields.normalizeSpec(this.templates.get(template))
+				: JsonNodeFactory.instance.objectNode();
 		if (image != null) {
 			spec.put(IMAGE, Names.image(image));
 		}
 		ObjectNode overrides = request.object("overrides");
 		if (overrides != null) {
-			MergePatch.apply(overrides, spec);
+			MergePatch.apply(BodyFields.normalizeSpec(overrides), spec);
 		}
 		return order(request, spec, "The container's spec, overrides included,");
 	}
@@ -87,7 +89,8 @@ final class CreateActions {
 	/** Reads a request to create containers from a raw spec. */
 	ContainerOrder rawOrder(ActionRequest request) {
 		ObjectNode body = request.object("body");
-		return order(request, (body != null) ? body : JsonNodeFactory.instance.objectNode(), "The field \"body\"");
+		return order(request, (body != null) ? BodyFields.normalizeSpec(body) : JsonNodeFactory.instance.objectNode(),
+				"The field \"body\"");
 	}
 
 	private ContainerOrder order(ActionRequest request, ObjectNode spec, String subject) {

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.BodyFields;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.web.BadRequests;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -63,7 +64,7 @@ public final class UpdateFields {
 			change.set("env", env);
 		}
 		if (message.get("spec") instanceof ObjectNode spec && !spec.isEmpty()) {
-			change.set("spec", spec);
+			change.set("spec", BodyFields.normalizeSpec(spec));
 			if (spec.has("Image")) {
 				Field.text("spec.Image").check(spec.path("Image"));
 				change.put("image", Names.image(spec.path("Image").stringValue()));

@@ -2,7 +2,6 @@ package com.deblox.dockermod.dockerapi;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -194,20 +193,11 @@ final class DockerApiFilter extends HttpFilter {
 			// a daemon accepts some bodies that are not valid JSON
 			throw new EngineException(ErrorCode.BAD_REQUEST, null, "The exec's configuration is not JSON");
 		}
-		JsonNode command = field(exec, "Cmd");
+		JsonNode command = exec.path("Cmd");
 		observation.setCommand(
 				command.isString() ? List.of(command.stringValue().strip().split("\\s+", 2))
 						: command.valueStream().map((word) -> word.asString("")).toList(),
-				field(exec, "Privileged").asBoolean(false));
-	}
-
-	/** A daemon ignores the case of a field's name, and uses the last of several. */
-	private static JsonNode field(JsonNode object, String name) {
-		return object.properties()
-			.stream()
-			.filter((field) -> field.getKey().equalsIgnoreCase(name))
-			.map(Map.Entry::getValue)
-			.reduce(object.path(name), (first, last) -> last);
+				exec.path("Privileged").asBoolean(false));
 	}
 
 	/** Does not wait for the body of a stream. */

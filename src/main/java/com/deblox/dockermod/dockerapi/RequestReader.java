@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.engine.BodyFields;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
@@ -67,7 +68,9 @@ final class RequestReader {
 		}
 		byte[] body = (upload || !operation.hasBody()) ? null
 				: body(request, CurrentCaller.of(request).bodyLimit(BODY_LIMIT));
-		return head.withHeaders(headers).withBody(body).withStreaming(streaming);
+		return head.withHeaders(headers)
+			.withBody((body != null) ? BodyFields.normalize(operation, body) : null)
+			.withStreaming(streaming);
 	}
 
 	/**

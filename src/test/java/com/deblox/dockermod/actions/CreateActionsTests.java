@@ -68,6 +68,19 @@ class CreateActionsTests {
 	}
 
 	@Test
+	void createWhenFieldsHaveAnotherCaseOrdersWhatTheDaemonReads() {
+		this.actions.execute("""
+				{"action":"create-container","template":"test",
+				"overrides":{"cmd":null,"hostConfig":{"binds":["data:/data"]}}}""");
+		this.actions.execute("""
+				{"action":"create-raw-container","body":{"image":"busybox","hostConfig":{"binds":["data:/data"]}}}""");
+		assertThat(this.actions.orders).hasSize(2).allSatisfy((order) -> {
+			assertThat(order.volumes()).containsExactly("data");
+			assertThat(order.spec().propertyNames()).contains("Image").doesNotContain("Cmd", "cmd");
+		});
+	}
+
+	@Test
 	void createWhenTemplateOnlyOrdersItsSpec() {
 		this.actions.execute("{\"action\":\"create-container\",\"template\":\"test\"}");
 		assertThat(this.actions.orders.getFirst().spec().path("Image").asString()).isEqualTo("busybox");

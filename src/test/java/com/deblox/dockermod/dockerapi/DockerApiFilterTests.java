@@ -1,6 +1,9 @@
 package com.deblox.dockermod.dockerapi;
 
+import java.io.IOException;
+
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.RequestContext;
@@ -9,10 +12,12 @@ import com.deblox.dockermod.engine.Requests;
 import com.deblox.dockermod.observability.EntryPoint;
 import com.deblox.dockermod.observability.Observations;
 import com.deblox.dockermod.observability.RequestObservation;
+import com.deblox.dockermod.security.CurrentCaller;
 import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.web.MockHttpServletRequest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -28,7 +33,7 @@ class DockerApiFilterTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "{'Cmd': ['sh', '-c', 'ls'], 'Privileged': true}", "{'cmd': ['sh'], 'PRIVILEGED': true}",
 			"{'Cmd': ['ls'], 'cmd': ['sh'], 'privileged': true}", "{'Cmd': 'sh -c ls', 'Privileged': true}" })
-	void observeExecWhenTheDaemonRunsAProgramNamesIt(String exec) {
+	void observeExecWhenTheDaemonRunsAProgramNamesIt(String exec) throws IOException {
 		DockerApiFilter.observeExec(this.requestObservation, exec(exec.replace('\'', '"')));
 		assertThat(this.requestObservation.command()).first().isEqualTo("sh");
 		assertThat(this.requestObservation.isPrivileged()).isTrue();
@@ -41,8 +46,11 @@ class DockerApiFilterTests {
 			.withMessage("The exec's configuration is not JSON");
 	}
 
-	private static EngineRequest exec(String body) {
-		return Requests.post("containers", "web", "exec").withBody(Requests.bytes(body));
+	private static EngineRequest exec(String body) throws IOException {
+		MockHttpServletRequest request = new MockHttpServletRequest("POST", "/containers/web/exec");
+		request.setAttribute(CurrentCaller.class.getName(), Caller.TOKEN);
+		request.setContent(Requests.bytes(body));
+		return new RequestReader().read(request, DockerPath.of("containers", "web", "exec"), RequestId.random());
 	}
 
 }
