@@ -2,12 +2,12 @@ package com.deblox.dockermod.lab;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.docker.BackupEnd;
@@ -116,7 +116,7 @@ class BackupLabTests extends LabTests {
 	@Test
 	void failureInTheMiddleHasItsReasonInTheArchiveAndTheAudit() throws Exception {
 		startShop();
-		try (HttpClient client = HttpClient.newHttpClient(); InputStream archive = beginWithStop(client)) {
+		try (InputStream archive = beginWithStop()) {
 			OverlayLab.docker("start shop-db-1");
 			BackupEnd end = new BackupEnd();
 			while (end.readFrom(archive).length > 0) {
@@ -132,31 +132,34 @@ class BackupLabTests extends LabTests {
 	@Test
 	void stoppedContainersStartAgainIfTheClientLeavesOrTheNodeDies() throws Exception {
 		startShop();
-		try (HttpClient client = HttpClient.newHttpClient()) {
-			beginWithStop(client).close();
-			await(60).until(() -> isRunning("shop-db-1") && MoveLab.containers("node1").size() == 2);
-			try (InputStream _ = beginWithStop(client)) {
-				breaks("kill", "node1");
-			}
+		beginWithStop().close();
+		await(60).until(() -> isRunning("shop-db-1") && MoveLab.containers("node1").size() == 2);
+		try (InputStream _ = beginWithStop()) {
+			breaks("kill", "node1");
 		}
 		assertThat(MoveLab.inspect("node1", "shop-db-1").at("/State/Running").asBoolean()).isFalse();
 		lab.run("start", "node1");
 		await(60).until(() -> MoveLab.inspect("node1", "shop-db-1").at("/State/Running").asBoolean());
 	}
 
-	/** Nobody reads the archive, which is larger than all buffers on its way. */
-	private static InputStream beginWithStop(HttpClient client) throws IOException, InterruptedException {
+	/**
+	 * Nobody reads the archive, which is larger than all buffers on its way. Java's newer
+	 * client would not do: when a stream breaks off, it drops the bytes in its buffers.
+	 */
+	private static InputStream beginWithStop() throws IOException {
 		OverlayLab.docker("exec shop-db-1 dd if=/dev/zero of=/data/large bs=1M count=100");
-		HttpResponse<InputStream> response = client
-			.send(HttpRequest.newBuilder(URI.create(node2.uri() + "/cluster/backups?stop=true"))
-				.version(HttpClient.Version.HTTP_1_1)
-				.header("Authorization", "Bearer " + node2.token())
-				.POST(HttpRequest.BodyPublishers.ofString("{\"project\": \"shop\"}"))
-				.build(), HttpResponse.BodyHandlers.ofInputStream());
-		assertThat(response.statusCode()).isEqualTo(200);
-		assertThat(response.body().readNBytes(BackupEnd.BLOCK)).hasSize(BackupEnd.BLOCK);
+		HttpURLConnection connection = (HttpURLConnection) URI.create(node2.uri() + "/cluster/backups?stop=true")
+			.toURL()
+			.openConnection();
+		connection.setReadTimeout((int) Duration.ofMinutes(2).toMillis());
+		connection.setRequestProperty("Authorization", "Bearer " + node2.token());
+		connection.setRequestProperty("Content-Type", "application/json");
+		connection.setDoOutput(true);
+		connection.getOutputStream().write("{\"project\": \"shop\"}".getBytes(StandardCharsets.UTF_8));
+		InputStream archive = connection.getInputStream();
+		assertThat(archive.readNBytes(BackupEnd.BLOCK)).hasSize(BackupEnd.BLOCK);
 		assertThat(isRunning("shop-db-1")).isFalse();
-		return response.body();
+		return archive;
 	}
 
 	private Path startShop() throws IOException {
