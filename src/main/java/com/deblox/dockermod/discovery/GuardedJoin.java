@@ -1,6 +1,8 @@
 package com.deblox.dockermod.discovery;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -119,6 +121,13 @@ public final class GuardedJoin extends DefaultNodeContext {
 
 		Guard(Node node) {
 			super(node);
+		}
+
+		@Override
+		public Map<String, Object> createExtensionServices() {
+			Map<String, Object> services = new HashMap<>(super.createExtensionServices());
+			services.put(ReplicaVersionReset.NAME, new ReplicaVersionReset(this.node));
+			return services;
 		}
 
 		@Override

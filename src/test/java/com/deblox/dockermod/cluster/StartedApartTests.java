@@ -5,10 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.discovery.MemberList;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TcpIpConfig;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.partition.InternalPartitionService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +43,31 @@ class StartedApartTests {
 		for (TestNode node : this.nodes) {
 			await().until(() -> NAMES.stream().allMatch((name) -> node.sees(name, NodeState.UP)));
 		}
+	}
+
+	@Test
+	void memberThatMergesAcknowledgesTheBackupsOfTheOthers() {
+		TestNode returning = TestNode.start("a", null, this::configureMembers, StartedApartTests::failWithoutBackups);
+		this.nodes.add(returning);
+		try (TestNode _ = TestNode.start("former", returning)) {
+			await().until(returning.hazelcast.getPartitionService()::isClusterSafe);
+			IntStream.range(0, 500).forEach((key) -> returning.hazelcast.getMap("names").set(key, ""));
+		}
+		await().until(() -> returning.sees("former", NodeState.LOST));
+		TestNode other = TestNode.start("b", null, StartedApartTests::failWithoutBackups);
+		this.nodes.addAll(List.of(other, TestNode.start("c", other)));
+		this.addresses.add("127.0.0.1:" + other.hazelcast.getCluster().getLocalMember().getAddress().getPort());
+		await().until(() -> other.sees("a", NodeState.UP) && returning.sees("c", NodeState.UP));
+		// isClusterSafe would compare the backups, and so repair them
+		InternalPartitionService partitions = ((HazelcastInstanceProxy) other.hazelcast).getOriginal().node
+			.getPartitionService();
+		await().until(() -> partitions.getMemberPartitionsMap().size() == 3 && !partitions.hasOnGoingMigration());
+		IntStream.range(0, 50).forEach((key) -> other.hazelcast.getMap("names").set(key, "new"));
+		assertThat(returning.hazelcast.getMap("names").values()).hasSize(50);
+	}
+
+	private static void failWithoutBackups(Config config) {
+		config.setProperty("hazelcast.operation.fail.on.indeterminate.state", "true");
 	}
 
 	/** The addresses are known only when all nodes have started. */
