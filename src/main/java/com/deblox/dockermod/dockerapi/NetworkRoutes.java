@@ -8,17 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.Node;
-import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Engine;
-import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
-import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
@@ -37,8 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
  * The routes of networks. A network has the same id on all nodes that have it.
  */
 final class NetworkRoutes {
-
-	private static final String CONTAINER = "Container";
 
 	private static final String CONTAINERS = "Containers";
 
@@ -77,12 +71,13 @@ final class NetworkRoutes {
 	}
 
 	Map<String, Engine> handlers() {
+		Engine connect = new NetworkConnect(this.requests, this.names, this.use, this.supply);
 		return Map.of("GET /networks", this::list, "POST /networks/prune",
 				new ProjectFilter(this.locations, this.cluster.self())
 					.prune(new NetworkPrune(this.requests, this.use, Clock.systemUTC()), this.requests),
 				"POST /networks/create", new NetworkCreate(this.requests, this.supply, this.locations),
-				"GET /networks/{id}", this::inspect, "POST /networks/{id}/connect", this::connect,
-				"POST /networks/{id}/disconnect", this::connect, "DELETE /networks/{id}",
+				"GET /networks/{id}", this::inspect, "POST /networks/{id}/connect", connect,
+				"POST /networks/{id}/disconnect", connect, "DELETE /networks/{id}",
 				new NetworkRemoval(this.names, this.locations, new LateRemovals(this.requests, MISSING_INTERVAL)));
 	}
 
@@ -228,60 +223,6 @@ final class NetworkRoutes {
 
 	private static boolean isNamed(EngineRequest request, String name) {
 		return request.path().segments().get(1).equals(name);
-	}
-
-	/**
-	 * Connects or disconnects a container on its node. A node that joined after the
-	 * network was created gets the network first.
-	 */
-	private EngineResponse connect(EngineRequest request) {
-		EngineRequest addressed = this.requests.toNode(request);
-		ObjectNode body = (DaemonJson.readBody(request) instanceof ObjectNode object) ? object : null;
-		String reference = (body != null) ? body.path(CONTAINER).asString("") : "";
-		NetworkNames.Network network = this.names.find(request.path().segments().get(1), addressed);
-		if (body == null || reference.isEmpty() || network == null) {
-			return this.cluster.execute(addressed);
-		}
-		String operation = request.path().segments().getLast();
-		DockerPath path = DockerPath.of("networks", network.name(), operation).withVersion(request.path().version());
-		ClusterRequests.Container container;
-		try {
-			container = this.requests.inspect(reference, request);
-		}
-		catch (EngineException ex) {
-			if (ex.errorCode() == ErrorCode.NOT_FOUND && operation.equals("disconnect")
-					&& body.path("Force").asBoolean(false)) {
-				return disconnectRemains(request.withPath(path));
-			}
-			throw ex;
-		}
-		if (operation.equals("connect")) {
-			this.supply.ensure(network.name(), container.node(), network.inspected(), request.context());
-		}
-		body.put(CONTAINER, container.id());
-		EngineResponse response = this.cluster
-			.execute(request.withPath(path).withBody(DaemonJson.write(body)).withNode(container.node()));
-		if (!response.isError()) {
-			this.use.follow(container.id(), network.name(), operation.equals("connect"));
-		}
-		return response;
-	}
-
-	/**
-	 * After a crash, a daemon can have the endpoint of a container that no longer exists.
-	 */
-	private EngineResponse disconnectRemains(EngineRequest disconnect) {
-		EngineResponse response = null;
-		for (NodeName node : this.requests.nodesUp()) {
-			if (response != null) {
-				response.close();
-			}
-			response = this.cluster.execute(disconnect.withNode(node));
-			if (!response.isError()) {
-				return response;
-			}
-		}
-		return Objects.requireNonNull(response);
 	}
 
 }

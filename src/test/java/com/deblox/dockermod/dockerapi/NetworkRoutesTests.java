@@ -253,6 +253,21 @@ class NetworkRoutesTests {
 	}
 
 	@Test
+	void connectWhenTheContainersOfTheBridgeAreElsewhereMakesNoSecondOne() {
+		this.use.uses("net", "a");
+		this.nodes.a
+			.answers((request) -> request.operation().isOnContainer() ? this.nodes.b.answer(200, "{\"Id\":\"full\"}")
+					: this.nodes.a.answer(200, "{\"Name\":\"net\",\"Driver\":\"bridge\"}"));
+		this.nodes.b.answers(404, "{}");
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> execute("POST", "/networks/net/connect", "{\"Container\":\"job\"}"))
+			.withMessageContainingAll("job is on b", "net are on a", "--network net");
+		assertThat(asked("b")).containsExactly("GET /networks/net");
+		this.nodes.b.answers(200, "{}");
+		assertThat(execute("POST", "/networks/net/connect", "{\"Container\":\"job\"}").status()).isEqualTo(200);
+	}
+
+	@Test
 	void disconnectWithForceWhenTheContainerIsGoneGoesToTheNodeThatHasItsEndpoint() {
 		this.nodes.a.answers((request) -> (request.method().equals("GET") && !request.operation().isOnContainer())
 				? this.nodes.a.answer(200, "{\"Name\":\"net\"}") : this.nodes.a.answer(404, "{}"));

@@ -157,12 +157,23 @@ class DockerImagesLabTests extends LabTests {
 		try {
 			String ofDaemon = lab.engine("node2").get("/networks/shop").json().path("Id").asString();
 			assertThat(docker("node1", "network", "inspect", "-f", "{{.Name}}", ofDaemon).strip()).isEqualTo("shop");
-			docker("node1", "run", "-d", "--network", "shop", "--name", "first", "busybox", "sleep", "3600");
+			docker("node1", "run", "-d", "--network", "shop", "--name", "first", "-e", "constraint:node==node2",
+					"busybox", "sleep", "3600");
 			for (String node : Lab.NODES) {
 				assertThat(docker(node, "run", "--rm", "--network", "shop", "busybox", "ping", "-c", "1", "first"))
 					.contains("1 packets received");
 			}
-			docker("node3", "run", "-d", "--name", "second", "busybox", "sleep", "3600");
+			docker("node3", "run", "-d", "--name", "second", "-e", "constraint:node==node3", "busybox", "sleep",
+					"3600");
+			assertThat(lab.docker("node1", "network", "connect", "shop", "second").output())
+				.contains("second is on node3", "shop are on node2");
+			assertThat(lab.engine("node3").get("/networks/shop").status()).isEqualTo(404);
+			docker("node1", "create", "--name", "job", "-e", "affinity:container==first", "busybox", "ping", "-c", "1",
+					"first");
+			docker("node1", "network", "connect", "shop", "job");
+			assertThat(docker("node1", "start", "-a", "job")).contains("1 packets received");
+			docker("node1", "rm", "-f", "first", "job");
+			await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("total").asInt() == 1);
 			docker("node1", "network", "connect", ofDaemon, "second");
 			assertThat(lab.docker("node2", "network", "rm", "shop").output()).contains("has active endpoints");
 			assertThat(lab.engine("node2").get("/networks/shop").status()).isEqualTo(200);
