@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { node } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
+  import { keyOf } from '../data/key';
   import { nodes } from '../data/nodes.svelte';
   import { screenOf } from '../list/links';
   import { moves } from '../moves/moves.svelte';
@@ -161,7 +162,7 @@
         {#if project.run || project.canGoBack}<LastRun {project} ongoback={goBack} />{/if}
         {#if members.length > 0}
           <section class="panel" aria-label="Containers of the project">
-            {#each members.slice(0, MOST_SHOWN) as container (container.containerId)}
+            {#each members.slice(0, MOST_SHOWN) as container (keyOf(container))}
               <div class="bar"><a href={screenOf(container)}>{container.name}</a> <State {container} /></div>
             {/each}
             {#if members.length > MOST_SHOWN}<a href="/ui/?q=project:{name}">All {members.length} containers</a>{/if}

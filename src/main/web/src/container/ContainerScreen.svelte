@@ -2,6 +2,7 @@
   import { node } from '../api/node.svelte';
   import type { Right } from '../api/types';
   import { containers } from '../data/containers.svelte';
+  import { keyOf } from '../data/key';
   import { projectOf } from '../data/search';
   import { ACTIONS, type ActionName, actions } from '../list/actions.svelte';
   import ContainerMenu from '../list/ContainerMenu.svelte';
@@ -39,10 +40,10 @@
     void containers.version;
     return containers.find(reference);
   });
-  const isBusy = $derived(container !== undefined && actions.busy.has(container.containerId));
+  const isBusy = $derived(container !== undefined && actions.busy.has(keyOf(container)));
   const tabs = $derived(TABS.filter(({ right }) => node.may(right)));
   const tab = $derived(tabs.find(({ id }) => id === route.query.get('tab'))?.id ?? tabs[0]?.id);
-  const id = $derived(container?.containerId);
+  const id = $derived(container && containers.idOf(container));
   /** A failed start changes only what the daemon says. */
   const version = $derived(`${container?.state} ${container?.since} ${container?.name} ${isBusy}`);
 
@@ -117,22 +118,22 @@
   </header>
   {#if tab === 'logs'}
     {#await import('../logs/LogView.svelte') then { default: LogView }}
-      <LogView containers={[container.containerId]} search={route.query.get('search') ?? ''} onsearch={(search) => route.set({ search })} />
+      <LogView containers={[id!]} search={route.query.get('search') ?? ''} onsearch={(search) => route.set({ search })} />
     {/await}
   {:else if tab === 'terminal'}
     {#if container.state === 'running'}
       {#await import('../terminal/Terminal.svelte') then { default: Terminal }}
-        {#key container.containerId}<Terminal id={container.containerId} name={container.name} />{/key}
+        {#key keyOf(container)}<Terminal id={id!} name={container.name} />{/key}
       {/await}
     {:else}
       <div class="sheet"><p>A terminal needs a running container. Start {container.name} first.</p></div>
     {/if}
   {:else if tab === 'stats'}
-    {#await import('./Stats.svelte') then { default: Stats }}<Stats id={container.containerId} isRunning={container.state === 'running'} />{/await}
+    {#await import('./Stats.svelte') then { default: Stats }}<Stats id={id!} isRunning={container.state === 'running'} />{/await}
   {:else if tab === 'files'}
     {#await import('../files/Files.svelte') then { default: Files }}<Files source={{ container: id! }} name={container.name} />{/await}
   {:else if tab === 'changes'}
-    <Changes id={container.containerId} />
+    <Changes id={id!} />
   {:else if tab === 'events'}
     <ContainerEvents {container} />
   {:else if inspected}

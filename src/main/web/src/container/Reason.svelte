@@ -8,7 +8,7 @@
   const problems = new ProblemList();
 
   const id = $derived(container.containerId);
-  const problem = $derived(problems.all.find(({ containerId }) => containerId === id));
+  const problem = $derived(problems.all.find(({ containerId, dockerInstance }) => containerId === id && dockerInstance === container.dockerInstance));
   const isAlive = $derived(['running', 'paused'].includes(container.state));
 
   $effect(() => problems.watch(id));

@@ -1,4 +1,5 @@
 import type { Container } from '../api/types';
+import { keyOf } from './key';
 import { projectOf, type Search } from './search';
 
 /** A line of the list: a container, or the head of a group. */
@@ -32,15 +33,15 @@ export class Arrangement {
     const missing = new Map<string, Container>();
     for (const container of all) {
       if (search.matches(container)) {
-        missing.set(container.containerId, container);
+        missing.set(keyOf(container), container);
       }
     }
     const next: Container[] = [];
-    for (const { containerId } of this.order) {
-      const container = missing.get(containerId);
+    for (const key of this.order.map(keyOf)) {
+      const container = missing.get(key);
       if (container) {
         next.push(container);
-        missing.delete(containerId);
+        missing.delete(key);
       }
     }
     next.push(...missing.values());
@@ -61,7 +62,7 @@ function valueOf(key: SortKey, measured: Measured): (container: Container) => st
       return (container) => -(container.since ?? container.created);
     case 'cpu':
     case 'memory':
-      return (container) => -(measured(container.containerId)?.[key] ?? -1);
+      return (container) => -(measured(keyOf(container))?.[key] ?? -1);
     default:
       return (container) => container[key];
   }
@@ -101,5 +102,5 @@ export function group(containers: Container[], closed: ReadonlySet<string>): Ite
 }
 
 export function list(containers: Container[]): Item[] {
-  return containers.map((container) => ({ kind: 'container', key: container.containerId, container }));
+  return containers.map((container) => ({ kind: 'container', key: keyOf(container), container }));
 }

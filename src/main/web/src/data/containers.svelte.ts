@@ -1,6 +1,7 @@
 import { node } from '../api/node.svelte';
 import type { ClusterEvent, Container, ContainerPage, ListedNode } from '../api/types';
 import { events } from './events.svelte';
+import { keyOf } from './key';
 import { projectOf } from './search';
 
 const PAGE = 1000;
@@ -51,8 +52,9 @@ class Containers {
   /** The names that several containers have, as of a version. */
   private shared = { version: -1, names: new Set<string>() };
 
+  /** The rows by their keys. */
   private readonly rows = new Map<string, Container>();
-  /** The containers to read again, with the time of the last event of each. */
+  /** The ids of the containers to read again, with the time of the last event of each. */
   private readonly changed = new Map<string, number>();
   /** The containers with an event since the list was asked for. Its answer can be older than they are. */
   private newer = new Set<string>();
@@ -82,8 +84,18 @@ class Containers {
     return this.rows.values();
   }
 
+  /** Finds a container by its key or its id. */
   get(id: string): Container | undefined {
-    return this.rows.get(id);
+    return this.rows.get(id) ?? this.withId(id)[0];
+  }
+
+  private withId(containerId: string): Container[] {
+    return this.nodes.flatMap(({ dockerInstance }) => this.rows.get(keyOf({ dockerInstance, containerId })) ?? []);
+  }
+
+  /** The id of a container, with its node before it if another host can have the same one. */
+  idOf(container: Container): string {
+    return this.isRemote || this.withId(container.containerId).length > 1 ? keyOf(container) : container.containerId;
   }
 
   /** Finds a container by its name, `node/name`, or the beginning of its id. */
@@ -114,9 +126,9 @@ class Containers {
   async lookUp(reference: string): Promise<void> {
     const name = reference.split('/').at(-1) ?? '';
     const page = await this.read({ name, limit: `${PAGE}` }).catch(() => undefined);
-    const found = page?.containers.filter((row) => row.names.includes(name) && !this.rows.has(row.containerId)) ?? [];
+    const found = page?.containers.filter((row) => row.names.includes(name) && !this.rows.has(keyOf(row))) ?? [];
     if (found.length > 0) {
-      found.forEach((row) => this.rows.set(row.containerId, row));
+      found.forEach((row) => this.rows.set(keyOf(row), row));
       this.redrawNow();
     }
   }
@@ -162,9 +174,9 @@ class Containers {
       const page = await this.read({ limit: `${PAGE}`, offset: `${offset}`, ...(query ? { q: query } : {}) });
       page.containers.forEach((row) => {
         if (!this.newer.has(row.containerId)) {
-          this.rows.set(row.containerId, row);
+          this.rows.set(keyOf(row), row);
         }
-        seen.add(row.containerId);
+        seen.add(keyOf(row));
       });
       total = page.total;
       this.nodes = page.nodes;
@@ -178,9 +190,9 @@ class Containers {
       }
       this.redrawNow();
     }
-    for (const id of this.rows.keys()) {
-      if (!seen.has(id) && !this.newer.has(id)) {
-        this.rows.delete(id);
+    for (const [key, { containerId }] of this.rows) {
+      if (!seen.has(key) && !this.newer.has(containerId)) {
+        this.rows.delete(key);
       }
     }
     this.isLoaded = true;
@@ -202,18 +214,19 @@ class Containers {
       return;
     }
     const id = event.containerId;
-    const row = this.rows.get(id);
+    const key = keyOf({ dockerInstance: event.dockerInstance, containerId: id });
+    const row = this.rows.get(key);
     const since = Date.parse(event.time) / 1000;
     const state = STATES[event.event];
     if (event.event === 'container-removed') {
-      this.rows.delete(id);
+      this.rows.delete(key);
     } else if (state) {
       const { exitCode: _, health: __, ...known } = row ?? newRow(event);
-      this.rows.set(id, { ...known, state, since, ...(event.exitCode === undefined ? {} : { exitCode: event.exitCode }) });
+      this.rows.set(key, { ...known, state, since, ...(event.exitCode === undefined ? {} : { exitCode: event.exitCode }) });
     } else if (row && event.event === 'container-renamed' && event.name) {
-      this.rows.set(id, { ...row, name: event.name, names: [event.name] });
+      this.rows.set(key, { ...row, name: event.name, names: [event.name] });
     } else if (row && event.event === 'container-health') {
-      this.rows.set(id, { ...row, health: event.health });
+      this.rows.set(key, { ...row, health: event.health });
     } else if (event.event === 'container-rescheduled') {
       // a lost host sends no event for its old copy
       const old = this.find(`${event.from}/${event.name}`);
@@ -238,17 +251,11 @@ class Containers {
       if (ids.length === 0) {
         return;
       }
-      const parameters = new URLSearchParams([['limit', `${IDS_AT_ONCE}`], ...ids.map((id) => ['id', id])]);
+      const parameters = new URLSearchParams([['limit', `${PAGE}`], ...ids.map((id) => ['id', id])]);
       const page = await node.json<ContainerPage>(`/cluster/containers?${parameters}`);
-      const found = new Map(page.containers.map((row) => [row.containerId, row]));
-      ids.filter((id) => !this.changed.has(id)).forEach((id) => {
-        const row = found.get(id);
-        if (row) {
-          this.rows.set(id, row);
-        } else {
-          this.rows.delete(id);
-        }
-      });
+      const settled = new Set(ids.filter((id) => !this.changed.has(id)));
+      this.rows.forEach(({ containerId }, key) => settled.has(containerId) && this.rows.delete(key));
+      page.containers.filter(({ containerId }) => settled.has(containerId)).forEach((row) => this.rows.set(keyOf(row), row));
       this.redrawSoon();
     } catch {
       ids.forEach((id) => this.changed.set(id, this.changed.get(id) ?? 0));

@@ -1,5 +1,6 @@
 import { node } from '../api/node.svelte';
 import { LineSocket } from '../api/socket';
+import { keyOf } from './key';
 
 /** A measurement, as GET /cluster/stats sends it. */
 export interface Stats {
@@ -40,8 +41,8 @@ class StatsInSight {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private watchers = 0;
 
-  get(id: string): Stats | undefined {
-    return this.latest.get(id);
+  get(key: string): Stats | undefined {
+    return this.latest.get(key);
   }
 
   /** Begins to measure, until the returned function is called. A hidden page measures nothing. */
@@ -71,7 +72,7 @@ class StatsInSight {
     this.socket ??= new LineSocket<Stats>(
       () => '/cluster/stats',
       (lines) => {
-        lines.filter(isMeasured).forEach((line) => line.containerId && this.latest.set(line.containerId, line));
+        lines.filter(isMeasured).forEach((line) => line.containerId && this.latest.set(keyOf({ ...line, containerId: line.containerId }), line));
         this.version++;
       },
       () => this.socket?.send({ containers: this.wanted }),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { keyOf } from '../data/key';
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
   import { count } from '../shared/format';
@@ -48,7 +49,7 @@
     {#if question.note}<p class="warn">{question.note}</p>{/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul tabindex="0">
-      {#each containers as { containerId, name: called, dockerInstance } (containerId)}
+      {#each containers as { containerId, name: called, dockerInstance } (keyOf({ dockerInstance, containerId }))}
         <li><strong>{called}</strong> <span class="soft">on {dockerInstance}</span></li>
       {/each}
     </ul>
@@ -89,7 +90,7 @@
       <p><strong>{ACTIONS[work.name].verb}: {work.failures.length - skipped} of {work.total} failed{skipped > 0 ? `, ${skipped} skipped` : ''}</strong></p>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <ul tabindex="0">
-        {#each work.failures as { container, reason } (container.containerId)}
+        {#each work.failures as { container, reason } (keyOf(container))}
           <li><strong>{container.name}</strong> <span class="soft">on {container.dockerInstance}</span>: {reason}</li>
         {/each}
       </ul>

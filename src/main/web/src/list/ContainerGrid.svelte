@@ -7,6 +7,7 @@
   import { node } from '../api/node.svelte';
   import { projectOf } from '../compose/link';
   import { isDescending, type Item, type Sort, type SortKey } from '../data/arrange';
+  import { keyOf } from '../data/key';
   import { nodes } from '../data/nodes.svelte';
   import { stats } from '../data/stats.svelte';
   import Keys from './Keys.svelte';
@@ -55,7 +56,7 @@
   const containers = $derived(items.flatMap((item) => (item.kind === 'container' ? [item.container] : [])));
   const selectable = $derived(containers.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)));
   const canMeasureAll = $derived(containers.length <= MOST_MEASURED);
-  const isAll = $derived(selectable.length > 0 && selectable.every(({ containerId }) => selection.has(containerId)));
+  const isAll = $derived(selectable.length > 0 && selectable.every((container) => selection.has(keyOf(container))));
   const activeIndex = $derived(items.findIndex(({ key }) => key === active));
 
   let lastIndex = 0;
@@ -96,11 +97,11 @@
   /** Selects or deselects one container, or with Shift all between it and the last one. */
   function select(id: string, isRange: boolean): void {
     const next = new Set(selection);
-    const from = containers.findIndex(({ containerId }) => containerId === anchor);
-    const to = containers.findIndex(({ containerId }) => containerId === id);
+    const from = containers.findIndex((container) => keyOf(container) === anchor);
+    const to = containers.findIndex((container) => keyOf(container) === id);
     if (isRange && from >= 0) {
       const range = containers.slice(Math.min(from, to), Math.max(from, to) + 1);
-      range.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)).forEach(({ containerId }) => next.add(containerId));
+      range.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)).forEach((container) => next.add(keyOf(container)));
     } else if (!next.delete(id)) {
       next.add(id);
     }
@@ -137,8 +138,8 @@
       activate(step);
       const next = items[Math.max(0, Math.min(step, items.length - 1))];
       if (event.shiftKey && next?.kind === 'container') {
-        anchor ||= container?.containerId ?? '';
-        select(next.container.containerId, true);
+        anchor ||= container ? keyOf(container) : '';
+        select(keyOf(next.container), true);
       }
     } else if (event.key === '?') {
       showsKeys = true;
@@ -153,8 +154,8 @@
         l: () => route.go(`${screen}?tab=logs`),
         t: () => route.go(`${screen}?tab=terminal`),
         r: () => actions.begin('restart', [container], { asks: true }),
-        x: () => nodes.isUp(container.dockerInstance) && select(container.containerId, false),
-        ' ': () => nodes.isUp(container.dockerInstance) && select(container.containerId, false),
+        x: () => nodes.isUp(container.dockerInstance) && select(keyOf(container), false),
+        ' ': () => nodes.isUp(container.dockerInstance) && select(keyOf(container), false),
       };
       const deed = deeds[event.key];
       if (!deed) {
@@ -171,7 +172,7 @@
   /** The nodes measure the rows in sight. Only a short list can be sorted by its load. */
   function measure(visible: Item[]): void {
     const wanted = canMeasureAll ? containers : visible.flatMap((item) => (item.kind === 'container' ? [item.container] : []));
-    stats.look(wanted.filter(({ state }) => state === 'running').map(({ containerId }) => containerId));
+    stats.look(wanted.filter(({ state }) => state === 'running').map(keyOf));
   }
 </script>
 
@@ -195,7 +196,7 @@
         type="checkbox"
         aria-label="Select all {containers.length}"
         checked={isAll}
-        onchange={() => onselect(isAll ? new Set() : new Set(selectable.map(({ containerId }) => containerId)))}
+        onchange={() => onselect(isAll ? new Set() : new Set(selectable.map(keyOf)))}
       />
     </div>
     {#each COLUMNS as { key, title, name } (key)}

@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
+  import { keyOf } from '../data/key';
   import { nodes } from '../data/nodes.svelte';
   import { stats } from '../data/stats.svelte';
   import { clock } from '../shared/clock.svelte';
@@ -30,10 +31,10 @@
 
   const isUp = $derived(nodes.isUp(container.dockerInstance));
   const isRunning = $derived(container.state === 'running' && isUp);
-  const isBusy = $derived(actions.busy.has(container.containerId));
+  const isBusy = $derived(actions.busy.has(keyOf(container)));
   const load = $derived.by(() => {
     void stats.version;
-    return isRunning ? stats.get(container.containerId) : undefined;
+    return isRunning ? stats.get(keyOf(container)) : undefined;
   });
   const main = $derived(actions.isPossible('start', container) ? 'start' : 'restart');
   const screen = $derived(screenOf(container));

@@ -8,6 +8,7 @@
   import { node } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
   import { Arrangement, group, list, type SortKey } from '../data/arrange';
+  import { keyOf } from '../data/key';
   import { stats } from '../data/stats.svelte';
   import { Search } from '../data/search';
   import { clock } from '../shared/clock.svelte';
@@ -41,7 +42,7 @@
     return [...arrangement.arrange(containers.all(), new Search(query), sort, (id) => stats.get(id))];
   });
   const items = $derived(grouping === 'project' ? group(found, closed) : list(found));
-  const selected = $derived(selection.size > 0 ? found.filter(({ containerId }) => selection.has(containerId)) : []);
+  const selected = $derived(selection.size > 0 ? found.filter((container) => selection.has(keyOf(container))) : []);
 
   /** The page deselects the containers that a search or a closed group hides. */
   $effect(() => {

@@ -37,7 +37,7 @@
 {#if shown.length > 0}
   <div>
     <ul aria-label="Problems">
-      {#each shown as problem (`${problem.dockerInstance} ${problem.containerId} ${problem.kind}`)}
+      {#each shown as problem (`${problem.dockerInstance} ${problem.containerId} ${problem.kind} ${problem.containerId ? '' : problem.summary}`)}
         {@const detail = detailOf(problem)}
         <li class:cut={!isOpen && !narrow.current} title="Since {exact(problem.since)}{detail && `: ${detail}`}">
           <a href={linkTo(problem)}>{problem.summary}</a>{detail && (isOpen || !narrow.current) ? `: ${detail}` : ''}

@@ -1,6 +1,7 @@
 import { node, Refusal } from '../api/node.svelte';
 import type { Container } from '../api/types';
 import { containers } from '../data/containers.svelte';
+import { keyOf } from '../data/key';
 import { nodes } from '../data/nodes.svelte';
 import { notices } from '../shared/notices.svelte';
 
@@ -106,7 +107,7 @@ class Actions {
       await this.runOne(name, containers[0]!, fields);
       return;
     }
-    const left = new Set(containers.map(({ containerId }) => containerId));
+    const left = new Set(containers.map(keyOf));
     const work: Work = { name, total: containers.length, done: 0, failures: [], left, isOver: false, fields };
     this.work = work;
     this.isStopped = false;
@@ -122,7 +123,7 @@ class Actions {
         if (reason !== undefined) {
           work.failures = [...work.failures, { container: next, reason, isSkipped: cause !== undefined }];
         } else {
-          left.delete(next.containerId);
+          left.delete(keyOf(next));
         }
         this.work = { ...work };
       }
@@ -159,11 +160,11 @@ class Actions {
 
   /** Returns the reason of a failure, or undefined. */
   private async send(name: ActionName, container: Container, fields: Record<string, unknown>): Promise<string | undefined> {
-    const id = container.containerId;
-    this.busy = new Set([...this.busy, id]);
+    const key = keyOf(container);
+    this.busy = new Set([...this.busy, key]);
     try {
       // an update also gives new ids to the containers that use the network of the updated one
-      const reference = name === 'update' ? `${container.dockerInstance}/${container.name}` : id;
+      const reference = name === 'update' ? `${container.dockerInstance}/${container.name}` : containers.idOf(container);
       const response = await node.ask('/', { method: 'POST', body: { action: `${name}-container`, id: reference, ...fields } });
       if (name !== 'update') {
         return undefined;
@@ -177,7 +178,7 @@ class Actions {
       }
       return 'The node did not answer. The action may have happened: look at the state of the container.';
     } finally {
-      this.busy = new Set([...this.busy].filter((other) => other !== id));
+      this.busy = new Set([...this.busy].filter((other) => other !== key));
     }
   }
 }

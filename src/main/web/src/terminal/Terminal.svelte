@@ -49,7 +49,7 @@
     if (user) {
       parameters.set('user', user);
     }
-    const socket = new WebSocket(addressOf(`/cluster/containers/${id}/terminal?${parameters}`), node.protocols);
+    const socket = new WebSocket(addressOf(`/cluster/containers/${encodeURIComponent(id)}/terminal?${parameters}`), node.protocols);
     socket.binaryType = 'arraybuffer';
     const bytes = new TextEncoder();
     const send = (data: string | Uint8Array<ArrayBuffer>) => socket.readyState === WebSocket.OPEN && socket.send(data);

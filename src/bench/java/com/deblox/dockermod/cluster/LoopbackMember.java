@@ -6,12 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.ClusterProperties;
 import com.deblox.dockermod.discovery.GuardedJoin;
 import com.deblox.dockermod.discovery.HazelcastSettings;
 import com.deblox.dockermod.discovery.MemberMemory;
 import com.deblox.dockermod.discovery.MemberNetwork;
 import com.deblox.dockermod.discovery.MemberProperties;
+import com.deblox.dockermod.docker.DescribedEngine;
 import com.deblox.dockermod.engine.DeadlineWatch;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.peer.PeerExecutor;
@@ -38,10 +40,13 @@ public final class LoopbackMember implements AutoCloseable {
 
 	private final MirroredMap<NodeRecord> records;
 
+	private final HostNotices notices;
+
 	private LoopbackMember(NodeName self, HazelcastInstance hazelcast) {
 		this.self = self;
 		this.hazelcast = hazelcast;
 		this.records = new MirroredMap<>(hazelcast, "nodes");
+		this.notices = new HostNotices(self, hazelcast, Clock.systemUTC());
 	}
 
 	/**
@@ -95,8 +100,13 @@ public final class LoopbackMember implements AutoCloseable {
 		return this.hazelcast;
 	}
 
-	public Identity identity() {
-		return new Identity(this.self, () -> null, this.hazelcast, this.records);
+	public HostNotices notices() {
+		return this.notices;
+	}
+
+	public Identity identity(Nodes nodes) {
+		return new Identity(nodes, new DescribedEngine(this.self.value()).monitor(Clock.systemUTC()),
+				new HostFile(new CacheFile(null), Clock.systemUTC()), this.notices);
 	}
 
 	/**
@@ -107,7 +117,7 @@ public final class LoopbackMember implements AutoCloseable {
 	public Nodes nodes() {
 		this.records.put(this.self.value(),
 				new NodeRecord(this.self, this.hazelcast.getCluster().getLocalMember().getUuid(), "127.0.0.1:8080",
-						Map.of(), true, Instant.EPOCH, null, null, "", Tracking.NONE, false, "", null));
+						Map.of(), true, Instant.EPOCH, null, null, "", Tracking.NONE, false, "", null, null));
 		Nodes nodes = new Nodes(this.self, this.records, new MirroredMap<>(this.hazelcast, "pool"),
 				Duration.ofMinutes(10), Clock.systemUTC());
 		nodes.setMembers(this.hazelcast.getCluster().getMembers());

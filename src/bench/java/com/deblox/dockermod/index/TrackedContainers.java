@@ -3,7 +3,9 @@ package com.deblox.dockermod.index;
 import java.time.Clock;
 import java.util.Map;
 
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.LoopbackMember;
+import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardFixtures;
@@ -37,8 +39,10 @@ public final class TrackedContainers {
 				ContainerEntry::sharing);
 		this.shared = member.hazelcast().getMap("containers");
 		this.index = new ContainerIndex(this.map, Clock.systemUTC());
-		this.tracker = new Tracker(self, engine, member.identity(), this.map, JsonMapper.shared(), (id) -> null,
-				(id) -> null, Clock.systemUTC());
+		Nodes nodes = member.nodes();
+		Identity identity = member.identity(nodes);
+		this.tracker = new Tracker(self, engine, identity, this.map, JsonMapper.shared(), (id) -> null, (id) -> null,
+				IndexFixtures.host(nodes, identity, member.notices(), this.map), Clock.systemUTC());
 	}
 
 	public static CompactSerializer<?> serializer() {

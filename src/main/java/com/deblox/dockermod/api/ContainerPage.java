@@ -97,8 +97,8 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 	ObjectNode toJson(int offset, int limit, Collection<Node> nodes, Instant now, Restarts restarts) {
 		ObjectNode body = JsonNodeFactory.instance.objectNode();
 		ArrayNode containers = body.putArray("containers");
-		this.containers
-			.forEach((container) -> describe(container, restarts.find(container.id()), containers.addObject()));
+		this.containers.forEach((container) -> describe(container, restarts.find(container.node(), container.id()),
+				containers.addObject()));
 		body.put("total", this.total).put("offset", offset).put("limit", limit);
 		body.put("complete", nodes.stream().allMatch(Node::isTracked));
 		ArrayNode list = body.putArray("nodes");

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -115,7 +114,7 @@ class ContainersController {
 						+ "\": it must be a full id, of 64 characters. For a name or a part of an id, use \"q\"");
 			}
 		}
-		return ids.stream().map(this.index::byId).filter(Objects::nonNull).toList();
+		return ids.stream().flatMap((id) -> this.index.byId(id).stream()).toList();
 	}
 
 	private ContainerPage find(Collection<ContainerEntry> containers, Map<NodeName, Node> nodes, ContainerQuery query,

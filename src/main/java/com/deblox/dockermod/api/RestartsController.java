@@ -99,7 +99,7 @@ class RestartsController {
 
 	private ObjectNode describe(RestartStatus status) {
 		ObjectNode out = JsonNodeFactory.instance.objectNode();
-		ContainerEntry entry = this.index.byId(status.id());
+		ContainerEntry entry = this.index.on(status.node(), status.id());
 		ContainerPage.putIfKnown(out, "containerId", status.id().isEmpty() ? null : status.id());
 		out.put("dockerInstance", status.node().value()).put("name", status.name()).put("image", status.image());
 		ContainerPage.putIfKnown(out, "owner", status.owner());

@@ -12,7 +12,7 @@ import picocli.CommandLine.ScopeType;
  * {@code dockermod cluster}, with the subcommands {@code invite} and {@code leave}.
  */
 @Command(name = "cluster", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ClusterCreateCommand.class, ClusterJoinCommand.class },
+		subcommands = { ClusterCreateCommand.class, ClusterJoinCommand.class, ClusterAddressCommand.class },
 		description = "Makes this host's node a member of a cluster. All members share one secret and one token.",
 		exitCodeList = { "0:success", "1:the command failed, and the message says what it changed", "2:wrong usage" })
 final class ClusterCommand implements Runnable {

@@ -50,10 +50,10 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		ClusterFolder folder = this.cluster.folder();
 		folder.requireWritable();
 		if (folder.isMember()) {
-			throw new CommandException(ExitStatus.FAILED,
-					"This host is already in the cluster " + folder.settings().cluster()
-							+ ": 'dockermod cluster invite' adds another host, and 'dockermod "
-							+ "cluster leave' removes this one; nothing was changed");
+			throw new CommandException(ExitStatus.FAILED, "This host is already in the cluster "
+					+ folder.settings().cluster()
+					+ ": 'dockermod cluster invite' adds another host, 'dockermod cluster address' changes the address of this one, and 'dockermod "
+					+ "cluster leave' removes it; nothing was changed");
 		}
 		folder.requireFree();
 		HostAddress address = this.networkInterface.address();
@@ -64,8 +64,8 @@ final class ClusterCreateCommand implements Callable<Integer> {
 		}
 		ClusterInterface.requireFreePort(address, port);
 		ClusterInterface.requireFreePort(address, this.nodePort);
-		ClusterSettings settings = new ClusterSettings(this.name, address.address(), port, this.nodePort,
-				List.of(address.address() + ":" + this.nodePort));
+		ClusterSettings settings = new ClusterSettings(this.name, address.address(), this.networkInterface.value(),
+				port, this.nodePort, List.of(address.address() + ":" + this.nodePort));
 		folder.write(settings, ClusterFolder.randomSecret(), ClusterFolder.randomSecret());
 		Output out = this.cluster.parent().out();
 		out.printNow("Created " + folder + "/secret, token and cluster.yaml.");

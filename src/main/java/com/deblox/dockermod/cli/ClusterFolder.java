@@ -179,10 +179,21 @@ final class ClusterFolder {
 			}
 			files.writeSecret(this.secret, secret);
 			files.writeSecret(this.token, token);
-			files.writePublic(this.settings, settings.yaml(this.secret, this.token, this.remembered));
 		}
 		catch (IOException ex) {
 			throw failure("The files in " + this.folder + " could not be written: " + ex, ex);
+		}
+		write(settings);
+	}
+
+	/** Changes the settings of a member, from its next start. */
+	void write(ClusterSettings settings) {
+		try {
+			new PrivateFiles(SecretFile.SERVICE_GROUP).writePublic(this.settings,
+					settings.yaml(this.secret, this.token, this.remembered));
+		}
+		catch (IOException ex) {
+			throw failure(this.settings + " could not be written: " + ex, ex);
 		}
 	}
 

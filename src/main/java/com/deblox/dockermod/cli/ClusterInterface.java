@@ -9,14 +9,14 @@ import com.deblox.dockermod.docker.HostAddress;
 import picocli.CommandLine.Option;
 
 /**
- * The option {@code --interface} of {@code cluster create} and {@code cluster join}: the
- * address that other hosts use for this one.
+ * The option {@code --interface} of {@code cluster create}, {@code join} and
+ * {@code address}: the address that other hosts use for this one.
  */
 final class ClusterInterface {
 
 	@Option(names = "--interface", paramLabel = "INTERFACE", required = true,
 			description = "The address for other hosts and for callers: the name of an interface, an address or a network "
-					+ "(192.168.1.0/24) of this host")
+					+ "(192.168.1.0/24) of this host. With a name or a network, the node follows a change of the address")
 	private String value = "";
 
 	HostAddress address() {
@@ -32,6 +32,10 @@ final class ClusterInterface {
 		catch (IllegalArgumentException ex) {
 			throw new CommandException(ExitStatus.USAGE, "--interface " + ex.getMessage(), ex);
 		}
+	}
+
+	String value() {
+		return this.value;
 	}
 
 	/** The value for the next host. An address is valid only on this host. */

@@ -44,7 +44,8 @@ final class ClusterJoinCommand implements Callable<Integer> {
 		Invitation invitation = Invitation.parse(readInvitation());
 		Output out = this.cluster.parent().out();
 		ClusterSettings settings = new ClusterSettings(invitation.cluster(), address.address(),
-				folder.port(invitation.port()), invitation.memberPort(), invitation.members());
+				this.networkInterface.value(), folder.port(invitation.port()), invitation.memberPort(),
+				invitation.members());
 		folder.requireFree();
 		if (folder.isMember()) {
 			ClusterSettings current = folder.settings();

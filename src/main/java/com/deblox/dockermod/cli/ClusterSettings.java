@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.docker.HostAddress;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.FileSystemResource;
@@ -14,11 +15,21 @@ import org.springframework.core.io.FileSystemResource;
  *
  * @param cluster the name of the cluster
  * @param address the address of this host, for callers and members
+ * @param selector the interface or the network whose address the node follows, or the
+ * address itself
  * @param port the port for callers
  * @param memberPort the port for members
  * @param members addresses of other members, as {@code host:port}
  */
-record ClusterSettings(String cluster, String address, int port, int memberPort, List<String> members) {
+record ClusterSettings(String cluster, String address, String selector, int port, int memberPort,
+		List<String> members) {
+
+	/** Leaves the former address out of the members, since another host can get it. */
+	ClusterSettings at(String address, String selector, int port) {
+		List<String> members = new ArrayList<>(this.members);
+		members.removeIf((member) -> !address.equals(this.address) && member.equals(member()));
+		return new ClusterSettings(this.cluster, address, selector, port, this.memberPort, members);
+	}
 
 	String yaml(Path secret, Path token, Path remembered) {
 		StringBuilder members = new StringBuilder();
@@ -40,7 +51,7 @@ record ClusterSettings(String cluster, String address, int port, int memberPort,
 				    secret-file: %s
 				    token-file: %s
 				"""
-			.formatted(this.address, this.port, this.cluster, this.address, this.memberPort,
+			.formatted(this.address, this.port, this.cluster, this.selector, this.memberPort,
 					members.isEmpty() ? " []" : members, remembered, secret, token);
 	}
 
@@ -53,7 +64,9 @@ record ClusterSettings(String cluster, String address, int port, int memberPort,
 			while ((member = yaml.getProperty("dockermod.members.addresses[" + members.size() + "]")) != null) {
 				members.add(member.toString());
 			}
-			return new ClusterSettings(value(yaml, "dockermod.cluster-address"), value(yaml, "server.address"),
+			String selector = value(yaml, "dockermod.members.interface");
+			return new ClusterSettings(value(yaml, "dockermod.cluster-address"),
+					HostAddress.following(value(yaml, "server.address"), selector, HostAddress.ofThisHost()), selector,
 					Integer.parseInt(value(yaml, "server.port")),
 					Integer.parseInt(value(yaml, "dockermod.members.port")), members);
 		}

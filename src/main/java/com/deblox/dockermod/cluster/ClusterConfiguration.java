@@ -2,10 +2,14 @@ package com.deblox.dockermod.cluster;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.discovery.ClusterProperties;
 import com.deblox.dockermod.discovery.MemberMemory;
+import com.deblox.dockermod.discovery.MemberNetwork;
+import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.docker.DaemonInfo;
 import com.deblox.dockermod.docker.DaemonMonitor;
+import com.deblox.dockermod.docker.HostAddress;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.ProgramVersion;
 import com.hazelcast.core.HazelcastInstance;
@@ -36,6 +40,7 @@ class ClusterConfiguration {
 				.getCompactSerializationConfig()
 				.addSerializer(new NodeRecord.Serializer())
 				.addSerializer(new PoolEntry.Serializer())
+				.addSerializer(new HostNotice.Serializer())
 				.addSerializer(new MirrorUpdate.Serializer());
 		};
 	}
@@ -84,22 +89,27 @@ class ClusterConfiguration {
 	}
 
 	@Bean
-	Identity identity(NodeName self, DaemonMonitor engine, HazelcastInstance hazelcast,
-			MirroredMap<NodeRecord> nodeRecords) {
-		return new Identity(self, engine::info, hazelcast, nodeRecords);
+	HostNotices hostNotices(NodeName self, HazelcastInstance hazelcast, Clock clock) {
+		return new HostNotices(self, hazelcast, clock);
+	}
+
+	@Bean(initMethod = "start")
+	Identity identity(Nodes nodes, DaemonMonitor engine, MemberProperties members, HostNotices notices, Clock clock) {
+		return new Identity(nodes, engine, new HostFile(CacheFile.ofState("host", members), clock), notices);
 	}
 
 	@Bean
 	NodeRecordPublisher nodeRecordPublisher(NodeName self, NodeProperties properties, DaemonMonitor engine,
-			Identity identity, MirroredMap<NodeRecord> nodeRecords, HazelcastInstance hazelcast) {
+			Identity identity, MirroredMap<NodeRecord> nodeRecords, LostNodes lostNodes, HazelcastInstance hazelcast) {
 		return new NodeRecordPublisher(self, ProgramVersion.current(), properties.labels(), engine, identity,
-				nodeRecords, hazelcast);
+				nodeRecords, lostNodes, hazelcast);
 	}
 
 	@Bean(initMethod = "start")
 	Membership membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher,
-			MirroredMap<NodeRecord> nodeRecords, MirroredMap<PoolEntry> poolEntries, Pool pool, DaemonMonitor engine) {
-		Membership membership = new Membership(hazelcast, nodes, lostNodes, publisher);
+			MirroredMap<NodeRecord> nodeRecords, MirroredMap<PoolEntry> poolEntries, Pool pool, DaemonMonitor engine,
+			HostNotices notices) {
+		Membership membership = new Membership(hazelcast, nodes, lostNodes, publisher, notices);
 		membership.maintain(poolEntries, (entry) -> true, pool::restore);
 		membership.maintain(nodeRecords, (node) -> !nodes.isForgotten(node));
 		engine.addListener(membership);
@@ -115,9 +125,24 @@ class ClusterConfiguration {
 		};
 	}
 
+	/**
+	 * systemd starts a failed node again, and so does Docker, in which it is the first
+	 * process.
+	 */
+	@Bean
+	AddressWatch addressWatch(NodeName self, HazelcastInstance hazelcast, MemberProperties members, HostNotices notices,
+			Membership membership) {
+		boolean isSupervised = System.getenv("NOTIFY_SOCKET") != null || ProcessHandle.current().pid() == 1;
+		AddressWatch watch = new AddressWatch(self, MemberNetwork.boundAddress(hazelcast.getConfig()),
+				members.networkInterface(), HostAddress::ofThisHost, notices,
+				isSupervised ? () -> Thread.ofPlatform().name("restart").start(() -> System.exit(1)) : null);
+		membership.onMembers((present) -> watch.run());
+		return watch;
+	}
+
 	@Bean("clusterHealthIndicator")
-	ClusterHealth clusterHealth(HazelcastInstance hazelcast, Nodes nodes, Identity identity) {
-		return new ClusterHealth(hazelcast, nodes, identity);
+	ClusterHealth clusterHealth(HazelcastInstance hazelcast, Nodes nodes, Identity identity, HostNotices notices) {
+		return new ClusterHealth(hazelcast, nodes, identity, notices);
 	}
 
 	/**

@@ -13,7 +13,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * Reports the state of all nodes, as this node sees it, as health and as metrics. Lost
- * nodes do not make this node unhealthy; a conflict over its identity does.
+ * nodes do not make this node unhealthy; a conflict over its identity does, and the loss
+ * of its address.
  */
 final class ClusterHealth implements HealthIndicator, MeterBinder {
 
@@ -23,19 +24,26 @@ final class ClusterHealth implements HealthIndicator, MeterBinder {
 
 	private final Identity identity;
 
-	ClusterHealth(HazelcastInstance hazelcast, Nodes nodes, Identity identity) {
+	private final HostNotices notices;
+
+	ClusterHealth(HazelcastInstance hazelcast, Nodes nodes, Identity identity, HostNotices notices) {
 		this.hazelcast = hazelcast;
 		this.nodes = nodes;
 		this.identity = identity;
+		this.notices = notices;
 	}
 
 	@Override
 	public Health health() {
 		String conflict = this.identity.conflict();
 		boolean running = this.hazelcast.getLifecycleService().isRunning();
-		Health.Builder health = (running && conflict == null) ? Health.up() : Health.down();
+		boolean isAway = this.notices.has(HostNotice.Kind.ADDRESS_LOST);
+		Health.Builder health = (running && conflict == null && !isAway) ? Health.up() : Health.down();
 		if (conflict != null) {
 			health.withDetail("conflict", conflict);
+		}
+		if (isAway) {
+			health.withDetail("address", "The host no longer has the address at which this node listens");
 		}
 		return health
 			.withDetail("nodes",

@@ -1,57 +1,78 @@
 package com.deblox.dockermod.cluster;
 
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 
-import com.deblox.dockermod.discovery.HazelcastSettings;
+import com.deblox.dockermod.cluster.Conflicts.Conflict;
+import com.deblox.dockermod.cluster.HostNotice.Kind;
 import com.deblox.dockermod.docker.DaemonInfo;
+import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
-import com.hazelcast.cluster.Member;
-import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that no other node has this node's name or daemon. Of two such nodes, only the
- * older member serves.
+ * Decides whether this node serves: no other host may have a better right to its name or
+ * its daemon ({@link Conflicts}). A node that does not serve stays a member, answers 409,
+ * and changes nothing. Thread-safe.
  */
 public final class Identity {
 
 	private static final Logger logger = LoggerFactory.getLogger(Identity.class);
 
-	private final NodeName self;
+	private final Nodes nodes;
 
-	private final Supplier<@Nullable DaemonInfo> engine;
+	private final DaemonMonitor engine;
 
-	private final HazelcastInstance hazelcast;
+	private final HostFile file;
 
-	private final MirroredMap<NodeRecord> records;
+	private final HostNotices notices;
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-	private volatile @Nullable String conflict;
+	private volatile @Nullable Conflict conflict;
 
-	Identity(NodeName self, Supplier<@Nullable DaemonInfo> engine, HazelcastInstance hazelcast,
-			MirroredMap<NodeRecord> records) {
-		this.self = self;
+	private volatile @Nullable HostIdentity serving;
+
+	private volatile @Nullable NodeName stateOf;
+
+	private volatile boolean isReturning;
+
+	private volatile @Nullable String firstEngineId;
+
+	Identity(Nodes nodes, DaemonMonitor engine, HostFile file, HostNotices notices) {
+		this.nodes = nodes;
 		this.engine = engine;
-		this.hazelcast = hazelcast;
-		this.records = records;
+		this.file = file;
+		this.notices = notices;
 	}
 
 	/**
-	 * Refuses a request if an older node has this node's name or daemon.
-	 * @throws EngineException if there is such a node
+	 * Decides before any other part of the node works. With another name or address than
+	 * before, the files can be those of another host, so only the daemon knows its id.
+	 */
+	void start() {
+		if (!this.file.isOf(this.nodes.self().value(), address(this.notices.members()))) {
+			this.firstEngineId = this.engine.readId();
+		}
+		verify();
+	}
+
+	private static String address(Members members) {
+		return members.self().getAddress().getHost();
+	}
+
+	/**
+	 * Refuses a request if this node does not serve.
+	 * @throws EngineException if it does not
 	 */
 	public void check() {
-		String conflict = this.conflict;
+		Conflict conflict = this.conflict;
 		if (conflict != null) {
-			throw new EngineException(ErrorCode.IDENTITY_CONFLICT, this.self, conflict);
+			throw new EngineException(ErrorCode.IDENTITY_CONFLICT, this.nodes.self(), conflict.message());
 		}
 	}
 
@@ -64,64 +85,123 @@ public final class Identity {
 	}
 
 	/**
-	 * Whether this node may serve, by the last comparison with the members.
+	 * Whether this node may serve, by the last comparison with the other nodes.
 	 * @return whether it may
 	 */
 	public boolean isServing() {
 		return this.conflict == null;
 	}
 
-	@Nullable String conflict() {
-		return this.conflict;
+	/**
+	 * Whether this node may act for other hosts. At a new address, it can be a clone that
+	 * has not met its original yet.
+	 * @return whether it serves, and has met another node at its present address
+	 */
+	public boolean isConfirmed() {
+		HostIdentity serving = this.serving;
+		return serving != null && serving.confirmed();
 	}
 
 	/**
-	 * Compares this node with the members again. This needs no network.
+	 * Finds the host whose files this node has started with.
+	 * @return its node, or {@code null} if the files are this host's own
+	 */
+	public @Nullable NodeName stateOf() {
+		return this.stateOf;
+	}
+
+	/**
+	 * Whether the cluster last knew this same host under this name, so that its memory of
+	 * the node's containers is about this daemon.
+	 * @return whether it did, when this node began to serve
+	 */
+	public boolean isReturning() {
+		return this.isReturning;
+	}
+
+	/**
+	 * Whether the record of a node has this node's daemon, as that of its former name
+	 * does.
+	 * @param name the name of the node
+	 * @return whether it has
+	 */
+	public boolean hasEngineOf(NodeName name) {
+		HostIdentity serving = this.serving;
+		return serving != null && this.nodes.records()
+			.stream()
+			.anyMatch((other) -> other.name().equals(name) && serving.engineId().equals(other.engineId()));
+	}
+
+	@Nullable String conflict() {
+		Conflict conflict = this.conflict;
+		return (conflict != null) ? conflict.message() : null;
+	}
+
+	/** Returns {@code null} while this node does not serve. */
+	@Nullable HostIdentity serving() {
+		return this.serving;
+	}
+
+	/**
+	 * Compares this node with the other ones again. This needs no network.
 	 * @return whether this node may serve
 	 */
-	public boolean verify() {
-		DaemonInfo engine = this.engine.get();
-		String found = findConflict((engine != null) ? engine.id() : null);
-		if (found != null && !found.equals(this.conflict)) {
-			logger.error(found);
-		}
-		boolean isOver = found == null && this.conflict != null;
+	public synchronized boolean verify() {
+		Members members = this.notices.members();
+		DaemonInfo engine = this.engine.info();
+		HostIdentity own = this.file.find(this.nodes.self().value(),
+				(engine != null) ? engine.id() : this.firstEngineId, address(members));
+		Conflict before = this.conflict;
+		Conflict found = new Conflicts(own, members, (before != null) ? before.rival() : "").find(this.nodes.records());
+		this.serving = (found == null) ? serve(own, members) : null;
 		this.conflict = found;
-		if (isOver) {
-			logger.info("{} serves again, because the conflicting node has left", this.self);
+		if (found != null) {
+			this.notices.set(Kind.NOT_SERVING, "This node does not serve: " + found.what(), found.fix());
+		}
+		else if (before != null) {
+			this.notices.clear(Kind.NOT_SERVING);
+			logger.info("{} serves again, because the conflict is over", this.nodes.self());
 			this.listeners.forEach(Runnable::run);
 		}
 		return found == null;
 	}
 
-	private @Nullable String findConflict(@Nullable String engineId) {
-		UUID self = this.hazelcast.getCluster().getLocalMember().getUuid();
-		// every node gets the same order from Hazelcast: the oldest member comes first
-		for (Member member : this.hazelcast.getCluster().getMembers()) {
-			if (member.getUuid().equals(self)) {
-				return null;
-			}
-			String name = member.getAttribute(HazelcastSettings.NODE_NAME);
-			if (this.self.value().equals(name)) {
-				return "This node does not serve: its name, " + this.self + ", is that of the node at "
-						+ addressOf(member)
-						+ ", which was here first. Give one of them another name with dockermod.node.name";
-			}
-			NodeRecord other = (name != null) ? this.records.get(name) : null;
-			if (engineId != null && other != null && other.member().equals(member.getUuid())
-					&& engineId.equals(other.engineId())) {
-				return "This node does not serve: its Docker engine (id " + engineId + ") is that of " + other.name()
-						+ " at " + addressOf(member)
-						+ ", which was here first. One Docker engine can have one node only; "
-						+ "if these are two engines, one was cloned: remove its key (/etc/docker/key.json or "
-						+ "/var/lib/docker/engine-id) and restart it";
-			}
+	private HostIdentity serve(HostIdentity own, Members members) {
+		NodeName self = this.nodes.self();
+		if (this.serving == null || own.since() == HostIdentity.NEVER) {
+			this.isReturning = this.nodes.records()
+				.stream()
+				.anyMatch((last) -> own.is(last.name().value(), String.valueOf(last.engineId()), last.host()));
 		}
-		return null;
+		HostIdentity identity = own;
+		if (own.since() == HostIdentity.NEVER) {
+			noteChange(own);
+			identity = this.file.begin(own, this.nodes.isForgotten(self));
+		}
+		return (!identity.confirmed() && members.all().size() > 1) ? this.file.write(identity.confirm()) : identity;
 	}
 
-	private static String addressOf(Member member) {
-		return member.getAddress().getHost() + ":" + member.getAddress().getPort();
+	private void noteChange(HostIdentity own) {
+		HostIdentity last = this.file.last();
+		if (last == null || own.engineId().isEmpty() || last.address().equals(own.address()) || isLoopback(last)
+				|| isLoopback(own)) {
+			return;
+		}
+		if (own.is(last.name(), last.engineId(), own.address())) {
+			this.notices.set(Kind.ADDRESS_CHANGED,
+					own.name() + " had the address " + last.address() + ", and has " + own.address() + " now",
+					"give the new one to DNS, to firewalls and to docker contexts. If the host at " + last.address()
+							+ " still exists, this one is its clone, and needs a name and an engine id of its own");
+		}
+		else if (!last.name().equals(own.name()) && !last.engineId().equals(own.engineId())
+				&& NodeName.isValid(last.name())) {
+			this.stateOf = new NodeName(last.name());
+		}
+	}
+
+	/** A node gets its first real address when it creates or joins a cluster. */
+	private static boolean isLoopback(HostIdentity identity) {
+		return identity.address().startsWith("127.");
 	}
 
 }

@@ -26,15 +26,6 @@ public final class LocalCopy<V> {
 	}
 
 	/**
-	 * Gets an entry of which all listeners have heard.
-	 * @param key the key
-	 * @return the value, or {@code null}
-	 */
-	public synchronized @Nullable V announced(String key) {
-		return get(key);
-	}
-
-	/**
 	 * Gets all entries, sorted by key.
 	 * @return a live, read-only view
 	 */

@@ -75,6 +75,29 @@ final class LostNodes {
 	}
 
 	/**
+	 * Gives a node the state that administrators gave its host under its former name. The
+	 * node calls this before the others know it, so that it gets no container meanwhile.
+	 */
+	void succeed(NodeRecord own) {
+		for (NodeRecord former : this.nodes.records()) {
+			if (this.nodes.isLost(former) && isSuccessor(own, former) && own.host().equals(former.host())) {
+				this.pool.rename(former.name(), own.name());
+			}
+		}
+	}
+
+	/**
+	 * Takes back the record of a node that has turned out to be a clone. Its containers
+	 * leave the index with it.
+	 */
+	void withdraw(NodeRecord own) {
+		NodeRecord shared = this.records.shared().get(own.name().value());
+		if (shared != null && shared.member().equals(own.member())) {
+			this.pool.forget(own);
+		}
+	}
+
+	/**
 	 * Whether a node came back with another name: its daemon and its host are the same.
 	 * On another host, the daemon can be a clone.
 	 */
@@ -96,11 +119,14 @@ final class LostNodes {
 	 * node itself, which returned after this record was read.
 	 */
 	private boolean hasSuccessor(NodeRecord node, Predicate<NodeRecord> condition) {
-		String engine = node.engineId();
-		return engine != null && this.records.values()
+		return this.records.values()
 			.stream()
-			.anyMatch((other) -> engine.equals(other.engineId()) && !other.name().equals(node.name())
-					&& !this.nodes.isLost(other) && condition.test(other));
+			.anyMatch((other) -> isSuccessor(other, node) && !this.nodes.isLost(other) && condition.test(other));
+	}
+
+	private static boolean isSuccessor(NodeRecord node, NodeRecord former) {
+		String engine = former.engineId();
+		return engine != null && engine.equals(node.engineId()) && !node.name().equals(former.name());
 	}
 
 }

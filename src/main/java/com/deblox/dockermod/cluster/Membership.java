@@ -66,6 +66,8 @@ public final class Membership
 
 	private final NodeRecordPublisher publisher;
 
+	private final HostNotices notices;
+
 	private final Mirrors mirrors;
 
 	private final List<Consumer<Set<Member>>> memberListeners = new CopyOnWriteArrayList<>();
@@ -79,12 +81,16 @@ public final class Membership
 	private final ScheduledExecutorService thread = Executors
 		.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("membership").daemon().factory());
 
-	Membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher) {
+	Membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher,
+			HostNotices notices) {
 		this.hazelcast = hazelcast;
 		this.nodes = nodes;
 		this.lostNodes = lostNodes;
 		this.publisher = publisher;
+		this.notices = notices;
 		this.mirrors = new Mirrors(hazelcast);
+		maintain(notices.mirror(), (notice) -> false);
+		notices.mirror().addListener((key, before, now) -> nodes.notifyListeners());
 	}
 
 	/**
@@ -244,6 +250,7 @@ public final class Membership
 		this.lostNodes.recordLosses();
 		this.lostNodes.checkRetention();
 		this.publisher.publish();
+		this.notices.publish();
 	}
 
 	private void repair() {

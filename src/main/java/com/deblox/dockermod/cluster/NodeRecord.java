@@ -29,14 +29,16 @@ import org.jspecify.annotations.Nullable;
  * @param leaving whether the node is stopping
  * @param page the address at which browsers reach the node's web page, or empty
  * @param disk the disk of its daemon, or {@code null} if the node cannot measure it
+ * @param identity the identity of its host, or {@code null} if an older version wrote the
+ * record
  */
 record NodeRecord(NodeName name, UUID member, String address, Map<String, String> labels, boolean engineUp,
 		Instant since, @Nullable Instant lostSince, @Nullable DaemonInfo engine, String version, Tracking tracking,
-		boolean leaving, String page, @Nullable Disk disk) {
+		boolean leaving, String page, @Nullable Disk disk, @Nullable HostIdentity identity) {
 
 	NodeRecord lost(Instant when) {
 		return new NodeRecord(this.name, this.member, this.address, this.labels, this.engineUp, this.since, when,
-				this.engine, this.version, this.tracking, this.leaving, this.page, this.disk);
+				this.engine, this.version, this.tracking, this.leaving, this.page, this.disk, this.identity);
 	}
 
 	/** Returns the host of the address. */
@@ -44,8 +46,15 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 		return this.address.substring(0, Math.max(this.address.lastIndexOf(':'), 0));
 	}
 
+	/**
+	 * Returns the last known id of the daemon, also if it has not answered since the
+	 * node's start.
+	 */
 	@Nullable String engineId() {
-		return (this.engine != null) ? this.engine.id() : null;
+		if (this.engine != null) {
+			return this.engine.id();
+		}
+		return (this.identity != null && !this.identity.engineId().isEmpty()) ? this.identity.engineId() : null;
 	}
 
 	/** The format between nodes: other versions read these names. */
@@ -64,7 +73,8 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 					Instant.parse(CompactFields.text(reader, "since")),
 					(lostSince != null) ? Instant.parse(lostSince) : null, readEngine(reader),
 					CompactFields.text(reader, "dockermodVersion"), readTracking(reader), reader.readBoolean("leaving"),
-					CompactFields.text(reader, "page"), readDisk(reader));
+					CompactFields.text(reader, "page"), readDisk(reader),
+					HostIdentity.parse(CompactFields.textIfThere(reader, "identity")));
 		}
 
 		private static @Nullable Disk readDisk(CompactReader reader) {
@@ -104,7 +114,8 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			writer.writeBoolean("engineUp", node.engineUp());
 			writer.writeString("since", node.since().toString());
 			writer.writeString("lostSince", (node.lostSince() != null) ? node.lostSince().toString() : null);
-			writer.writeString("engineId", node.engineId());
+			writer.writeString("engineId", (node.engine() != null) ? node.engine().id() : null);
+			writer.writeString("identity", (node.identity() != null) ? node.identity().toJson() : null);
 			writer.writeString("dockermodVersion", node.version());
 			Tracking tracking = node.tracking();
 			writer.writeInt64("trackingInterval", tracking.interval().toMillis());

@@ -27,6 +27,8 @@ final class NodeRecordPublisher {
 
 	private final MirroredMap<NodeRecord> records;
 
+	private final LostNodes lostNodes;
+
 	private final HazelcastInstance hazelcast;
 
 	private volatile @Nullable String address;
@@ -40,13 +42,14 @@ final class NodeRecordPublisher {
 	private volatile Supplier<@Nullable Disk> disk = () -> null;
 
 	NodeRecordPublisher(NodeName self, String version, Map<String, String> labels, DaemonMonitor engine,
-			Identity identity, MirroredMap<NodeRecord> records, HazelcastInstance hazelcast) {
+			Identity identity, MirroredMap<NodeRecord> records, LostNodes lostNodes, HazelcastInstance hazelcast) {
 		this.self = self;
 		this.version = version;
 		this.labels = labels;
 		this.engine = engine;
 		this.identity = identity;
 		this.records = records;
+		this.lostNodes = lostNodes;
 		this.hazelcast = hazelcast;
 	}
 
@@ -80,17 +83,26 @@ final class NodeRecordPublisher {
 	void publish() {
 		UUID member = this.hazelcast.getCluster().getLocalMember().getUuid();
 		NodeRecord shared = this.records.get(this.self.value());
+		boolean isOwn = shared != null && shared.member().equals(member);
 		String address = this.address;
-		if (!this.identity.verify()) {
-			if (shared != null && shared.member().equals(member)) {
-				this.records.remove(this.self.value());
+		if (!isOwn && address != null && this.identity.isServing()) {
+			// after a merge, the copy lacks the records of the other side
+			this.records.reload();
+		}
+		HostIdentity host = this.identity.verify() ? this.identity.serving() : null;
+		if (host == null) {
+			if (shared != null && isOwn) {
+				this.lostNodes.withdraw(shared);
 			}
 		}
 		else if (address != null) {
 			boolean engineUp = this.engine.isUp();
 			NodeRecord record = new NodeRecord(this.self, member, address, this.labels, engineUp, this.engine.since(),
 					null, this.engine.info(), this.version, this.tracking.get().published(engineUp), this.leaving,
-					this.page.apply(address), this.disk.get());
+					this.page.apply(address), this.disk.get(), host);
+			if (!isOwn) {
+				this.lostNodes.succeed(record);
+			}
 			if (!record.equals(shared)) {
 				this.records.put(this.self.value(), record);
 			}

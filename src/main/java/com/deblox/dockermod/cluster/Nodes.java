@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -80,6 +81,45 @@ public final class Nodes {
 		this.listeners.add(listener);
 		this.records.addListener((name, before, now) -> listener.run());
 		this.pool.addListener((name, before, now) -> listener.run());
+	}
+
+	/** Returns the records of all nodes that the cluster has not forgotten. */
+	List<NodeRecord> records() {
+		return this.records.values().stream().filter((node) -> !isForgotten(node)).toList();
+	}
+
+	/**
+	 * Finds the present name of a node.
+	 * @param name a name
+	 * @param time a time at which a node had the name, in seconds since 1970
+	 * @return the name that this node has now; the same one if none was renamed since
+	 */
+	public NodeName presentName(NodeName name, long time) {
+		for (NodeRecord node : this.records.values()) {
+			Long renamed = (node.identity() != null) ? node.identity().formerNames().get(name.value()) : null;
+			if (renamed != null && TimeUnit.SECONDS.toMillis(time) <= renamed) {
+				return node.name();
+			}
+		}
+		return name;
+	}
+
+	/**
+	 * Whether a node has served for a shorter time than another one.
+	 * @param name the name of the node
+	 * @param other the name of the other node
+	 * @return {@code true} also if only the other one is known to serve
+	 */
+	public boolean isYounger(NodeName name, NodeName other) {
+		return since(name) > since(other);
+	}
+
+	private long since(NodeName name) {
+		NodeRecord node = this.records.get(name.value());
+		if (node == null) {
+			return HostIdentity.NEVER;
+		}
+		return (node.identity() != null) ? node.identity().since() : 0;
 	}
 
 	void notifyListeners() {
@@ -215,11 +255,13 @@ public final class Nodes {
 	 * @return the address, or {@code null} if the cluster does not know the node
 	 */
 	public @Nullable InetSocketAddress lastStreamAddress(NodeName name) {
-		Member last = this.lastMembers.get(name.value());
-		if (last != null) {
+		Member present = member(name);
+		Member last = (present != null) ? present : this.lastMembers.get(name.value());
+		Node node = find(name);
+		// the last member with the name can be one that never served
+		if (last != null && (node == null || node.host().equals(last.getAddress().getHost()))) {
 			return streamAddress(last);
 		}
-		Node node = find(name);
 		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : null;
 	}
 
@@ -232,8 +274,8 @@ public final class Nodes {
 		Map<String, Member> named = new HashMap<>();
 		for (Member member : current) {
 			members.put(member.getUuid(), member);
-			// of two members with one name, the first one serves
-			named.putIfAbsent(String.valueOf(member.getAttribute(HazelcastSettings.NODE_NAME)), member);
+			String name = String.valueOf(member.getAttribute(HazelcastSettings.NODE_NAME));
+			named.merge(name, member, (first, later) -> later.localMember() ? later : first);
 		}
 		this.lastMembers.putAll(named);
 		for (UUID before : this.members.keySet()) {
@@ -288,6 +330,17 @@ public final class Nodes {
 	 */
 	public boolean isForgotten(NodeName name) {
 		return find(name) == null && poolEntry(name).forgotten() != null;
+	}
+
+	/**
+	 * Whether somebody has unregistered a host for good. The cluster also forgets the
+	 * former name of a renamed host, and a starting node can have a forgotten name.
+	 * @param name the node's name
+	 * @return whether no host is expected to have its containers
+	 */
+	public boolean isGone(NodeName name) {
+		return isForgotten(name) && presentName(name, 0).equals(name)
+				&& this.members.values().stream().map(Members::nameOf).noneMatch(name::equals);
 	}
 
 	/** Whether this record is a remainder of a forgotten node. */

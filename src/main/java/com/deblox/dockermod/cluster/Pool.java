@@ -90,6 +90,16 @@ public final class Pool {
 		awaitOthers(node);
 	}
 
+	/** Gives a new name the state of the former one. */
+	void rename(NodeName former, NodeName name) {
+		PoolEntry state = this.entries.get(former.value());
+		if (state != null && (state.draining() || !state.registered())) {
+			update(name,
+					(entry) -> new PoolEntry(state.registered(), state.draining(), entry.forgotten(), after(entry)));
+			awaitOthers(name);
+		}
+	}
+
 	/** Waits until all nodes place new containers by the change. */
 	private void awaitOthers(NodeName changed) {
 		this.barrier.written(Set.of(changed.value()));

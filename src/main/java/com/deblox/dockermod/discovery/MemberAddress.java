@@ -64,7 +64,7 @@ record MemberAddress(HostAddress address, String reason) {
 		catch (IllegalArgumentException ex) {
 			String sentence = MemberProperties.INTERFACE + " is wrong: " + ex.getMessage();
 			throw HostAddress.isThere(setting, host) ? new WrongSettingException(sentence, ex)
-					: new TemporaryStartException(sentence, ex);
+					: new TemporaryStartException(sentence + ". If the address has changed, " + HostAddress.CHANGE, ex);
 		}
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.discovery;
 
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.docker.HostAddress;
@@ -10,6 +11,7 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.TcpIpConfig;
+import com.hazelcast.instance.EndpointQualifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,20 @@ public final class MemberNetwork {
 			.setEnabled(true)
 			.setJoin(joins ? joinOthers(network, endpoint) : stayAlone(endpoint))
 			.setMemberEndpointConfig(endpoint);
+	}
+
+	/**
+	 * Finds the address at which a member listens. Others can know it by a public one.
+	 * @param config the configuration of the member
+	 * @return the address
+	 */
+	public static String boundAddress(Config config) {
+		return Objects
+			.requireNonNull(config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER))
+			.getInterfaces()
+			.getInterfaces()
+			.iterator()
+			.next();
 	}
 
 	private static JoinConfig stayAlone(ServerSocketEndpointConfig endpoint) {

@@ -115,6 +115,20 @@ public final class DaemonMonitor implements MeterBinder, AutoCloseable {
 		return this.info;
 	}
 
+	/**
+	 * Asks the daemon for its id, also before this monitor has started. Blocks.
+	 * @return the id, or {@code null} if the daemon does not answer within three seconds
+	 */
+	public @Nullable String readId() {
+		try (EngineResponse response = this.engine
+			.execute(EngineRequest.of("GET", DockerPath.of("info"), RequestContext.ofNode(), Deadline.in(INTERVAL)))) {
+			return this.json.readTree(response.readBody(ANSWER_LIMIT)).path("ID").stringValue(null);
+		}
+		catch (EngineException | JacksonException ex) {
+			return null;
+		}
+	}
+
 	public void addListener(DaemonListener listener) {
 		this.listeners.add(listener);
 	}

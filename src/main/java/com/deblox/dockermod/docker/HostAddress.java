@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  */
 public record HostAddress(String networkInterface, String address) {
 
+	/** The remedy for a node whose address has changed, as the end of a sentence. */
+	public static final String CHANGE = "run 'dockermod cluster address --interface NAME'";
+
 	private static final Pattern NETWORK = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})/(\\d|[12]\\d|3[0-2])");
 
 	/**
@@ -61,7 +64,7 @@ public record HostAddress(String networkInterface, String address) {
 	 * lists the possible ones
 	 */
 	public static HostAddress named(String selector, List<HostAddress> host) {
-		List<HostAddress> matching = host.stream().filter((address) -> address.matches(selector)).toList();
+		List<HostAddress> matching = matching(selector, host);
 		List<HostAddress> usable = matching.stream().filter((address) -> !address.isBridge()).toList();
 		if (usable.size() == 1) {
 			return usable.getFirst();
@@ -76,6 +79,28 @@ public record HostAddress(String networkInterface, String address) {
 		}
 		throw new IllegalArgumentException(
 				"'" + selector + "' is no interface, address or network of this host. Use " + list(outward(host)));
+	}
+
+	/**
+	 * Selects the addresses that a setting or an option names.
+	 * @param selector the name of an interface, an address or a network (CIDR)
+	 * @param host the addresses of this host
+	 * @return the addresses, Docker's bridges included
+	 */
+	public static List<HostAddress> matching(String selector, List<HostAddress> host) {
+		return host.stream().filter((address) -> address.matches(selector)).toList();
+	}
+
+	/**
+	 * Finds the address that has taken the place of another one.
+	 * @param address the address that the selector once meant
+	 * @param selector the name of an interface, an address or a network (CIDR)
+	 * @param host the addresses of this host
+	 * @return the only address that the selector means now, or else the given one
+	 */
+	public static String following(String address, String selector, List<HostAddress> host) {
+		List<HostAddress> found = outward(matching(selector, host));
+		return (found.size() == 1) ? found.getFirst().address() : address;
 	}
 
 	/**

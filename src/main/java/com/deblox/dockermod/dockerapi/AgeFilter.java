@@ -9,6 +9,7 @@ import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.NodeName;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -84,27 +85,28 @@ final class AgeFilter {
 
 	/**
 	 * Whether the list shows a container.
+	 * @param node its node
 	 * @param id its id
 	 * @param created when it was created, in seconds since 1970
 	 * @return whether it was created within the limits
 	 */
-	boolean accepts(String id, long created) {
-		return this.since.stream().allMatch((other) -> compare(id, created, other) > 0)
-				&& this.before.stream().allMatch((other) -> compare(id, created, other) < 0);
+	boolean accepts(NodeName node, String id, long created) {
+		return this.since.stream().allMatch((other) -> compare(node, id, created, other) > 0)
+				&& this.before.stream().allMatch((other) -> compare(node, id, created, other) < 0);
 	}
 
 	/** A list has seconds; within the same second, the container is inspected. */
-	private int compare(String id, long created, Other other) {
+	private int compare(NodeName node, String id, long created, Other other) {
 		if (id.equals(other.id())) {
 			return 0;
 		}
 		int bySeconds = Long.compare(created, other.created().getEpochSecond());
-		return (bySeconds != 0) ? bySeconds : created(id).compareTo(other.created());
+		return (bySeconds != 0) ? bySeconds : created(node, id).compareTo(other.created());
 	}
 
 	/** The exact time; throws an {@link EngineException} if the container is gone. */
-	Instant created(String id) {
-		return find(id).created();
+	Instant created(NodeName node, String id) {
+		return find(node + "/" + id).created();
 	}
 
 	private Other find(String reference) {

@@ -10,12 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.placement.Locations;
@@ -78,12 +79,12 @@ final class ContainerList implements Engine {
 	}
 
 	private byte[] merge(List<ResponseMerger.Part<List<Row>>> parts, AgeFilter ages, int limit,
-			Locations.@Nullable ProjectCopy copy, Predicate<String> isHidden) {
+			Locations.@Nullable ProjectCopy copy, BiPredicate<NodeName, String> isHidden) {
 		List<Row> rows = new ArrayList<>();
 		parts.forEach((part) -> part.content()
 			.stream()
-			.filter((row) -> ages.accepts(row.id, row.created) && (copy == null || row.isIn(copy)))
-			.filter((row) -> !isHidden.test(row.id))
+			.filter((row) -> ages.accepts(row.node, row.id, row.created) && (copy == null || row.isIn(copy)))
+			.filter((row) -> !isHidden.test(row.node, row.id))
 			.forEach(rows::add));
 		rows.sort(Comparator.comparingLong((Row row) -> row.created).reversed());
 		if (limit < rows.size()) {
@@ -103,7 +104,7 @@ final class ContainerList implements Engine {
 		}
 		Map<Row, Instant> created = new HashMap<>();
 		try {
-			candidates.forEach((row) -> created.put(row, ages.created(row.id)));
+			candidates.forEach((row) -> created.put(row, ages.created(row.node, row.id)));
 		}
 		catch (EngineException ex) {
 			// a container was removed in the meantime: keep the order by seconds
@@ -177,7 +178,8 @@ final class ContainerList implements Engine {
 		}
 
 		boolean isIn(Locations.ProjectCopy copy) {
-			return this.labels != null && ProjectFilter.accepts(copy, this.node, DaemonJson.read(this.labels.bytes()));
+			return this.labels != null && copy.has(this.node, this.id,
+					DaemonJson.read(this.labels.bytes()).path(Labels.HOME).asString(""));
 		}
 
 		void write(ByteArrayOutputStream out, Set<String> ambiguous, PublishedPorts published) {

@@ -30,11 +30,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param node the node of the daemon
  * @param time the time of the event
+ * @param id the id of its actor
  * @param home the label {@code dockermod.home} of the container or network, or an empty
  * string
  * @param line its JSON with a line feed; must not be changed
  */
-record DockerEvent(NodeName node, long time, String home, @SuppressWarnings("ArrayRecordComponent") byte[] line) {
+record DockerEvent(NodeName node, long time, String id, String home,
+		@SuppressWarnings("ArrayRecordComponent") byte[] line) {
 
 	private static final long SECOND = 1_000_000_000L;
 
@@ -69,7 +71,7 @@ record DockerEvent(NodeName node, long time, String home, @SuppressWarnings("Arr
 	 * Whether the event belongs to a copy of a compose project, or there is no such copy.
 	 */
 	boolean isIn(Locations.@Nullable ProjectCopy copy) {
-		return copy == null || copy.has(this.node, this.home);
+		return copy == null || copy.has(this.node, this.id, this.home);
 	}
 
 	/**
@@ -136,7 +138,7 @@ record DockerEvent(NodeName node, long time, String home, @SuppressWarnings("Arr
 					byte[] written = Arrays.copyOf(json, json.length + 1);
 					written[json.length] = '\n';
 					String home = event.path("Actor").path("Attributes").path(Labels.HOME).asString("");
-					return new DockerEvent(this.node, time, home, written);
+					return new DockerEvent(this.node, time, event.path("Actor").path("ID").asString(""), home, written);
 				}
 			}
 			catch (JacksonException ex) {

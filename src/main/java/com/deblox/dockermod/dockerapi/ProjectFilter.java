@@ -1,6 +1,6 @@
 package com.deblox.dockermod.dockerapi;
 
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -9,7 +9,6 @@ import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.placement.Locations;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Restricts lists and prunes to what the filter {@code label} of a client means. If hosts
@@ -45,14 +44,14 @@ record ProjectFilter(Locations locations, NodeName self) {
 	}
 
 	/**
-	 * Returns the test for the ids that the list of a project leaves out. Compose would
-	 * count the old container of a returning host, and could remove its successor.
+	 * Returns the test for the containers that the list of a project leaves out. Compose
+	 * would count the old container of a returning host, and could remove its successor.
 	 */
-	Predicate<String> superseded(EngineRequest request) {
+	BiPredicate<NodeName, String> superseded(EngineRequest request) {
 		boolean isOfProject = DaemonJson.names(DaemonJson.readParameter(request, "filters").path("label"))
 			.stream()
 			.anyMatch((label) -> label.startsWith(LABEL));
-		return (id) -> isOfProject && this.locations.isSuperseded(id);
+		return (node, id) -> isOfProject && this.locations.isSuperseded(node, id);
 	}
 
 	/**
@@ -67,11 +66,6 @@ record ProjectFilter(Locations locations, NodeName self) {
 			return (copy == null) ? all.execute(request)
 					: requests.execute(request.withNode((copy.home() != null) ? copy.home() : this.self));
 		};
-	}
-
-	/** Whether a listed container, network or volume belongs to the copy. */
-	static boolean accepts(Locations.@Nullable ProjectCopy copy, NodeName node, JsonNode labels) {
-		return copy == null || copy.has(node, labels.path(Labels.HOME).asString(""));
 	}
 
 }

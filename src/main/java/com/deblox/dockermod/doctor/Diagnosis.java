@@ -84,11 +84,12 @@ final class Diagnosis {
 
 	private void identity(NodeReport node) {
 		if (!node.conflict().isEmpty()) {
-			boolean engine = node.conflict().contains("engine");
-			error("identity", node.node(), "At " + node.member() + ": " + node.conflict(),
+			// the message ends with its remedy: after a colon, or after a full stop in
+			// older versions
+			String[] parts = node.conflict().split("(?<=here first|is lost)[:.] ", 2);
+			error("identity", node.node(), "At " + node.member() + ": " + parts[0],
 					"It answers nothing, and its containers are not in lists.",
-					engine ? "stop docker, rm /var/lib/docker/engine-id, start docker"
-							: "set dockermod.node.name in config/application.yaml, and restart it");
+					"at " + node.member().replaceFirst(":\\d+$", "") + ": " + parts[parts.length - 1]);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.builds.UserBuilds;
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TaskHandlers;
@@ -75,9 +76,9 @@ class DoctorConfiguration {
 
 	@Bean
 	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, HasUsers hasUsers, ClusterUsage usage, UserBuilds builds,
-			Restarts restarts, HazelcastInstance hazelcast, Clock clock) {
-		List<Supplier<List<Finding>>> others = List.of(new LimitsCheck(hasUsers, usage, hazelcast),
-				new BuildersCheck(hasUsers, builds),
+			Restarts restarts, HostNotices notices, HazelcastInstance hazelcast, Clock clock) {
+		List<Supplier<List<Finding>>> others = List.of(new NoticesCheck(notices),
+				new LimitsCheck(hasUsers, usage, hazelcast), new BuildersCheck(hasUsers, builds),
 				new RestartsCheck(() -> restarts.list(RequestContext.ofNode()), nodes::find));
 		return new ClusterCheck(nodes, images, () -> others.stream().flatMap((check) -> check.get().stream()).toList(),
 				hazelcast, clock);

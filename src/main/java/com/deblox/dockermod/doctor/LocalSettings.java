@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import com.deblox.dockermod.discovery.FollowedInterface;
 import com.deblox.dockermod.settings.FolderSettings;
 import com.hazelcast.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,9 @@ final class LocalSettings {
 	 * @throws RuntimeException if a file cannot be read
 	 */
 	static LocalSettings of(Path directory) {
-		return new LocalSettings(directory, FolderSettings.whole(directory));
+		StandardEnvironment environment = FolderSettings.whole(directory);
+		FollowedInterface.apply(environment);
+		return new LocalSettings(directory, environment);
 	}
 
 	@Nullable String get(String name) {

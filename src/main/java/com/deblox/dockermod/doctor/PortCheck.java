@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.docker.DockerBridges;
+import com.deblox.dockermod.docker.HostAddress;
 import com.deblox.dockermod.engine.PortProbe;
 
 /**
@@ -39,6 +40,15 @@ final class PortCheck {
 					"server.address is " + address + ", an address of the bridge " + bridge,
 					"Every Docker host has that address for itself: others can never reach this node there.",
 					"set server.address to the host's own address: ip -brief address"));
+		}
+		List<HostAddress> host = HostAddress.ofThisHost();
+		if (address.matches("[0-9.]+") && !address.startsWith("127.") && !HostAddress.isThere(address, host)) {
+			findings.add(Finding.error("address", "",
+					"server.address is " + address + ", which this host does not have. Its addresses are "
+							+ HostAddress.list(HostAddress.outward(host)),
+					"The node does not start, and no other host reaches one that still runs.", HostAddress.CHANGE
+							+ ", or change server.address and dockermod.members.interface in your own settings"));
+			return findings;
 		}
 		boolean taken = PortProbe.failure(address + ":" + port).isEmpty();
 		boolean ours = taken && (settings.isTls() || isNode(address, port));

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.host;
 
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.Engine;
 import org.springframework.context.annotation.Bean;
@@ -13,10 +14,19 @@ import org.springframework.context.annotation.Import;
 @Import(HostFilters.class)
 class HostConfiguration {
 
-	/** The daemon of this host, as this node and its peers use it. */
+	/**
+	 * The daemon of this host, as this node and its peers use it. A node that does not
+	 * serve only reads.
+	 */
 	@Bean(defaultCandidate = false)
-	Engine hostEngine(HostFilters filters, DockerEngine daemon) {
-		return filters.before(daemon);
+	Engine hostEngine(HostFilters filters, DockerEngine daemon, Identity identity) {
+		Engine engine = filters.before(daemon);
+		return (request) -> {
+			if (!request.method().equals("GET")) {
+				identity.check();
+			}
+			return engine.execute(request);
+		};
 	}
 
 }

@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.files.FilesFilter;
 import com.deblox.dockermod.images.ImageIdFilter;
 import com.deblox.dockermod.images.ImageTagFilter;
+import com.deblox.dockermod.index.HomeFilter;
 import com.deblox.dockermod.index.IndexFilter;
 import com.deblox.dockermod.leases.LeaseFilter;
 import com.deblox.dockermod.limits.LimitsFilter;
@@ -51,6 +52,8 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param rights lets each caller see and change only what the caller's role and ownership
  * allow. The filters after it check nobody
  * @param limits holds users to the limits of the owner
+ * @param homes corrects the labels that an update takes over from a cloned or renamed
+ * host
  * @param restarts keeps the promises of containers that restart on another host
  * @param records records the request for each new container
  * @param measures searches in logs, and measures
@@ -67,14 +70,14 @@ import com.deblox.dockermod.rights.RightsFilter;
  */
 record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
-		LimitsFilter limits, RestartFilter restarts, RecordFilter records, MeasuresFilter measures, FailedStarts starts,
-		TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
+		LimitsFilter limits, HomeFilter homes, RestartFilter restarts, RecordFilter records, MeasuresFilter measures,
+		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
 		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
-				this.index, this.rights, this.limits, this.restarts, this.records, this.measures, this.starts,
-				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+				this.index, this.rights, this.limits, this.homes, this.restarts, this.records, this.measures,
+				this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
 				this.networkGuard);
 	}
 

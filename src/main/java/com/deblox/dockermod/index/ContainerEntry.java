@@ -1,5 +1,6 @@
 package com.deblox.dockermod.index;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,12 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	/** The labels that the index stores. */
 	public static final Set<String> LABELS = Set.of(Caller.OWNER, Labels.PROJECT, Labels.SERVICE, Labels.HOME);
 
+	/**
+	 * The key among the labels of an entry that names the node from whose disk the
+	 * container was cloned. Containers do not have this label.
+	 */
+	public static final String CLONED_FROM = "dockermod.cloned-from";
+
 	/** Every daemon has these networks. */
 	public static final Set<String> PREDEFINED_NETWORKS = Set.of("", "default", "bridge", "host", "none", "nat");
 
@@ -68,6 +75,25 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 	ContainerEntry withImage(String image) {
 		return new ContainerEntry(this.id, this.node, this.names, image.intern(), this.state, this.health,
 				this.exitCode, this.since, this.labels, this.created, this.networks, this.files);
+	}
+
+	ContainerEntry withLabel(String key, String value) {
+		Map<String, String> labels = new HashMap<>(this.labels);
+		labels.put(key, value);
+		return new ContainerEntry(this.id, this.node, this.names, this.image, this.state, this.health, this.exitCode,
+				this.since, Map.copyOf(labels), this.created, this.networks, this.files);
+	}
+
+	/**
+	 * The name of the container.
+	 * @return its first name, or its id if it has none
+	 */
+	public String name() {
+		return this.names.isEmpty() ? this.id : this.names.getFirst();
+	}
+
+	public boolean isCloned() {
+		return this.labels.containsKey(CLONED_FROM);
 	}
 
 	public boolean isRunning() {
@@ -121,11 +147,13 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 
 	/**
 	 * The node on which the compose project of the container was begun.
-	 * @return that node; the container's own node if it was created past the cluster
+	 * @return that node; the container's own node if it was created past the cluster, or
+	 * cloned with the disk of another host
 	 */
 	public NodeName home() {
 		String home = this.labels.getOrDefault(Labels.HOME, "");
-		return (home.equals(this.node.value()) || !NodeName.isValid(home)) ? this.node : new NodeName(home);
+		return (home.equals(this.node.value()) || !NodeName.isValid(home) || isCloned()) ? this.node
+				: new NodeName(home);
 	}
 
 	/**

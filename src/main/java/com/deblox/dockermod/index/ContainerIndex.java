@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of containers and their nodes, as this node knows it. It may be stale: the
- * daemons are the truth. Any thread may read it, without a lock.
+ * daemons are the truth. A container is a node and an id, since a cloned host has the ids
+ * of its original. Any thread may read it, without a lock.
  */
 public final class ContainerIndex {
 
@@ -44,7 +45,7 @@ public final class ContainerIndex {
 
 	private final RecentRemovals removals;
 
-	private volatile Predicate<String> isSuperseded = (id) -> false;
+	private volatile BiPredicate<@Nullable NodeName, String> isSuperseded = (node, id) -> false;
 
 	ContainerIndex(ShardedMap<ContainerEntry> map, Clock clock) {
 		this.map = map;
@@ -55,8 +56,17 @@ public final class ContainerIndex {
 		map.addListener(this::changed);
 	}
 
-	public @Nullable ContainerEntry byId(String id) {
-		return this.map.get(id);
+	/**
+	 * Finds the containers with an id.
+	 * @param id the whole id
+	 * @return the containers: more than one if a host was cloned
+	 */
+	public List<ContainerEntry> byId(String id) {
+		return this.map.everywhere(id);
+	}
+
+	public @Nullable ContainerEntry on(NodeName node, String id) {
+		return this.map.get(node, id);
 	}
 
 	public List<ContainerEntry> byName(String name) {
@@ -68,7 +78,7 @@ public final class ContainerIndex {
 			}
 		}
 		if (found.size() > 1) {
-			found.removeIf((entry) -> isSuperseded(entry.id()));
+			found.removeIf(this::isSuperseded);
 		}
 		return found;
 	}
@@ -91,27 +101,34 @@ public final class ContainerIndex {
 	/**
 	 * Sets the test for containers that have restarted on another host, or that compose
 	 * has replaced there. Their names mean the newer copies.
-	 * @param isSuperseded gets a whole or a short id, and must not block
+	 * @param isSuperseded gets the arguments of {@link #isSuperseded(NodeName, String)},
+	 * and must not block
 	 */
-	public void setSuperseded(Predicate<String> isSuperseded) {
+	public void setSuperseded(BiPredicate<@Nullable NodeName, String> isSuperseded) {
 		this.isSuperseded = isSuperseded;
 	}
 
 	/**
 	 * Whether a container has restarted, or was replaced, on another host.
+	 * @param node its node, or {@code null} for each node that has the id
 	 * @param id its whole or short id
 	 * @return whether it has
 	 */
-	public boolean isSuperseded(String id) {
-		return this.isSuperseded.test(id);
+	public boolean isSuperseded(@Nullable NodeName node, String id) {
+		return this.isSuperseded.test(node, id);
+	}
+
+	public boolean isSuperseded(ContainerEntry container) {
+		return isSuperseded(container.node(), container.id());
 	}
 
 	/**
 	 * Removes a container of a lost node, which cannot do that itself.
+	 * @param node the node
 	 * @param id the id of the container
 	 */
-	public void remove(String id) {
-		this.map.remove(id);
+	public void remove(NodeName node, String id) {
+		this.map.remove(node, id);
 	}
 
 	/**
@@ -138,8 +155,7 @@ public final class ContainerIndex {
 	 * @return whether it is
 	 */
 	public boolean isInNetwork(String id, String network) {
-		ContainerEntry entry = this.map.announced(id);
-		return entry != null && entry.networks().contains(network);
+		return this.map.announced(id).stream().anyMatch((entry) -> entry.networks().contains(network));
 	}
 
 	/**
@@ -226,9 +242,10 @@ public final class ContainerIndex {
 	 * @return the containers
 	 */
 	public List<ContainerEntry> find(String reference, int limit, Caller caller) {
-		ContainerEntry exact = byId(reference);
-		if (exact != null && exact.isVisibleTo(caller)) {
-			return List.of(exact);
+		List<ContainerEntry> exact = new ArrayList<>(byId(reference));
+		exact.removeIf((container) -> !container.isVisibleTo(caller));
+		if (!exact.isEmpty()) {
+			return exact;
 		}
 		List<ContainerEntry> named = byName(reference);
 		named.removeIf((container) -> !container.isVisibleTo(caller));
@@ -290,8 +307,8 @@ public final class ContainerIndex {
 				if (now == null || !now.names().contains(name)) {
 					this.idsByName.remove(name, id);
 					// the copies of one container did not have the name apart
-					this.formerNames.remember(name, before, !isSuperseded(id) && byName(name).stream()
-						.anyMatch((other) -> isSettled(other) && !isSuperseded(other.id())));
+					this.formerNames.remember(name, before, !isSuperseded(before)
+							&& byName(name).stream().anyMatch((other) -> isSettled(other) && !isSuperseded(other)));
 				}
 			}
 		}

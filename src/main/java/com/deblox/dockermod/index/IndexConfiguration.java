@@ -2,8 +2,12 @@ package com.deblox.dockermod.index;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Membership;
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.discovery.CacheFile;
+import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.docker.DockerEngine;
 import com.deblox.dockermod.engine.NodeName;
@@ -13,12 +17,11 @@ import com.deblox.dockermod.replication.ShardedMaps;
 import com.deblox.dockermod.rights.ContainerOwners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Declares the beans of this package.
@@ -67,8 +70,22 @@ class IndexConfiguration {
 
 	@Bean
 	Tracker tracker(NodeName self, DockerEngine engine, Identity identity, ShardedMap<ContainerEntry> containers,
-			JsonMapper json, ContainerOwners owners, RecordedImages images, Clock clock) {
-		return new Tracker(self, engine, identity, containers, json, owners, images, clock);
+			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
+		return new Tracker(self, engine, identity, containers, json, owners, images, host, clock);
+	}
+
+	@Bean
+	HostChanges hostChanges(Nodes nodes, Identity identity, HostNotices notices, ShardedMap<ContainerEntry> containers,
+			MemberProperties members) {
+		return new HostChanges(nodes,
+				new ClonedContainers(nodes, identity, notices, containers,
+						CacheFile.ofState("cloned-containers", members)),
+				new SnapshotCheck(nodes.self(), identity, notices, CacheFile.ofState("newest-container", members)));
+	}
+
+	@Bean
+	HomeFilter homeFilter(NodeName self, ContainerIndex index) {
+		return new HomeFilter(self, index);
 	}
 
 	@Bean

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -55,6 +56,8 @@ final class Tracker implements MeterBinder {
 
 	private final ImageNames imageNames;
 
+	private final HostChanges host;
+
 	private final JsonMapper json;
 
 	private final Clock clock;
@@ -68,27 +71,30 @@ final class Tracker implements MeterBinder {
 	private final LongAdder removed = new LongAdder();
 
 	Tracker(NodeName self, Engine engine, Identity identity, ShardedMap<ContainerEntry> map, JsonMapper json,
-			ContainerOwners owners, RecordedImages images, Clock clock) {
+			ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
 		this.imageNames = new ImageNames(engine, images);
 		this.self = self;
 		this.engine = engine;
 		this.identity = identity;
 		this.map = map;
 		this.reader = new ContainerListReader(json, self, owners);
+		this.host = host;
 		this.json = json;
 		this.clock = clock;
 	}
 
 	/**
 	 * Reports the containers of this node whose entry does not come from the daemon. It
-	 * can have come after the end of the container.
+	 * can have come after the end of the container. Also reports those whose id appears
+	 * on another host.
 	 * @param listener gets the id of the container, and must not block
 	 */
 	void onProvisional(Consumer<String> listener) {
 		this.map.onEdited(listener);
-		this.map.addListener((id, before, now) -> {
-			if (now != null && now.isProvisional() && now.node().equals(this.self)) {
-				listener.accept(id);
+		this.map.addListener((key, before, now) -> {
+			if (now != null && (now.node().equals(this.self) ? now.isProvisional()
+					: before == null && this.map.own(now.id()) != null)) {
+				listener.accept(now.id());
 			}
 		});
 	}
@@ -103,7 +109,7 @@ final class Tracker implements MeterBinder {
 		// removed
 		Set<String> known = this.map.ownKeys();
 		Map<String, ContainerEntry> actual = list(DockerPath.of("containers", "json").with("all", "1"), changes);
-		write(known, actual);
+		write(known, actual, true);
 		this.imageNames.forgetAllBut(actual.keySet());
 		this.comparisons.increment();
 		return missing(changes, actual);
@@ -120,7 +126,7 @@ final class Tracker implements MeterBinder {
 		String filters = this.json.writeValueAsString(Map.of("id", List.copyOf(ids)));
 		Map<String, ContainerEntry> actual = list(
 				DockerPath.of("containers", "json").with("all", "1").with("filters", filters), changes);
-		write(known, actual);
+		write(known, actual, false);
 		this.refreshes.increment();
 		return missing(changes, actual);
 	}
@@ -167,11 +173,18 @@ final class Tracker implements MeterBinder {
 		}
 	}
 
-	private void write(Set<String> known, Map<String, ContainerEntry> actual) {
+	private void write(Set<String> known, Map<String, ContainerEntry> actual, boolean isAll) {
 		if (!this.identity.verify()) {
 			return;
 		}
+		this.host.review(actual,
+				isAll ? known.stream()
+					.filter((id) -> !actual.containsKey(id))
+					.map(this.map::own)
+					.filter(Objects::nonNull)
+					.toList() : null);
 		Set<String> different = this.map.replace(actual, known);
+		this.host.clones().report();
 		long gone = different.stream().filter((id) -> !actual.containsKey(id)).count();
 		this.written.add(different.size() - gone);
 		this.removed.add(gone);

@@ -1,8 +1,8 @@
 /**
  * The index of containers: which node has which container.
  */
-@ApplicationModule(allowedDependencies = { "recreation", "replication", "cluster", "rights", "networks", "docker",
-		"settings", "engine" })
+@ApplicationModule(allowedDependencies = { "recreation", "replication", "cluster", "discovery", "rights", "networks",
+		"docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.index;
 

@@ -48,10 +48,10 @@ public final class ClusterUsage {
 	private final Clock clock;
 
 	/** Whether another container has taken the place of the one with an id. */
-	private final Predicate<String> isSuperseded;
+	private final Predicate<Use> isSuperseded;
 
 	ClusterUsage(Limits limits, NavigableMap<String, Use> uses, Supplier<List<Node>> nodes, Clock clock,
-			Predicate<String> isSuperseded) {
+			Predicate<Use> isSuperseded) {
 		this.limits = limits;
 		this.uses = uses;
 		this.nodes = nodes;
@@ -83,8 +83,8 @@ public final class ClusterUsage {
 			.collect(Collectors.toSet());
 		List<Use> found = new ArrayList<>();
 		this.uses.subMap(Use.prefix(owner), Use.prefix(owner) + Character.MAX_VALUE).forEach((key, use) -> {
-			if (present.contains(use.node()) && counts.test(key, use) && !(use.kind() == Limit.CONTAINERS
-					&& !Use.isClaim(key, use) && this.isSuperseded.test(use.id()))) {
+			if (present.contains(use.node()) && counts.test(key, use)
+					&& !(use.kind() == Limit.CONTAINERS && !Use.isClaim(key, use) && this.isSuperseded.test(use))) {
 				found.add(use);
 			}
 		});

@@ -44,7 +44,8 @@ class LimitsConfiguration {
 
 	@Bean
 	ClusterUsage clusterUsage(Limits limits, ShardedMap<Use> uses, Nodes nodes, Clock clock, ContainerIndex index) {
-		return new ClusterUsage(limits, uses.all(), nodes::all, clock, index::isSuperseded);
+		return new ClusterUsage(limits, uses.all(), nodes::all, clock,
+				(use) -> index.isSuperseded(use.node(), use.id()));
 	}
 
 	@Bean

@@ -14,6 +14,7 @@ import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
@@ -87,7 +88,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 	private boolean keepsHome(Selection selection, Host source) {
 		String home = selection.containers()
 			.stream()
-			.map((container) -> Host.label(container, Labels.HOME))
+			.map((container) -> homeOf(container, source))
 			.filter((label) -> NodeName.isValid(label) && this.hosts.nodes().find(new NodeName(label)) != null)
 			.findFirst()
 			.orElse(source.name().value());
@@ -103,6 +104,12 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 					+ ": run docker compose down, move the project, and run docker compose up -d");
 		}
 		return spans;
+	}
+
+	/** The label is wrong on a cloned host, and after a host has got another name. */
+	private String homeOf(JsonNode container, Host source) {
+		ContainerEntry entry = this.index.on(source.name(), Containers.idOf(container));
+		return (entry != null) ? entry.home().value() : Host.label(container, Labels.HOME);
 	}
 
 	private static void checkNames(Selection selection, String project, Host target, List<JsonNode> residents) {

@@ -81,7 +81,7 @@ final class Directory {
 	 * names.
 	 */
 	boolean isSuperseded(Segment.Endpoint endpoint) {
-		return endpoint.names().stream().anyMatch(this.containers::isSuperseded);
+		return endpoint.names().stream().anyMatch((name) -> this.containers.isSuperseded(null, name));
 	}
 
 	boolean isMember(NodeName name) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.peer;
 
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Engine;
@@ -22,13 +23,17 @@ public final class Engines {
 
 	private final PeerStreams streams;
 
+	private final Identity identity;
+
 	private final EngineTracing tracing;
 
-	public Engines(Nodes nodes, Engine local, PeerCalls calls, PeerStreams streams, EngineTracing tracing) {
+	public Engines(Nodes nodes, Engine local, PeerCalls calls, PeerStreams streams, Identity identity,
+			EngineTracing tracing) {
 		this.nodes = nodes;
 		this.local = tracing.trace(EngineTracing.Role.DAEMON, nodes.self(), local);
 		this.calls = calls;
 		this.streams = streams;
+		this.identity = identity;
 		this.tracing = tracing;
 	}
 
@@ -45,7 +50,7 @@ public final class Engines {
 		return this.tracing.trace(EngineTracing.Role.PEER, node, new PeerEngine(this.nodes.get(node)));
 	}
 
-	/** Runs each request on the peer's own engine. */
+	/** Runs each request on the peer's own engine, unless this node does not serve. */
 	private final class PeerEngine implements Engine {
 
 		private final Node node;
@@ -56,6 +61,7 @@ public final class Engines {
 
 		@Override
 		public EngineResponse execute(EngineRequest request) {
+			Engines.this.identity.check();
 			if (request.streaming() != null) {
 				return Engines.this.streams.execute(this.node, request);
 			}

@@ -49,16 +49,17 @@ class PeerConfiguration {
 	}
 
 	@Bean
-	PeerStreams peerStreams(Nodes nodes, HazelcastInstance hazelcast, StreamTransport transport, ClusterSecret secret) {
-		PeerStreams streams = new PeerStreams(nodes, hazelcast, transport, secret);
+	PeerStreams peerStreams(Nodes nodes, HazelcastInstance hazelcast, StreamTransport transport, ClusterSecret secret,
+			Identity identity) {
+		PeerStreams streams = new PeerStreams(nodes, hazelcast, transport, secret, identity);
 		hazelcast.getCluster().addMembershipListener(streams);
 		return streams;
 	}
 
 	@Bean
 	Engines engines(Nodes nodes, @Qualifier("hostEngine") Engine local, PeerCalls calls, PeerStreams streams,
-			ObjectProvider<EngineTracing> tracing) {
-		return new Engines(nodes, local, calls, streams, tracing.getIfAvailable(() -> EngineTracing.NONE));
+			Identity identity, ObjectProvider<EngineTracing> tracing) {
+		return new Engines(nodes, local, calls, streams, identity, tracing.getIfAvailable(() -> EngineTracing.NONE));
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.Connection;
@@ -40,13 +41,17 @@ public final class PeerStreams implements MembershipListener {
 
 	private final ClusterSecret secret;
 
+	private final Identity identity;
+
 	private final Map<UUID, Set<Connection>> open = new ConcurrentHashMap<>();
 
-	public PeerStreams(Nodes nodes, HazelcastInstance hazelcast, StreamTransport transport, ClusterSecret secret) {
+	public PeerStreams(Nodes nodes, HazelcastInstance hazelcast, StreamTransport transport, ClusterSecret secret,
+			Identity identity) {
 		this.nodes = nodes;
 		this.hazelcast = hazelcast;
 		this.transport = transport;
 		this.secret = secret;
+		this.identity = identity;
 	}
 
 	EngineResponse execute(Node node, EngineRequest request) {
@@ -83,6 +88,8 @@ public final class PeerStreams implements MembershipListener {
 	 */
 	public EngineResponse executeAt(NodeName node, InetSocketAddress address, EngineRequest request, Duration timeout,
 			Duration silence) throws IOException {
+		// a lease or the names of an overlay would count for the host that has this name
+		this.identity.check();
 		return check(node, this.transport.send(node,
 				() -> SecureConnection.connect(address, this.secret, timeout, silence), request.path().toString(),
 				new PeerStreamRequest(node, TimeLeft.of(request.deadline()), request).headers(), request, () -> {

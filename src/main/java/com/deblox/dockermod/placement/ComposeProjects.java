@@ -177,8 +177,8 @@ final class ComposeProjects {
 	 */
 	Locations.@Nullable ProjectCopy copy(String project, @Nullable NodeName asked) {
 		Set<NodeName> homes = project.isEmpty() ? Set.of() : homes(project);
-		return (homes.size() < 2) ? null
-				: new Locations.ProjectCopy(project, (asked != null && homes.contains(asked)) ? asked : null);
+		return (homes.size() < 2) ? null : new Locations.ProjectCopy(project,
+				(asked != null && homes.contains(asked)) ? asked : null, this.containers::on);
 	}
 
 }

@@ -136,8 +136,9 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, ContainerOrder
 		if (this.order.caller().isAdmin()) {
 			return true;
 		}
-		ContainerEntry entry = this.index.byId(container.path("Id").asString(""));
-		return entry != null && this.order.caller().owns(entry.owner());
+		return this.index.byId(container.path("Id").asString(""))
+			.stream()
+			.anyMatch((entry) -> this.order.caller().owns(entry.owner()));
 	}
 
 }

@@ -82,8 +82,8 @@ final class IndexedLocations implements Locations {
 	}
 
 	@Override
-	public boolean isSuperseded(String id) {
-		return this.containers.isSuperseded(id);
+	public boolean isSuperseded(NodeName node, String id) {
+		return this.containers.isSuperseded(node, id);
 	}
 
 	@Override

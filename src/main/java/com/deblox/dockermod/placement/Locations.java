@@ -1,6 +1,7 @@
 package com.deblox.dockermod.placement;
 
 import java.util.Set;
+import java.util.function.BiFunction;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineRequest;
@@ -93,10 +94,11 @@ public interface Locations {
 	/**
 	 * Whether a container on another host has taken the place of a container, whose own
 	 * host is about to remove it.
+	 * @param node the node of the container
 	 * @param id the id of the container
 	 * @return whether one has
 	 */
-	boolean isSuperseded(String id);
+	boolean isSuperseded(NodeName node, String id);
 
 	/**
 	 * Finds the node of a volume.
@@ -161,17 +163,27 @@ public interface Locations {
 	 * @param project the name of the project
 	 * @param home the home of the copy, or {@code null} if the asked node has none:
 	 * nothing belongs to it
+	 * @param containers finds a container by its node and its id, or returns {@code null}
 	 */
-	record ProjectCopy(String project, @Nullable NodeName home) {
+	record ProjectCopy(String project, @Nullable NodeName home,
+			BiFunction<NodeName, String, @Nullable ContainerEntry> containers) {
+
+		public ProjectCopy(String project, @Nullable NodeName home) {
+			this(project, home, (node, id) -> null);
+		}
 
 		/**
 		 * Whether a container, network or volume of the project belongs to this copy.
 		 * @param node the node that has it
+		 * @param id its id
 		 * @param homeLabel its label {@code dockermod.home}, or an empty string
 		 * @return whether it does
 		 */
-		public boolean has(NodeName node, String homeLabel) {
-			return this.home != null && (homeLabel.isEmpty() ? node.value() : homeLabel).equals(this.home.value());
+		public boolean has(NodeName node, String id, String homeLabel) {
+			// the label is wrong on a cloned host, and after a host has got another name
+			ContainerEntry known = this.containers.apply(node, id);
+			String home = (known != null && known.labels().containsKey(Labels.HOME)) ? known.home().value() : homeLabel;
+			return this.home != null && (home.isEmpty() ? node.value() : home).equals(this.home.value());
 		}
 
 	}

@@ -53,9 +53,13 @@ record Originals(ContainerIndex index) {
 			.stream()
 			.map(NodeResponse::json)
 			.flatMap((list) -> (list != null) ? list.valueStream() : Stream.<JsonNode>empty())
-			.map((container) -> this.index.byId(container.path("Id").asString("")))
-			.flatMap(Stream::ofNullable)
+			.flatMap((container) -> this.index.byId(container.path("Id").asString("")).stream())
+			.distinct()
 			.toList();
+		if (found.stream().map(ContainerEntry::id).distinct().count() == 1 && found.size() > 1) {
+			// a host and its clone: the tool works on the node that it is connected to
+			return found.stream().filter((one) -> one.node().equals(order.asked())).findAny().orElse(null);
+		}
 		// one request can have created several
 		return (found.size() == 1) ? found.getFirst() : null;
 	}

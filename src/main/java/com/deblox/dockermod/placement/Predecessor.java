@@ -51,7 +51,7 @@ record Predecessor(ContainerOrder order, LocalityFilter.Index index, PlacementPr
 	 * new networks may not span hosts, so its successor would reach nobody.
 	 */
 	private boolean isOfEndedProject(ContainerEntry old) {
-		return !old.node().equals(this.home) && this.index.containers().byId(old.id()) == null
+		return !old.node().equals(this.home) && this.index.containers().on(old.node(), old.id()) == null
 				&& !old.networks().isEmpty() && old.networks().stream().noneMatch((name) -> hasNetwork(old, name));
 	}
 

@@ -74,8 +74,8 @@ record ProjectTies(@Nullable NodeName home, @Nullable ContainerEntry replaced, @
 
 	/** A changed service keeps its hosts, which have its image, if they can take it. */
 	List<NodeName> prefer(List<NodeName> nodes, ContainerIndex containers) {
-		return (this.former != null && containers.byId(this.former.id()) != null && nodes.contains(this.former.node()))
-				? List.of(this.former.node()) : nodes;
+		return (this.former != null && containers.on(this.former.node(), this.former.id()) != null
+				&& nodes.contains(this.former.node())) ? List.of(this.former.node()) : nodes;
 	}
 
 }

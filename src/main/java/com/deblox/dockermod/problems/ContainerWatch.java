@@ -66,7 +66,8 @@ final class ContainerWatch implements EventListener, Runnable {
 		containers.addListener(this::changed);
 	}
 
-	private void changed(String id, @Nullable ContainerEntry before, @Nullable ContainerEntry now) {
+	private void changed(String key, @Nullable ContainerEntry before, @Nullable ContainerEntry now) {
+		String id = ((now != null) ? now : Objects.requireNonNull(before)).id();
 		if (this.own.containsKey(id) || this.exits.containsKey(id)
 				|| (now != null && now.node().equals(this.self) && Symptoms.isSuspect(now))) {
 			lookSoon(id);
@@ -143,9 +144,9 @@ final class ContainerWatch implements EventListener, Runnable {
 	}
 
 	private @Nullable Problem find(String id) {
-		ContainerEntry container = this.containers.get(id);
+		ContainerEntry container = this.containers.own(id);
 		Problem before = this.own.get(id);
-		if (container == null || !container.node().equals(this.self)) {
+		if (container == null) {
 			if (before != null && !this.daemon.get("containers", id, "json").isMissingNode()) {
 				// the index can lack containers for a moment after a start
 				lookAt(id, now() + RETRY);

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.CompactFields;
+import com.deblox.dockermod.cluster.HostNotice;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
@@ -13,7 +14,6 @@ import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
 import org.jspecify.annotations.Nullable;
-
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,10 +45,17 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
 	}
 
+	/** Two hosts can have one name, so the address tells which one does not serve. */
+	static Problem of(HostNotice notice) {
+		Kind kind = Kind.valueOf(notice.kind().name());
+		return new Problem(kind, notice.node(), "",
+				notice.node() + ((kind == Kind.NOT_SERVING) ? " at " + notice.address() : ""), null,
+				notice.since().getEpochSecond(), 0, shortened(notice.what() + ": " + notice.fix(), MAX_TEXT), "");
+	}
+
 	static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason, String output) {
-		String name = container.names().isEmpty() ? container.id() : container.names().getFirst();
-		return new Problem(kind, container.node(), container.id(), shortened(name, MAX_TEXT), container.owner(), since,
-				restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
+		return new Problem(kind, container.node(), container.id(), shortened(container.name(), MAX_TEXT),
+				container.owner(), since, restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
 	}
 
 	/** Leaves out the middle, because the end of an error names its cause. */
@@ -61,12 +68,14 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	/**
 	 * Names the container, node or disk. Each has at most one problem, beside a failed
-	 * update.
+	 * update and the notices of a host.
 	 */
 	String key() {
 		return this.node + "/" + switch (this.kind) {
 			case DISK_FULL -> "disk";
 			case UPDATE_FAILED -> "update/" + this.containerId;
+			case NOT_SERVING, CLONED, ROLLED_BACK, CONTAINER_LOST, ADDRESS_CHANGED, ADDRESS_LOST ->
+				this.kind.label() + "/" + this.name;
 			default -> this.containerId;
 		};
 	}
@@ -111,10 +120,12 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	/** The kinds of problems, the gravest first. */
 	enum Kind {
 
-		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), ENGINE_DOWN("has no Docker engine that answers"),
+		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
+		ADDRESS_LOST("has lost its address"), ENGINE_DOWN("has no Docker engine that answers"),
 		INDEX_STALE("cannot list its containers"), DISK_FULL("has a nearly full disk"),
-		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
+		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
+		ADDRESS_CHANGED("has another address"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
+		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
 
 		private final String words;
 

@@ -47,16 +47,17 @@ public final class Problems {
 
 	private final ContainerIndex index;
 
-	private final Supplier<List<Problem>> failedUpdates;
+	/** The failed updates, and the notices of hosts. */
+	private final Supplier<List<Problem>> others;
 
 	private final Clock clock;
 
-	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Supplier<List<Problem>> failedUpdates,
+	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Supplier<List<Problem>> others,
 			Clock clock) {
 		this.nodes = nodes;
 		this.reported = reported;
 		this.index = index;
-		this.failedUpdates = failedUpdates;
+		this.others = others;
 		this.clock = clock;
 	}
 
@@ -79,7 +80,7 @@ public final class Problems {
 	}
 
 	private @Nullable String projectOf(Problem problem) {
-		ContainerEntry container = this.index.byId(String.valueOf(problem.containerId()));
+		ContainerEntry container = this.index.on(problem.node(), problem.containerId());
 		return (container != null) ? container.labels().get(Labels.PROJECT) : null;
 	}
 
@@ -96,7 +97,7 @@ public final class Problems {
 			}
 		}
 		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);
-		all.addAll(this.failedUpdates.get());
+		all.addAll(this.others.get());
 		if (!older.isEmpty()) {
 			long now = this.clock.instant().getEpochSecond();
 			this.index.all()

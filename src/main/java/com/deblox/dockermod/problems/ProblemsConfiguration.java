@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.MirroredMap;
@@ -50,8 +52,10 @@ class ProblemsConfiguration {
 
 	@Bean
 	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, FailedUpdates updates,
-			Clock clock) {
-		return new Problems(nodes, reported, index, () -> Problems.of(updates), clock);
+			HostNotices notices, Clock clock) {
+		return new Problems(nodes, reported, index,
+				() -> Stream.concat(Problems.of(updates).stream(), notices.all().stream().map(Problem::of)).toList(),
+				clock);
 	}
 
 	@Bean

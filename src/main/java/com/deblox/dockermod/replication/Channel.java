@@ -3,6 +3,7 @@ package com.deblox.dockermod.replication;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.TaskHandlers;
@@ -19,8 +20,9 @@ import org.slf4j.LoggerFactory;
  * @param hazelcast this node's member
  * @param handlers the handlers of this node's tasks
  * @param map the name of the map
+ * @param present gets the members
  */
-record Channel(HazelcastInstance hazelcast, TaskHandlers handlers, String map) {
+record Channel(HazelcastInstance hazelcast, TaskHandlers handlers, String map, Supplier<Members> present) {
 
 	private static final String EXECUTOR = "dockermod.shards";
 
@@ -34,7 +36,7 @@ record Channel(HazelcastInstance hazelcast, TaskHandlers handlers, String map) {
 	}
 
 	Members members() {
-		return Members.of(this.hazelcast);
+		return this.present.get();
 	}
 
 	Message message(Message.Kind kind, List<WireDelta> deltas) {

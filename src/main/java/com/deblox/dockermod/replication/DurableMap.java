@@ -48,6 +48,11 @@ public final class DurableMap<V extends DurableMap.Value> {
 	/** The keys whose values the file lacks. */
 	private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
 
+	/**
+	 * The keys whose values have come from other nodes, and not from this node's disk.
+	 */
+	private final Set<String> received = ConcurrentHashMap.newKeySet();
+
 	private final AtomicBoolean isSavePending = new AtomicBoolean();
 
 	/** Whether the file also has values that are gone or replaced. */
@@ -70,10 +75,10 @@ public final class DurableMap<V extends DurableMap.Value> {
 		this.barrier = new WriteBarrier(hazelcast, handlers, this.map);
 		this.file = file;
 		this.type = type;
-		file.read().forEach(this::learn);
+		file.read().forEach((json) -> learn(json, false));
 		this.unsaved.clear();
 		this.map.addListener((key, before, now) -> {
-			if (now != null && learn(now) && this.isSavePending.compareAndSet(false, true)) {
+			if (now != null && learn(now, true) && this.isSavePending.compareAndSet(false, true)) {
 				Thread.ofVirtual().name("save-" + name).start(this::save);
 			}
 		});
@@ -96,6 +101,16 @@ public final class DurableMap<V extends DurableMap.Value> {
 	}
 
 	/**
+	 * Whether this node's disk lacked a value at the start. If the node itself wrote the
+	 * value, the disk is back in an earlier state.
+	 * @param key its key
+	 * @return {@code false} also if this node stores nothing
+	 */
+	public boolean isNewerThanDisk(String key) {
+		return this.file.isStored() && this.received.contains(key);
+	}
+
+	/**
 	 * Measures a value.
 	 * @param key its key
 	 * @return the length of its JSON, or 0
@@ -111,7 +126,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 	 */
 	public boolean put(V value) {
 		String json = JsonMapper.shared().writeValueAsString(value);
-		learn(json);
+		learn(json, false);
 		boolean isOnDisk = save();
 		offer(value.key(), json, this.map.get(value.key()), true);
 		this.map.reload(Set.of(value.key()));
@@ -128,7 +143,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 		return this.file.failure();
 	}
 
-	private boolean learn(String json) {
+	private boolean learn(String json, boolean isReceived) {
 		V value = parse(json);
 		if (value == null) {
 			return false;
@@ -140,6 +155,12 @@ public final class DurableMap<V extends DurableMap.Value> {
 			}
 			this.texts.put(value.key(), json);
 			this.unsaved.add(value.key());
+			if (isReceived) {
+				this.received.add(value.key());
+			}
+			else {
+				this.received.remove(value.key());
+			}
 			this.newest.set(value.key(), value);
 			return true;
 		}
@@ -199,6 +220,7 @@ public final class DurableMap<V extends DurableMap.Value> {
 				return null;
 			}
 			this.newest.set(value.key(), null);
+			this.received.remove(value.key());
 			this.hasOldValues = true;
 			return this.texts.remove(value.key());
 		}

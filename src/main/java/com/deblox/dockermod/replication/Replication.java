@@ -97,7 +97,8 @@ final class Replication<V> implements AutoCloseable {
 		Members members = this.channel.members();
 		this.shards.setMembers(members.names());
 		if (members.isSelf(this.shards.self)) {
-			this.writes.claim();
+			// a snapshot with the memory takes the numbers back, and ends in a merge
+			this.writes.claim(this.member != null && !members.self().getUuid().equals(this.member));
 		}
 		Set<NodeName> changed = new HashSet<>(this.shards.nodes());
 		changed.removeIf((node) -> !dropIfForgotten(node));

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.replication;
 
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TaskHandlers;
@@ -32,8 +33,9 @@ class ReplicationConfiguration {
 	}
 
 	@Bean
-	ShardedMaps shardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership) {
-		return new ShardedMaps(hazelcast, handlers, nodes, membership);
+	ShardedMaps shardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership,
+			HostNotices notices) {
+		return new ShardedMaps(hazelcast, handlers, nodes, membership, notices);
 	}
 
 }

@@ -122,4 +122,8 @@ public final class SealedFile {
 		return line;
 	}
 
+	boolean isStored() {
+		return this.file.isStored();
+	}
+
 }

@@ -10,12 +10,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.cluster.LocalCopy;
+import com.deblox.dockermod.engine.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A map of the cluster whose entries belong to nodes. The entries of one node are its
  * <em>shard</em>. Each node writes its own shard, and has a copy of all others, also of
- * those of lost nodes.
+ * those of lost nodes. If several nodes have an entry with one key, the map has them all.
+ * Lists and listeners then get the later ones under longer keys, which {@link #get}
+ * knows, too.
  * <p>
  * Reads take no lock. A write changes this node's copy at once, and does not wait for the
  * network. Listeners run one at a time, and must not block.
@@ -41,13 +44,35 @@ public final class ShardedMap<V> {
 	}
 
 	/**
-	 * Gets an entry after all listeners have heard of it, so that their counts agree with
-	 * it. It takes a lock.
+	 * Gets the entry that one node has for a key.
+	 * @param node the node
 	 * @param key the key
 	 * @return the value, or {@code null}
 	 */
-	public @Nullable V announced(String key) {
-		return this.shards.copy.announced(key);
+	public @Nullable V get(NodeName node, String key) {
+		V value = get(this.shards.keyInCopy(node, key));
+		return (value != null && this.shards.nodeOf(value).equals(node)) ? value : null;
+	}
+
+	/**
+	 * Gets the entries that any nodes have for a key.
+	 * @param key the key
+	 * @return the values
+	 */
+	public List<V> everywhere(String key) {
+		return List.copyOf(all().subMap(key, key + (char) (Shards.SEPARATOR + 1)).values());
+	}
+
+	/**
+	 * Gets the entries of a key after all listeners have heard of them, so that their
+	 * counts agree with them. It takes a lock.
+	 * @param key the key
+	 * @return the values
+	 */
+	public List<V> announced(String key) {
+		synchronized (this.shards) {
+			return everywhere(key);
+		}
 	}
 
 	/**
@@ -96,7 +121,7 @@ public final class ShardedMap<V> {
 
 	public void putIfAbsent(String key, V value) {
 		synchronized (this.shards) {
-			if (get(key) == null) {
+			if (get(this.shards.nodeOf(value), key) == null) {
 				put(key, value);
 			}
 		}
@@ -111,6 +136,19 @@ public final class ShardedMap<V> {
 			V value = get(key);
 			if (value != null) {
 				this.writes.write(this.shards.nodeOf(value), List.of(new Change<>(key, null)));
+			}
+		}
+	}
+
+	/**
+	 * Removes the entry that one node has for a key.
+	 * @param node the node
+	 * @param key the key
+	 */
+	public void remove(NodeName node, String key) {
+		synchronized (this.shards) {
+			if (get(node, key) != null) {
+				this.writes.write(node, List.of(new Change<>(key, null)));
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.Membership;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.cluster.TaskHandlers;
@@ -23,13 +24,17 @@ public final class ShardedMaps implements AutoCloseable {
 
 	private final Membership membership;
 
+	private final HostNotices notices;
+
 	private final List<Replication<?>> opened = new CopyOnWriteArrayList<>();
 
-	ShardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership) {
+	ShardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership,
+			HostNotices notices) {
 		this.hazelcast = hazelcast;
 		this.handlers = handlers;
 		this.nodes = nodes;
 		this.membership = membership;
+		this.notices = notices;
 	}
 
 	/**
@@ -53,7 +58,8 @@ public final class ShardedMaps implements AutoCloseable {
 	 * @return the map
 	 */
 	public <V> ShardedMap<V> open(String name, Function<V, NodeName> node, ShardedMap.Sharing<V> sharing) {
-		Replication<V> replication = new Replication<>(new Channel(this.hazelcast, this.handlers, name),
+		Replication<V> replication = new Replication<>(
+				new Channel(this.hazelcast, this.handlers, name, this.notices::members),
 				new Shards<>(this.nodes.self(), node, sharing), this.nodes::isForgotten);
 		this.opened.add(replication);
 		this.nodes.addListener(replication::nodesChanged);

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.replication;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Shards<V> {
 
+	/** Sorts before each character of a key. */
+	static final char SEPARATOR = '\0';
+
 	/** A peer that misses more changes than these gets the whole shard. */
 	private static final int OWN_LOG = 10_000;
 
@@ -37,9 +39,6 @@ final class Shards<V> {
 	private final ShardedMap.Sharing<V> sharing;
 
 	private final Map<NodeName, Shard<V>> shards = new HashMap<>();
-
-	/** The keys that several shards have, as after a host was cloned or renamed. */
-	private final Set<String> contested = new HashSet<>();
 
 	private Set<NodeName> members = Set.of();
 
@@ -109,31 +108,20 @@ final class Shards<V> {
 			return;
 		}
 		shard.entries.compute(key, (same, old) -> now);
-		V shown = this.copy.get(key);
-		if (this.contested.contains(key) || (shown != null && !nodeOf(shown).equals(shard.node))) {
-			choose(key);
-		}
-		else {
-			this.copy.set(key, now);
-		}
+		this.copy.set(keyInCopy(shard.node, key), now);
 	}
 
-	/** This node's own entry comes first, and that of a lost node last. */
-	private void choose(String key) {
-		List<Shard<V>> holders = this.shards.values()
-			.stream()
-			.filter((shard) -> shard.entries.containsKey(key))
-			.sorted(Comparator.comparing((Shard<V> shard) -> !shard.node.equals(this.self))
-				.thenComparing((shard) -> !this.members.contains(shard.node))
-				.thenComparing((shard) -> shard.node))
-			.toList();
-		if (holders.size() > 1) {
-			this.contested.add(key);
+	/**
+	 * Several shards can have one key, as after a host was cloned or renamed. In the
+	 * copy, the first entry keeps the key, and each later one has its node after the key.
+	 */
+	String keyInCopy(NodeName node, String key) {
+		V first = this.copy.get(key);
+		if (first != null && nodeOf(first).equals(node)) {
+			return key;
 		}
-		else {
-			this.contested.remove(key);
-		}
-		this.copy.set(key, holders.isEmpty() ? null : holders.getFirst().entries.get(key));
+		String own = key + SEPARATOR + node;
+		return (first != null || this.copy.get(own) != null) ? own : key;
 	}
 
 	synchronized void setMembers(Set<NodeName> members) {
@@ -143,7 +131,6 @@ final class Shards<V> {
 				.stream()
 				.filter((shard) -> members.contains(shard.node))
 				.forEach((shard) -> shard.added.clear());
-			List.copyOf(this.contested).forEach(this::choose);
 		}
 	}
 

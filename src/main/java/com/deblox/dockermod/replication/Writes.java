@@ -51,10 +51,11 @@ final class Writes<V> {
 	/**
 	 * Goes on with the shard that the last process of this node left. The numbers begin
 	 * at the time, so that they also grow if no node remembers that shard.
+	 * @param again whether a new series begins even if this process has one
 	 */
-	void claim() {
+	void claim(boolean again) {
 		synchronized (this.shards) {
-			if (!isClaimed()) {
+			if (again || !isClaimed()) {
 				ChangeLog log = this.shards.of(this.shards.self).log;
 				this.series = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
 				long number = Math.max(log.version().number() + 1, System.currentTimeMillis() * 1000);

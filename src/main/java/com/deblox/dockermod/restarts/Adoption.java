@@ -108,8 +108,8 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 			throw conflict(old.node() + " is back, and keeps " + old.name());
 		}
 		for (ContainerEntry other : this.index.byName(old.name())) {
-			if (!other.node().equals(old.host()) && nodes.member(other.node()) != null
-					&& !other.node().equals(nodes.self()) && !this.index.isSuperseded(other.id())) {
+			if (!other.node().equals(old.host()) && nodes.member(other.node()) != null && !other.isCloned()
+					&& !other.node().equals(nodes.self()) && !this.index.isSuperseded(other)) {
 				throw conflict("Another container has the name " + old.name() + " on " + other.node()
 						+ ": remove or rename that one");
 			}
@@ -206,7 +206,7 @@ record Adoption(LocalCopies local, GuardedCopies guarded, WitnessChoice witnesse
 				&& this.index.all()
 					.stream()
 					.filter((entry) -> entry.project().equals(project) && entry.home().equals(old.host()))
-					.allMatch((entry) -> this.local.copies().find(entry.id()) != null);
+					.allMatch((entry) -> this.local.copies().find(entry.node(), entry.id()) != null);
 	}
 
 	/** Keeps the nodes from taking the old host for the home of a second project. */

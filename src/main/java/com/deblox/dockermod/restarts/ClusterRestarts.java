@@ -63,8 +63,8 @@ record ClusterRestarts(Dispatch dispatch, Nodes nodes, FanOut fanOut, RoleRights
 	}
 
 	@Override
-	public @Nullable RestartStatus find(String id) {
-		Copy copy = this.dispatch.copies().find(id);
+	public @Nullable RestartStatus find(NodeName node, String id) {
+		Copy copy = this.dispatch.copies().find(node, id);
 		return (copy != null && !copy.isEnded()) ? copy.toStatus() : null;
 	}
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -43,7 +44,7 @@ final class Copies {
 	private final Clock clock;
 
 	/** The keys of the records by the short ids of their containers. */
-	private final Map<String, String> keys = new ConcurrentHashMap<>();
+	private final Map<String, Set<String>> keys = new ConcurrentHashMap<>();
 
 	private final Set<String> ownLineages = ConcurrentHashMap.newKeySet();
 
@@ -54,10 +55,11 @@ final class Copies {
 		map.expire(this::isExpired);
 		addListener((key, before, now) -> {
 			if (before != null && (now == null || !now.id().equals(before.id()))) {
-				this.keys.remove(shortId(before.id()), key);
+				this.keys.computeIfPresent(shortId(before.id()),
+						(id, keys) -> (keys.remove(key) && keys.isEmpty()) ? null : keys);
 			}
 			if (now != null && !now.id().isEmpty()) {
-				this.keys.put(shortId(now.id()), key);
+				this.keys.computeIfAbsent(shortId(now.id()), (id) -> new CopyOnWriteArraySet<>()).add(key);
 			}
 			if (now != null && now.node().equals(self.value()) && !now.isEnded()) {
 				this.ownLineages.add(now.lineage());
@@ -109,16 +111,35 @@ final class Copies {
 		return this.ownLineages;
 	}
 
-	/** Finds the record of a container by its whole or short id. */
-	@Nullable Copy find(String id) {
-		String key = (id.length() == DockerFormat.SHORT_ID || DockerFormat.isId(id)) ? this.keys.get(shortId(id))
+	/**
+	 * Finds the newest record of a container. A renamed host has one under each name.
+	 * @param node the node of the record, or {@code null} for any
+	 * @param id the whole or short id of the container
+	 */
+	@Nullable Copy find(@Nullable NodeName node, String id) {
+		Set<String> keys = (id.length() == DockerFormat.SHORT_ID || DockerFormat.isId(id)) ? this.keys.get(shortId(id))
 				: null;
-		return (key != null) ? this.map.copy().get(key) : null;
+		return (keys == null) ? null
+				: keys.stream()
+					.map(this.map.copy()::get)
+					.filter(Objects::nonNull)
+					.filter((copy) -> node == null || copy.node().equals(node.value()))
+					.max(Copy.AGE)
+					.orElse(null);
 	}
 
-	boolean isSuperseded(String id) {
-		Copy copy = find(id);
+	@Nullable Copy findOwn(String id) {
+		return find(this.self, id);
+	}
+
+	boolean isSuperseded(@Nullable NodeName node, String id) {
+		Copy copy = find(node, id);
 		return copy != null && !isCurrent(copy);
+	}
+
+	/** Whether a record of this host is from a time that its disk does not know. */
+	boolean isNewerThanDisk(Copy own) {
+		return this.map.isNewerThanDisk(own.key());
 	}
 
 	private static String shortId(String id) {

@@ -65,6 +65,13 @@ record Copy(String node, Mark mark, long born, long changed, State state, String
 		return this.state == State.ENDED;
 	}
 
+	/**
+	 * Whether a person has given the container up, and no host has written this record.
+	 */
+	boolean isForgotten() {
+		return this.node.equals(NO_NODE);
+	}
+
 	Copy with(State state) {
 		boolean isEnd = state == State.ENDED;
 		return new Copy(this.node, this.mark, this.born, this.changed, state, this.id, this.summary, this.relocations,

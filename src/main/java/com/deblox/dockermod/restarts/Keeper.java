@@ -36,6 +36,8 @@ final class Keeper {
 
 	private final Waits waits;
 
+	private final LostContainers lost;
+
 	/**
 	 * The containers that this node has seen running since the daemon's last start, with
 	 * the terms in which they ran. If one of them ends in that term, it has ended by
@@ -52,12 +54,13 @@ final class Keeper {
 	/** The time at which this process began. */
 	private final long began;
 
-	Keeper(LocalCopies local, GuardedCopies guarded, Adoption adoption, Waits waits) {
+	Keeper(LocalCopies local, GuardedCopies guarded, Adoption adoption, Waits waits, LostContainers lost) {
 		this.local = local;
 		this.copies = local.copies();
 		this.guarded = guarded;
 		this.adoption = adoption;
 		this.waits = waits;
+		this.lost = lost;
 		this.began = this.copies.now();
 	}
 
@@ -69,7 +72,7 @@ final class Keeper {
 
 	/** Notes that a caller has stopped or removed the container of a record. */
 	void stoppedByCaller(String id) {
-		if (this.copies.find(id) != null) {
+		if (this.copies.findOwn(id) != null) {
 			this.stopped.add(id);
 		}
 	}
@@ -89,9 +92,9 @@ final class Keeper {
 	 * @return {@code false} if the result is not final
 	 */
 	boolean keep(String lineage) {
-		prevail(lineage);
 		String term = this.guarded.lease().openTerm();
 		List<Local> found = this.local.of(lineage);
+		prevail(lineage, !found.isEmpty());
 		List<Local> forbidden = found.stream()
 			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark()))
 			.toList();
@@ -118,12 +121,18 @@ final class Keeper {
 	/**
 	 * Makes this host's copy the current one again if a minority has replaced it while
 	 * this node lived. The minority was cut off then, and clients have used this copy.
+	 * The same holds against a record with this engine under another name: a clone has
+	 * written it, or this host itself.
 	 */
-	private void prevail(String lineage) {
+	private void prevail(String lineage, boolean hasContainer) {
 		Copy own = this.copies.ownOrEnded(lineage);
 		Copy current = this.copies.current(lineage);
-		if (own != null && current != null && current.mark().minority() && !current.isEnded()
-				&& current.born() > this.began && current.mark().generation() == own.mark().generation() + 1) {
+		if (own == null || current == null || current.host().equals(own.host())) {
+			return;
+		}
+		boolean isOfMinority = current.mark().minority() && !current.isEnded() && current.born() > this.began
+				&& current.mark().generation() == own.mark().generation() + 1;
+		if (isOfMinority || (hasContainer && !current.isForgotten() && this.local.isOfThisEngine(current))) {
 			this.copies.put(own.with(own.mark().after(current.mark())));
 		}
 	}
@@ -207,12 +216,17 @@ final class Keeper {
 
 	/**
 	 * Nobody has removed a container on purpose that is gone with a prune or the daemon's
-	 * disk.
+	 * disk, or that is newer than the snapshot to which the host has returned.
 	 */
 	private void replace(Copy own) {
 		boolean isLost = own.id().isEmpty() || this.waiting.contains(own.id())
 				|| !own.mark().engine().equals(this.local.readEngineId());
-		if (own.runs() && isLost && !this.stopped.contains(own.id())) {
+		boolean shouldRun = own.runs() && !this.stopped.contains(own.id());
+		if (shouldRun && !isLost && !this.watched.containsKey(own.id()) && !this.local.hasSeenRemoval(own.id())) {
+			isLost = this.copies.isNewerThanDisk(own);
+			this.lost.report(own.name(), isLost);
+		}
+		if (shouldRun && isLost) {
 			this.copies.put(own.withoutContainer());
 			forget(own);
 			adopt(own, new Dispatch.Order(own.lineage(), own.node(), own.node() + " had lost it", false, false));

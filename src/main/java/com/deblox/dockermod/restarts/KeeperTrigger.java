@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.docker.DaemonEvent;
 import com.deblox.dockermod.docker.EventListener;
 import com.deblox.dockermod.engine.Deadline;
@@ -45,6 +46,8 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 
 	private final Waits waits;
 
+	private final Identity identity;
+
 	private final Chore chore = new Chore("keeper", AGAIN, this::run);
 
 	private final Semaphore turns = new Semaphore(AT_ONCE);
@@ -60,12 +63,14 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 
 	private volatile boolean isStopping;
 
-	KeeperTrigger(Keeper keeper, LocalCopies local, GuardedCopies guarded, LineageLocks locks, Waits waits) {
+	KeeperTrigger(Keeper keeper, LocalCopies local, GuardedCopies guarded, LineageLocks locks, Waits waits,
+			Identity identity) {
 		this.keeper = keeper;
 		this.local = local;
 		this.guarded = guarded;
 		this.locks = locks;
 		this.waits = waits;
+		this.identity = identity;
 	}
 
 	/**
@@ -85,12 +90,14 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 				lookSoon(now.lineage(), Duration.ZERO);
 			}
 		});
+		this.identity.onServingAgain(this::lookAtAll);
 		this.chore.start();
 		Deadline deadline = Deadline.in(FIRST_LOOK);
-		while (!deadline.isExpired() && copies.ownLineages()
-			.stream()
-			.map(copies::own)
-			.anyMatch((own) -> own != null && !copies.isCurrent(own))) {
+		while (!deadline.isExpired() && this.identity.isServing()
+				&& copies.ownLineages()
+					.stream()
+					.map(copies::own)
+					.anyMatch((own) -> own != null && !copies.isCurrent(own))) {
 			LockSupport.parkNanos(AGAIN.dividedBy(10).toNanos());
 		}
 	}
@@ -155,6 +162,10 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	}
 
 	private void look(String lineage, Duration patience) {
+		if (!this.identity.verify()) {
+			// the records under this name are those of another host
+			return;
+		}
 		try (LineageLocks.Lock lock = this.locks.tryLock(lineage, patience)) {
 			if (lock == null || (!(this.isStopping && patience.isZero()) && !this.keeper.keep(lineage))) {
 				lookSoon(lineage, AGAIN);
@@ -188,7 +199,7 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 			lineage = event.attributes().get(Labels.LINEAGE);
 		}
 		else if (event.type().equals("network")) {
-			Copy copy = this.local.copies().find(event.attributes().getOrDefault("container", ""));
+			Copy copy = this.local.copies().findOwn(event.attributes().getOrDefault("container", ""));
 			lineage = (copy != null) ? copy.lineage() : null;
 		}
 		if (lineage != null) {

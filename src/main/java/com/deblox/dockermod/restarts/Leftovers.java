@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.EngineResponse;
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceEntry;
@@ -35,8 +36,8 @@ final class Leftovers {
 
 	private final ResourceIndex resources;
 
-	/** The id of each container, once for each running create that replaces it. */
-	private final Collection<String> replacing = new ConcurrentLinkedQueue<>();
+	/** Each container, once for each running create that replaces it. */
+	private final Collection<ContainerEntry> replacing = new ConcurrentLinkedQueue<>();
 
 	Leftovers(DurableMap<Leftover> map, Copies copies, ContainerIndex containers, ResourceIndex resources) {
 		this.map = map;
@@ -59,15 +60,22 @@ final class Leftovers {
 				&& next.getValue().kind() == Leftover.Kind.CONTAINER) ? next.getValue() : null;
 	}
 
-	boolean isSuperseded(String id) {
-		return find(id) != null || this.replacing.contains(id);
+	boolean hasRecord(ContainerEntry container) {
+		Leftover leftover = find(container.id());
+		return leftover != null && leftover.node().equals(container.node().value());
+	}
+
+	boolean isSuperseded(@Nullable NodeName node, String id) {
+		Leftover leftover = find(id);
+		return (leftover != null && (node == null || leftover.node().equals(node.value()))) || this.replacing.stream()
+			.anyMatch((old) -> old.id().equals(id) && (node == null || old.node().equals(node)));
 	}
 
 	/**
 	 * Frees the names of containers for a create, and gives them up only if it succeeds.
 	 */
 	EngineResponse replace(List<ContainerEntry> old, Supplier<EngineResponse> create) {
-		old.forEach((container) -> this.replacing.add(container.id()));
+		this.replacing.addAll(old);
 		try {
 			EngineResponse response = create.get();
 			if (!response.isError()) {
@@ -76,7 +84,7 @@ final class Leftovers {
 			return response;
 		}
 		finally {
-			old.forEach((container) -> this.replacing.remove(container.id()));
+			old.forEach(this.replacing::remove);
 		}
 	}
 
@@ -85,24 +93,24 @@ final class Leftovers {
 	 * succeeds.
 	 */
 	EngineResponse removeWithNetwork(List<ContainerEntry> users, Supplier<EngineResponse> removal) {
-		users.forEach((container) -> this.containers.remove(container.id()));
+		users.forEach((container) -> this.containers.remove(container.node(), container.id()));
 		try {
 			return replace(users, removal);
 		}
 		finally {
-			users.stream().filter((container) -> find(container.id()) == null).forEach(this.containers::add);
+			users.stream().filter((container) -> !hasRecord(container)).forEach(this.containers::add);
 		}
 	}
 
 	private void addContainer(ContainerEntry container) {
-		Copy copy = this.copies.find(container.id());
+		Copy copy = this.copies.find(container.node(), container.id());
 		if (copy != null && this.copies.isCurrent(copy)) {
 			// or its policy would bring it back
 			this.copies.put(copy.forgotten(this.copies.now()));
 		}
 		this.map.put(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),
 				container.node().value(), container.owner(), this.copies.now()));
-		this.containers.remove(container.id());
+		this.containers.remove(container.node(), container.id());
 	}
 
 	void addNetwork(ResourceEntry network) {

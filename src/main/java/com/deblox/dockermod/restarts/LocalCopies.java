@@ -1,11 +1,15 @@
 package com.deblox.dockermod.restarts;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
@@ -14,6 +18,7 @@ import com.deblox.dockermod.recreation.Containers;
 import com.deblox.dockermod.rights.ContainerOwners;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The containers of this host that have a {@link Mark}, and their records. The caller has
@@ -24,9 +29,10 @@ import tools.jackson.databind.JsonNode;
  * @param engine the last known id of the daemon, or an empty text
  * @param owners verifies owners
  * @param copies the records
+ * @param nodes the nodes
  */
 record LocalCopies(NodeName self, Containers containers, AtomicReference<String> engine, ContainerOwners owners,
-		Copies copies) {
+		Copies copies, Nodes nodes) {
 
 	/** The caller of the node's own work. No token can have this name. */
 	static final Caller KEEPER = new Caller("node/restarts");
@@ -71,13 +77,24 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 	}
 
 	/**
-	 * Returns {@code null} also for a container with the labels of one on another host.
+	 * Returns {@code null} also for a container with the labels of one on another host,
+	 * or with its id, as on a clone. The record of another node counts only if that is
+	 * this host under its former name.
 	 */
 	@Nullable Mark markOf(JsonNode container, JsonNode labels) {
 		Mark mark = Mark.of(labels);
-		return (mark != null
-				&& (mark.engine().equals(engineId()) || this.copies.find(Containers.idOf(container)) != null)) ? mark
-						: null;
+		String id = Containers.idOf(container);
+		if (mark == null || this.copies.findOwn(id) != null) {
+			return mark;
+		}
+		Copy other = this.copies.find(null, id);
+		boolean isOwn = (other != null) ? isOfThisEngine(other) && this.nodes.member(other.host()) == null
+				: mark.engine().equals(engineId());
+		return isOwn ? mark : null;
+	}
+
+	boolean isOfThisEngine(Copy copy) {
+		return copy.mark().engine().equals(engineId());
 	}
 
 	/**
@@ -95,7 +112,12 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 			.distinct()
 			.toList();
 		Blueprint blueprint = Blueprint.of(local.json(), this.containers);
-		Copy copy = new Copy(this.self.value(), mark, this.copies.now(), 0, state, local.id(),
+		// within a generation, no container that turns up wins against that of another
+		// engine
+		long born = (before != null && before.lineage().equals(mark.lineage()) && !before.host().equals(this.self)
+				&& before.mark().generation() == mark.generation() && !isOfThisEngine(before)) ? before.born() - 1
+						: this.copies.now();
+		Copy copy = new Copy(this.self.value(), mark.on(engineId()), born, 0, state, local.id(),
 				blueprint.summary(local.json(), this.owners.ownerOf(local.id())),
 				relocations.subList(Math.max(relocations.size() - MOST_RELOCATIONS, 0), relocations.size()),
 				Packing.pack(blueprint), (before != null) ? before.files() : "");
@@ -123,6 +145,19 @@ record LocalCopies(NodeName self, Containers containers, AtomicReference<String>
 			this.copies.put(own.withoutContainer());
 		}
 		found.forEach(this::remove);
+	}
+
+	/**
+	 * Whether the daemon remembers that somebody removed a container. It keeps its last
+	 * 256 events, until it ends.
+	 */
+	boolean hasSeenRemoval(String id) {
+		DockerPath path = DockerPath.of("events")
+			.with("since", 1)
+			.with("until", DockerFormat.unixTime(Instant.ofEpochMilli(this.copies.now())))
+			.with("filters", JsonMapper.shared()
+				.writeValueAsString(Map.of("container", List.of(id), "event", List.of("destroy"))));
+		return !this.containers.execute("GET", path, null).isMissingNode();
 	}
 
 	/** Never removes a volume. */

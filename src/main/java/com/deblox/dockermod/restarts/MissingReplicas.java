@@ -61,7 +61,7 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 			.filter((one) -> request.caller().owns(one.owner()))
 			.filter((one) -> meant == null || one.home().equals(meant.home()))
 			.filter((one) -> !Objects.requireNonNullElse(Trait.of(one), Set.<Trait>of()).contains(Trait.ONE_OFF))
-			.filter((one) -> !this.copies.isSuperseded(one.id()) && this.leftovers.find(one.id()) == null)
+			.filter((one) -> !this.copies.isSuperseded(one.node(), one.id()) && !this.leftovers.hasRecord(one))
 			.toList();
 	}
 
@@ -94,7 +94,7 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 	private MissingReplica describe(ContainerEntry container, boolean isLost, List<ContainerEntry> present) {
 		String service = MissingReplica.serviceOf(container);
 		return new MissingReplica(container, isLost, isRestarting(container.node()), spansHosts(container),
-				this.copies.find(container.id()),
+				this.copies.find(container.node(), container.id()),
 				present.stream().filter((other) -> MissingReplica.serviceOf(other).equals(service)).toList());
 	}
 

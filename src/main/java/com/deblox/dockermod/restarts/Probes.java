@@ -58,7 +58,7 @@ record Probes(Nodes nodes, PeerStreams streams) {
 	Absence.Loss loss(NodeName name) {
 		Node node = this.nodes.find(name);
 		if (node == null) {
-			return this.nodes.isForgotten(name) ? Absence.Loss.UNREGISTERED : Absence.Loss.PLANNED;
+			return this.nodes.isGone(name) ? Absence.Loss.UNREGISTERED : Absence.Loss.PLANNED;
 		}
 		return node.leaving() ? Absence.Loss.PLANNED : Absence.Loss.SUDDEN;
 	}

@@ -6,21 +6,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import com.deblox.dockermod.cluster.Members;
+import com.deblox.dockermod.cluster.HostNotices;
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.leases.Claims;
 import com.deblox.dockermod.shutdown.ShutdownParticipant;
-import com.hazelcast.core.HazelcastInstance;
 
 /**
  * Runs a {@link Rescue} for each lost node whose containers should run, while this node
- * is the first member. If two nodes do so for a moment, the newer copy stays.
+ * is the first member that serves. If two nodes do so for a moment, the newer copy stays.
  */
 final class Rescues implements ShutdownParticipant, AutoCloseable {
 
-	private final HazelcastInstance hazelcast;
+	private final Identity identity;
+
+	private final HostNotices notices;
 
 	private final Dispatch dispatch;
 
@@ -36,8 +38,10 @@ final class Rescues implements ShutdownParticipant, AutoCloseable {
 
 	private boolean isStopping;
 
-	Rescues(HazelcastInstance hazelcast, Dispatch dispatch, Probes probes, Claims claims, ContainerIndex index) {
-		this.hazelcast = hazelcast;
+	Rescues(Identity identity, HostNotices notices, Dispatch dispatch, Probes probes, Claims claims,
+			ContainerIndex index) {
+		this.identity = identity;
+		this.notices = notices;
 		this.dispatch = dispatch;
 		this.probes = probes;
 		this.claims = claims;
@@ -59,13 +63,13 @@ final class Rescues implements ShutdownParticipant, AutoCloseable {
 		Copies copies = this.dispatch.copies();
 		Nodes nodes = this.probes.nodes();
 		Set<NodeName> lost = new HashSet<>();
-		if (!this.isStopping && Members.of(this.hazelcast).isFirst()) {
+		if (!this.isStopping && this.identity.isConfirmed() && this.notices.members().isFirstServing()) {
 			for (Copy copy : copies.all()) {
 				if (copy.isEnded() || copy.host().equals(nodes.self()) || nodes.member(copy.host()) != null) {
 					continue;
 				}
 				if (!copies.isCurrent(copy)) {
-					this.index.remove(copy.id());
+					this.index.remove(copy.host(), copy.id());
 				}
 				else if (copy.runs()) {
 					lost.add(copy.host());

@@ -3,6 +3,7 @@ package com.deblox.dockermod.restarts;
 import java.util.List;
 import java.util.function.Consumer;
 
+import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +21,11 @@ public interface Restarts {
 
 	/**
 	 * Finds a container in this node's memory. Checks no rights, and does not block.
+	 * @param node the node of the container
 	 * @param id the id of the container
 	 * @return its status without the reason of a wait, or {@code null}
 	 */
-	@Nullable RestartStatus find(String id);
+	@Nullable RestartStatus find(NodeName node, String id);
 
 	/**
 	 * Creates a container again at once, with today's witnesses: on its own host if that

@@ -3,6 +3,8 @@ package com.deblox.dockermod.restarts;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicReference;
 
+import com.deblox.dockermod.cluster.HostNotices;
+import com.deblox.dockermod.cluster.Identity;
 import com.deblox.dockermod.cluster.Nodes;
 import com.deblox.dockermod.docker.DaemonSubscription;
 import com.deblox.dockermod.engine.Engine;
@@ -28,7 +30,6 @@ import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.PlaceClaims;
 import com.deblox.dockermod.security.RoleRights;
-import com.hazelcast.core.HazelcastInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
@@ -50,7 +51,7 @@ class RestartsConfiguration {
 	@Bean
 	Leftovers leftovers(DurableMaps maps, Copies copies, ContainerIndex index, ResourceIndex resources) {
 		Leftovers leftovers = new Leftovers(maps.open("leftovers", Leftover.class), copies, index, resources);
-		index.setSuperseded((id) -> copies.isSuperseded(id) || leftovers.isSuperseded(id));
+		index.setSuperseded((node, id) -> copies.isSuperseded(node, id) || leftovers.isSuperseded(node, id));
 		return leftovers;
 	}
 
@@ -72,9 +73,9 @@ class RestartsConfiguration {
 
 	@Bean
 	LocalCopies localCopies(NodeName self, @Qualifier("hostEngine") Engine engine, ContainerOwners owners,
-			Copies copies) {
+			Copies copies, Nodes nodes) {
 		return new LocalCopies(self, new Containers(engine, new RequestContext(LocalCopies.KEEPER, RequestId.random())),
-				new AtomicReference<>(""), owners, copies);
+				new AtomicReference<>(""), owners, copies, nodes);
 	}
 
 	@Bean
@@ -100,17 +101,18 @@ class RestartsConfiguration {
 	}
 
 	@Bean
-	Keeper keeper(Adoption adoption, Dispatch dispatch) {
-		return new Keeper(adoption.local(), adoption.guarded(), adoption, dispatch.waits());
+	Keeper keeper(Adoption adoption, Dispatch dispatch, HostNotices notices) {
+		return new Keeper(adoption.local(), adoption.guarded(), adoption, dispatch.waits(),
+				new LostContainers(adoption.local().self(), notices));
 	}
 
 	/** Its start can wait for the daemon, and the lease must go on meanwhile. */
 	@Bean(initMethod = "start")
 	@DependsOn("leaseRenewer")
 	KeeperTrigger keeperTrigger(Keeper keeper, Adoption adoption, LineageLocks locks, Dispatch dispatch,
-			DaemonSubscription events) {
-		KeeperTrigger trigger = new KeeperTrigger(keeper, adoption.local(), adoption.guarded(), locks,
-				dispatch.waits());
+			DaemonSubscription events, Identity identity) {
+		KeeperTrigger trigger = new KeeperTrigger(keeper, adoption.local(), adoption.guarded(), locks, dispatch.waits(),
+				identity);
 		events.addListener(trigger);
 		return trigger;
 	}
@@ -129,9 +131,9 @@ class RestartsConfiguration {
 	}
 
 	@Bean(initMethod = "start")
-	Rescues rescues(HazelcastInstance hazelcast, Dispatch dispatch, Nodes nodes, PeerStreams streams, Claims claims,
-			ContainerIndex index) {
-		return new Rescues(hazelcast, dispatch, new Probes(nodes, streams), claims, index);
+	Rescues rescues(Identity identity, HostNotices notices, Dispatch dispatch, Nodes nodes, PeerStreams streams,
+			Claims claims, ContainerIndex index) {
+		return new Rescues(identity, notices, dispatch, new Probes(nodes, streams), claims, index);
 	}
 
 	@Bean

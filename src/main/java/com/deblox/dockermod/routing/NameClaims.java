@@ -259,7 +259,7 @@ public final class NameClaims {
 	 */
 	private boolean hasName(NodeName node, String container, Predicate<String> name, RequestContext context,
 			boolean patient) {
-		if (this.index.isSuperseded(container)) {
+		if (this.index.isSuperseded(node, container)) {
 			// its host removes it
 			return false;
 		}

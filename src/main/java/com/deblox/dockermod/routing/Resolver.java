@@ -1,5 +1,6 @@
 package com.deblox.dockermod.routing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,12 +55,36 @@ public final class Resolver {
 			return new Location(parsed.node(), parsed.container(), true);
 		}
 		List<ContainerEntry> matches = this.index.find(parsed.container(), MAX_MATCHES, caller);
+		ContainerEntry own = ofOwnProject(parsed.container(), matches);
+		if (own != null) {
+			Node node = this.nodes.get(own.node());
+			if (node.isLost()) {
+				throw lost(reference, node);
+			}
+			return new Location(own.node(), own.id(), true);
+		}
 		Node node = (matches.size() == 1 && !isNewName(parsed.container(), matches.getFirst()))
 				? this.nodes.find(matches.getFirst().node()) : null;
 		if (node != null && node.isLost()) {
 			throw lost(reference, node);
 		}
 		return (node != null) ? new Location(node.name(), parsed.container(), false) : null;
+	}
+
+	/**
+	 * Compose names containers by their ids, which a cloned host has, too. It means the
+	 * copy of the project that it has listed: that of this node.
+	 */
+	private @Nullable ContainerEntry ofOwnProject(String reference, List<ContainerEntry> matches) {
+		if (matches.size() < 2 || reference.length() < DockerFormat.SHORT_ID || !matches.stream()
+			.allMatch((match) -> match.id().equals(matches.getFirst().id()) && match.id().startsWith(reference))) {
+			return null;
+		}
+		List<ContainerEntry> own = matches.stream()
+			.filter((match) -> !match.project().isEmpty() && match.home().equals(this.nodes.self())
+					&& this.nodes.find(match.node()) != null)
+			.toList();
+		return (own.size() == 1) ? own.getFirst() : null;
 	}
 
 	/**
@@ -98,18 +123,35 @@ public final class Resolver {
 		return locate(reference, result);
 	}
 
-	private static @Nullable Location locate(String reference, ContainerSearch.Result result) {
+	private @Nullable Location locate(String reference, ContainerSearch.Result result) {
 		List<ContainerSearch.Match> best = result.best();
 		if (result.isAmbiguous()) {
 			throw ambiguous(reference, best);
 		}
 		if (best.size() == 1) {
+			checkClones(reference, best.getFirst(), result);
 			return new Location(best.getFirst().node(), best.getFirst().id(), true);
 		}
 		if (!result.unasked().isEmpty()) {
 			throw notAllAsked(reference, result);
 		}
 		return null;
+	}
+
+	/** The host that has answered can be the clone of one that has not. */
+	private void checkClones(String reference, ContainerSearch.Match found, ContainerSearch.Result result) {
+		List<ContainerSearch.Match> all = new ArrayList<>(List.of(found));
+		for (ContainerEntry other : this.index.byId(found.id())) {
+			boolean isSilent = result.unasked().containsKey(other.node()) || this.nodes.isLost(other.node());
+			boolean matches = found.kind() != ContainerSearch.Kind.NAME || other.names().contains(found.name());
+			if (isSilent && matches && !this.index.isSuperseded(other)
+					&& this.nodes.presentName(other.node(), other.created()).equals(other.node())) {
+				all.add(new ContainerSearch.Match(other.node(), other.id(), other.name(), found.kind()));
+			}
+		}
+		if (all.size() > 1) {
+			throw ambiguous(reference, all);
+		}
 	}
 
 	private Reference parse(String text) {
@@ -134,8 +176,11 @@ public final class Resolver {
 
 	private static EngineException ambiguous(String reference, List<ContainerSearch.Match> matches) {
 		String list = matches.stream().map(ContainerSearch.Match::describe).collect(Collectors.joining(", "));
-		return new EngineException(ErrorCode.CONFLICT, null, "Several containers match " + reference
-				+ (list.isEmpty() ? "" : ": " + list) + ". Use the whole id, or node/name");
+		boolean isCloned = matches.stream().map(ContainerSearch.Match::id).distinct().count() < matches.size();
+		return new EngineException(ErrorCode.CONFLICT, null,
+				"Several containers match " + reference + (list.isEmpty() ? "" : ": " + list)
+						+ (isCloned ? ". A cloned host has the ids of its original: use node/name"
+								: ". Use the whole id, or node/name"));
 	}
 
 	private static EngineException notAllAsked(String reference, ContainerSearch.Result result) {

@@ -52,7 +52,7 @@ record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDeadlines
 			.stream()
 			.filter((entry) -> entry.isVisibleTo(context.caller()) && registered.contains(entry.node())
 					&& search.test(entry))
-			.sorted(Comparator.comparing(ContainerFinder::nameOf).thenComparing(ContainerEntry::id))
+			.sorted(Comparator.comparing(ContainerEntry::name).thenComparing(ContainerEntry::id))
 			.toList();
 		if (matches.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
@@ -61,7 +61,7 @@ record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDeadlines
 		return new Selection(
 				matches.stream()
 					.limit(Selection.MOST)
-					.map((entry) -> new Container(entry.node(), nameOf(entry), entry.id()))
+					.map((entry) -> new Container(entry.node(), entry.name(), entry.id()))
 					.toList(),
 				(matches.size() <= Selection.MOST) ? List.of()
 						: List.of(new EngineException(ErrorCode.BAD_REQUEST, null,
@@ -71,7 +71,7 @@ record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDeadlines
 
 	private Container find(String reference, RequestContext context) {
 		ContainerEntry entry = findInIndex(DockerFormat.withoutSlash(reference), context);
-		return (entry != null) ? new Container(entry.node(), nameOf(entry), entry.id()) : inspect(reference, context);
+		return (entry != null) ? new Container(entry.node(), entry.name(), entry.id()) : inspect(reference, context);
 	}
 
 	private @Nullable ContainerEntry findInIndex(String reference, RequestContext context) {
@@ -81,10 +81,6 @@ record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDeadlines
 			.filter((entry) -> slash < 0 || entry.node().value().equals(reference.substring(0, slash)))
 			.toList();
 		return (matches.size() == 1) ? matches.getFirst() : null;
-	}
-
-	private static String nameOf(ContainerEntry entry) {
-		return entry.names().isEmpty() ? entry.id() : entry.names().getFirst();
 	}
 
 	private Container inspect(String reference, RequestContext context) {

@@ -109,14 +109,14 @@ final class ContainerLog implements Runnable {
 
 	/** A daemon ends the log of a container that stops. */
 	private void awaitStart() throws InterruptedException {
-		String state = this.source.states().apply(this.container.id());
+		String state = this.source.states().apply(this.container);
 		for (int checks = 0; !this.call.isClosed() && state != null && !RUNNING.contains(state); checks++) {
 			// a restart takes a moment
 			if (checks == 2 && !state.equals("restarting")) {
 				tell(this.container.name() + " does not run: its log goes on when it starts", state);
 			}
 			Thread.sleep(this.source.times().shortest());
-			state = this.source.states().apply(this.container.id());
+			state = this.source.states().apply(this.container);
 		}
 	}
 
@@ -227,12 +227,11 @@ final class ContainerLog implements Runnable {
 	 * The source of the logs.
 	 *
 	 * @param cluster the cluster
-	 * @param states the state of a container by its id, or {@code null} if it is not
-	 * known
+	 * @param states the state of a container, or {@code null} if it is not known
 	 * @param context the caller
 	 * @param times the pauses between two attempts
 	 */
-	record Source(Engine cluster, Function<String, @Nullable String> states, RequestContext context, Times times) {
+	record Source(Engine cluster, Function<Container, @Nullable String> states, RequestContext context, Times times) {
 	}
 
 	/**

@@ -87,8 +87,8 @@ public final class LiveLogs {
 				new Once(() -> this.logs.release(count)));
 	}
 
-	private @Nullable String stateOf(String id) {
-		ContainerEntry entry = this.index.byId(id);
+	private @Nullable String stateOf(Container container) {
+		ContainerEntry entry = this.index.on(container.node(), container.id());
 		return (entry != null) ? entry.state() : null;
 	}
 

@@ -62,7 +62,7 @@ record AutomaticUpdates(Registries registries, ContainerUpdater updater, Service
 	}
 
 	private void update(Target target, String round) {
-		ContainerEntry entry = this.index.byId(target.id());
+		ContainerEntry entry = this.index.on(target.node(), target.id());
 		if (entry == null) {
 			logger.info("{} gets no automatic update, because somebody removed or replaced it meanwhile",
 					target.name());

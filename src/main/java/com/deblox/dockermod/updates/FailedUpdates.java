@@ -56,7 +56,7 @@ public final class FailedUpdates implements UpdateListener {
 	@Override
 	public void failed(JsonNode container, String image, String reason) {
 		Target target = Target.ofInspected(this.self, container);
-		ContainerEntry entry = this.index.byId(target.id());
+		ContainerEntry entry = this.index.on(target.node(), target.id());
 		if (entry == null) {
 			return;
 		}

@@ -55,7 +55,7 @@ class RestartsApiTests extends ServedApi {
 		this.containers.put(WEB.id(), new ContainerEntry(WEB.id(), WEB.node(), List.of("web"), "busybox", "running",
 				Map.of(), 10, List.of()));
 		assertThat(json(get("/cluster/containers")).at("/containers/0").has("reschedule")).isFalse();
-		given(this.restarts.find(WEB.id())).willReturn(
+		given(this.restarts.find(WEB.node(), WEB.id())).willReturn(
 				RestartStatuses.web(null, new Relocation("node3", "node2", 1, "moved", true), RestartStatuses.LOST));
 		JsonNode page = json(get("/cluster/containers"));
 		assertThat(this.api.whyNot(page, this.api.schema("ContainerPage"))).isEmpty();

@@ -70,8 +70,8 @@ class ClusterCommandTests {
 		assertThat(result.out()).contains("No dockermod.service of this host starts in " + this.folder,
 				"  dockermod cluster invite | ssh root@HOST dockermod cluster join --interface INTERFACE\n");
 		ClusterFolder made = new ClusterFolder(this.folder);
-		assertThat(made.settings()).isEqualTo(new ClusterSettings("deblox", this.address, this.port, this.memberPort,
-				List.of(this.address + ":" + this.memberPort)));
+		assertThat(made.settings()).isEqualTo(new ClusterSettings("deblox", this.address, this.address, this.port,
+				this.memberPort, List.of(this.address + ":" + this.memberPort)));
 		assertThat(result.out()).doesNotContain(made.secret(), made.token());
 	}
 
@@ -198,6 +198,20 @@ class ClusterCommandTests {
 		assertThat(result.status()).isEqualTo(1);
 		assertThat(result.err()).contains("dockermod.service did not restart (Job for dockermod.service failed.)",
 				"journalctl -u dockermod", "dockermod cluster leave");
+	}
+
+	@Test
+	void addressReplacesAnAddressThatTheHostNoLongerHas() throws IOException {
+		assertThat(cluster("address", "--interface", this.address).err()).contains("There is no cluster.yaml");
+		create();
+		ClusterFolder made = new ClusterFolder(this.folder);
+		String secret = made.secret();
+		Path file = this.folder.resolve("cluster.yaml");
+		Files.writeString(file, Files.readString(file).replace(this.address, "198.51.100.7"));
+		assertThat(cluster("address", "--interface", this.address + "/32").status()).isZero();
+		assertThat(made.settings()).isEqualTo(new ClusterSettings("deblox", this.address, this.address + "/32",
+				this.port, this.memberPort, List.of()));
+		assertThat(made.secret()).isEqualTo(secret);
 	}
 
 	private Invitation invitation(int memberPort) {

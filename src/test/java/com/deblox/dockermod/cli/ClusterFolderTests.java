@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ClusterFolderTests {
 
-	private static final ClusterSettings SETTINGS = new ClusterSettings("deblox", "192.168.1.11", 8081, 5702,
-			List.of("192.168.1.10:5702", "host-c:5702"));
+	private static final ClusterSettings SETTINGS = new ClusterSettings("deblox", "192.168.1.11", "192.168.1.11", 8081,
+			5702, List.of("192.168.1.10:5702", "host-c:5702"));
 
 	private static final String SECRET = ClusterFolder.randomSecret();
 

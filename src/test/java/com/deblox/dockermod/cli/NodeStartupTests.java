@@ -70,7 +70,7 @@ class NodeStartupTests {
 	private NodeStartup startup() {
 		ClusterFolder folder = new ClusterFolder(this.folder);
 		URI uri = URI.create(this.node.url());
-		ClusterSettings settings = new ClusterSettings("deblox", "127.0.0.1", uri.getPort(), 5701,
+		ClusterSettings settings = new ClusterSettings("deblox", "127.0.0.1", "127.0.0.1", uri.getPort(), 5701,
 				List.of("192.168.1.10:5701"));
 		folder.write(settings, "the secret", "the token");
 		DockerModCommand top = new DockerModCommand(

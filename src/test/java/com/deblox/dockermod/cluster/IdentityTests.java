@@ -3,6 +3,7 @@ package com.deblox.dockermod.cluster;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
+import com.deblox.dockermod.engine.Requests;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,22 @@ class IdentityTests {
 		await().until(() -> later.sees("a", NodeState.UP));
 		assertThat(later.records.shared().get("a")).extracting(NodeRecord::member)
 			.isEqualTo(later.hazelcast.getCluster().getLocalMember().getUuid());
+	}
+
+	@Test
+	void verifyWhenNodeIsRefusedTellsTheOthersAndSendsNothing() {
+		TestNode later = later("a");
+		later.serve();
+		await().untilAsserted(() -> assertThat(this.first.notices.all()).extracting(HostNotice::kind)
+			.containsExactly(HostNotice.Kind.NOT_SERVING));
+		try (TestNode other = TestNode.start("b", this.first)) {
+			await().until(() -> later.sees("b", NodeState.UP));
+			assertThatExceptionOfType(EngineException.class)
+				.isThrownBy(() -> later.engineOf("b").execute(Requests.post("containers", "web", "stop")))
+				.withMessageContaining("does not serve");
+			this.first.kill();
+			await().until(() -> later.identity.isServing() && other.notices.all().isEmpty());
+		}
 	}
 
 	private TestNode later(String name) {

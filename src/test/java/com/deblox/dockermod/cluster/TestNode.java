@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.discovery.CacheFile;
 import com.deblox.dockermod.docker.DaemonMonitor;
 import com.deblox.dockermod.docker.DescribedEngine;
 import com.deblox.dockermod.docker.StreamTransports;
@@ -46,6 +47,8 @@ public final class TestNode implements AutoCloseable {
 
 	public final Pool pool;
 
+	public final HostNotices notices;
+
 	public final Identity identity;
 
 	public final Engines engines;
@@ -83,10 +86,11 @@ public final class TestNode implements AutoCloseable {
 		this.pool = new Pool(this.nodes, this.records, this.poolEntries, hazelcast, this.handlers);
 		this.lostNodes = new LostNodes(this.nodes, this.records, this.pool);
 		this.monitor = this.daemon.monitor(clock);
-		this.identity = new Identity(name, this.monitor::info, hazelcast, this.records);
+		this.notices = new HostNotices(name, hazelcast, clock);
+		this.identity = new Identity(this.nodes, this.monitor, new HostFile(new CacheFile(null), clock), this.notices);
 		NodeRecordPublisher publisher = new NodeRecordPublisher(name, "1.2.3", Map.of("zone", name.value()),
-				this.monitor, this.identity, this.records, hazelcast);
-		this.membership = new Membership(hazelcast, this.nodes, this.lostNodes, publisher);
+				this.monitor, this.identity, this.records, this.lostNodes, hazelcast);
+		this.membership = new Membership(hazelcast, this.nodes, this.lostNodes, publisher, this.notices);
 		this.membership.maintain(this.poolEntries, (entry) -> true, this.pool::restore);
 		this.membership.maintain(this.records, (node) -> !this.nodes.isForgotten(node));
 		this.monitor.addListener(this.membership);
@@ -95,7 +99,8 @@ public final class TestNode implements AutoCloseable {
 		this.calls = new PeerCalls(hazelcast, this.nodes, this.watch);
 		this.streams = (StreamPort) Objects.requireNonNull(hazelcast.getUserContext().get(StreamPort.class.getName()));
 		this.engines = new Engines(this.nodes, this.engine, this.calls,
-				new PeerStreams(this.nodes, hazelcast, StreamTransports.create(), TestMembers.SECRET), tracing);
+				new PeerStreams(this.nodes, hazelcast, StreamTransports.create(), TestMembers.SECRET, this.identity),
+				this.identity, tracing);
 	}
 
 	/**

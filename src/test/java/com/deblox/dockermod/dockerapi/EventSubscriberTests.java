@@ -70,7 +70,7 @@ class EventSubscriberTests {
 	}
 
 	private static DockerEvent event(NodeName node, long time, int length) {
-		return new DockerEvent(node, time, "", new byte[length]);
+		return new DockerEvent(node, time, "", "", new byte[length]);
 	}
 
 }

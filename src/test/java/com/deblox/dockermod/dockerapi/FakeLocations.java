@@ -36,7 +36,7 @@ final class FakeLocations implements Locations {
 	final Set<String> superseded = new HashSet<>();
 
 	@Override
-	public boolean isSuperseded(String id) {
+	public boolean isSuperseded(NodeName node, String id) {
 		return this.superseded.contains(id);
 	}
 

@@ -41,8 +41,8 @@ class ContainerIndexTests {
 	void containerIsFoundByIdNameAndPrefix() {
 		ContainerEntry web = entry("abc123", "node1", "web", "also-web");
 		this.map.put("abc123", web);
-		assertThat(this.index.byId("abc123")).isEqualTo(web);
-		assertThat(this.index.byId("abc")).isNull();
+		assertThat(this.index.byId("abc123")).containsExactly(web);
+		assertThat(this.index.byId("abc")).isEmpty();
 		assertThat(this.index.byName("web")).containsExactly(web);
 		assertThat(this.index.byName("also-web")).containsExactly(web);
 		assertThat(this.index.byName("we")).isEmpty();
@@ -58,9 +58,9 @@ class ContainerIndexTests {
 		this.map.put("old", old);
 		this.map.put("next", next);
 		assertThat(this.index.byName("web")).containsOnly(old, next);
-		this.index.setSuperseded("old"::equals);
+		this.index.setSuperseded((node, id) -> id.equals("old"));
 		assertThat(this.index.byName("web")).containsExactly(next);
-		assertThat(this.index.byId("old")).isEqualTo(old);
+		assertThat(this.index.byId("old")).containsExactly(old);
 		this.map.remove("old");
 		this.map.remove("next");
 		assertThat(this.index.formerlyShared("web")).as("the name ties no new container to a host").isEmpty();
@@ -208,6 +208,8 @@ class ContainerIndexTests {
 		this.map.put("a", running(a));
 		soon(() -> assertThat(this.index.load(NODE1)).isEqualTo(new Load(2, 2)));
 		this.map.put("a", running(entry("a", "node2")));
+		assertThat(this.index.byId("a")).extracting(ContainerEntry::node).containsExactly(NODE1, NODE2);
+		this.index.remove(NODE1, "a");
 		soon(() -> assertThat(this.index.load(NODE1)).isEqualTo(new Load(1, 1)));
 		soon(() -> assertThat(this.index.load(NODE2)).isEqualTo(new Load(2, 1)));
 		this.map.remove("b");
@@ -234,7 +236,7 @@ class ContainerIndexTests {
 		ContainerEntry said = running(entry("a", "node2", "docker-chose-it"));
 		this.map.put("a", said);
 		this.index.add(entry("a", "node2"));
-		assertThat(this.index.byId("a")).isEqualTo(said);
+		assertThat(this.index.byId("a")).containsExactly(said);
 	}
 
 	/** A written entry returns as an event, which may be older than the entry. */

@@ -5,15 +5,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.cluster.HostNotices;
+import com.deblox.dockermod.cluster.Identity;
+import com.deblox.dockermod.cluster.Nodes;
+import com.deblox.dockermod.cluster.TestNode;
+import com.deblox.dockermod.discovery.MemberProperties;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.replication.ShardFixtures;
 import com.deblox.dockermod.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
  * Parts of this package for the tests of others.
@@ -29,6 +33,15 @@ public final class IndexFixtures {
 
 	public static ContainerIndex index(ShardedMap<ContainerEntry> containers) {
 		return new ContainerIndex(containers, Clock.systemUTC());
+	}
+
+	static HostChanges host(TestNode node, ShardedMap<ContainerEntry> containers) {
+		return host(node.nodes, node.identity, node.notices, containers);
+	}
+
+	static HostChanges host(Nodes nodes, Identity identity, HostNotices notices,
+			ShardedMap<ContainerEntry> containers) {
+		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers, MemberProperties.NONE);
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {

@@ -72,7 +72,7 @@ class TrackerTests {
 	void reset() {
 		this.map = IndexFixtures.containers("node1");
 		this.tracker = new Tracker(new NodeName("node1"), node.engine, node.identity, this.map, JsonMapper.shared(),
-				(id) -> null, (id) -> null, this.clock);
+				(id) -> null, (id) -> null, IndexFixtures.host(node, this.map), this.clock);
 		this.map.addListener((id, before, now) -> this.written.add(id));
 		node.engine.asked.clear();
 		node.engine.answers(200, "[" + A + "," + B + "]");
@@ -93,7 +93,8 @@ class TrackerTests {
 		this.tracker.reconcile(Map.of());
 		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
 		assertThat(this.map.get("a")).extracting(ContainerEntry::names).isEqualTo(List.of("web"));
-		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
+		assertThat(this.map.everywhere("a")).extracting((entry) -> entry.node().value())
+			.containsExactly("node2", "node1");
 		assertThat(node.engine.asked.getFirst().path()).hasToString("/containers/json?all=1");
 	}
 
@@ -228,7 +229,7 @@ class TrackerTests {
 	}
 
 	@Test
-	void reconcileTakesOverAContainerThatTheMapHasElsewhere() {
+	void reconcileAddsAContainerWhoseIdTheMapHasElsewhere() {
 		this.map.put("a", entry("a", "node2", "web"));
 		this.tracker.reconcile(Map.of());
 		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
@@ -297,7 +298,7 @@ class TrackerTests {
 			ShardedMap<ContainerEntry> containers = IndexFixtures.containers("node1");
 			later.engine.answers(200, "[" + A + "]");
 			new Tracker(new NodeName("node1"), later.engine, later.identity, containers, JsonMapper.shared(),
-					(id) -> null, (id) -> null, this.clock)
+					(id) -> null, (id) -> null, IndexFixtures.host(later, containers), this.clock)
 				.reconcile(Map.of());
 			assertThat(containers.all().size()).isZero();
 		}

@@ -229,9 +229,10 @@ class TrackerTriggerTests {
 	}
 
 	private TrackerTrigger trigger(Duration interval) {
-		return new TrackerTrigger(new Tracker(new NodeName("node1"), this.docker, node.identity, this.map,
-				JsonMapper.shared(), (id) -> null, (id) -> null, clock), resourceTracker(),
-				new IndexProperties(interval), clock);
+		return new TrackerTrigger(
+				new Tracker(new NodeName("node1"), this.docker, node.identity, this.map, JsonMapper.shared(),
+						(id) -> null, (id) -> null, IndexFixtures.host(node, this.map), clock),
+				resourceTracker(), new IndexProperties(interval), clock);
 	}
 
 	private ResourceTracker resourceTracker() {

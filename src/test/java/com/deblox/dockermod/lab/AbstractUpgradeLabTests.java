@@ -34,7 +34,8 @@ abstract class AbstractUpgradeLabTests extends LabTests {
 
 	/** Everything that a node stores in the folder of its host. */
 	private static final List<String> STATE = List.of("members", "revoked-tokens", "neighbours", "image-tags",
-			"compose-projects", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates");
+			"compose-projects", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates",
+			"host", "newest-container", "cloned-containers");
 
 	private static final Logger logger = LoggerFactory.getLogger(AbstractUpgradeLabTests.class);
 

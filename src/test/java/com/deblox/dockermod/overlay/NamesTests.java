@@ -38,7 +38,7 @@ class NamesTests {
 		try (Neighbours neighbours = new Neighbours(directory, mock(), new Signal(), new CacheFile(null))) {
 			Names names = new Names(network, local, neighbours, new Signal());
 			assertThat(find(names, "web")).hasSize(2);
-			this.index.setSuperseded(OLD.substring(0, 12)::equals);
+			this.index.setSuperseded((node, id) -> id.equals(OLD.substring(0, 12)));
 			assertThat(find(names, "web")).containsExactly(new byte[] { 10, 9, 0, 3 });
 			assertThat(find(names, OLD.substring(0, 12))).isNull();
 		}

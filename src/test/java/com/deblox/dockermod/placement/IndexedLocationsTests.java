@@ -65,7 +65,8 @@ class IndexedLocationsTests {
 		volume("b");
 		this.cluster.containers.remove("1");
 		assertThat(this.locations.copy("shop", RoutingCluster.A))
-			.isEqualTo(new Locations.ProjectCopy("shop", RoutingCluster.A));
+			.extracting(Locations.ProjectCopy::project, Locations.ProjectCopy::home)
+			.containsExactly("shop", RoutingCluster.A);
 		assertThat(volumeFrom(RoutingCluster.A)).as("that of b stays").isEqualTo(RoutingCluster.A);
 		assertThat(this.locations.home(JsonMapper.shared().readTree(DATA), RoutingCluster.A,
 				Requests.post("volumes", "create")))
@@ -82,7 +83,8 @@ class IndexedLocationsTests {
 		volume("b");
 		this.locations.removedVolume("shop_data", RoutingCluster.A);
 		assertThat(this.locations.copy("shop", RoutingCluster.A))
-			.isEqualTo(new Locations.ProjectCopy("shop", RoutingCluster.A));
+			.extracting(Locations.ProjectCopy::project, Locations.ProjectCopy::home)
+			.containsExactly("shop", RoutingCluster.A);
 	}
 
 	@Test

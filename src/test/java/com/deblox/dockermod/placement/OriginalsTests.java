@@ -124,7 +124,7 @@ class OriginalsTests {
 		ContainerEntry container = Objects.requireNonNull(this.locations.container(id, Caller.TOKEN));
 		this.cluster.containers.remove(id);
 		this.locations.removedContainer(container);
-		await().until(() -> this.cluster.index.byId(id) == null);
+		await().until(() -> this.cluster.index.byId(id).isEmpty());
 	}
 
 	private List<NodeName> candidates(@Nullable String name, String spec) {

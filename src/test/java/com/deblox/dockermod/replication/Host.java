@@ -35,7 +35,8 @@ final class Host implements AutoCloseable {
 		this.node = TestNode.start(name, (seed != null) ? seed.node : null, ShardFixtures.onTheWire(),
 				(config) -> configure(config, this.serializer));
 		this.shards = new Shards<>(new NodeName(name), Item::node, (now, key, before) -> now);
-		this.replication = new Replication<>(new Channel(this.node.hazelcast, this.node.handlers, MAP), this.shards,
+		this.replication = new Replication<>(
+				new Channel(this.node.hazelcast, this.node.handlers, MAP, this.node.notices::members), this.shards,
 				this.node.nodes::isForgotten);
 		this.node.nodes.addListener(this.replication::nodesChanged);
 		this.node.membership.onRepaired(this.replication::repairSoon);

@@ -2,6 +2,7 @@ package com.deblox.dockermod.replication;
 
 import java.util.function.Function;
 
+import com.deblox.dockermod.cluster.Members;
 import com.deblox.dockermod.cluster.TestNode;
 import com.deblox.dockermod.cluster.TestTasks;
 import com.deblox.dockermod.engine.NodeName;
@@ -21,14 +22,15 @@ public final class ShardFixtures {
 	}
 
 	public static ShardedMaps maps(TestNode node) {
-		return new ShardedMaps(node.hazelcast, node.handlers, node.nodes, node.membership);
+		return new ShardedMaps(node.hazelcast, node.handlers, node.nodes, node.membership, node.notices);
 	}
 
 	/** A map on members that neither come nor go. */
 	public static <V> ShardedMap<V> connected(HazelcastInstance hazelcast, NodeName self, String name,
 			Function<V, NodeName> node, ShardedMap.Sharing<V> sharing) {
 		try {
-			return new Replication<>(new Channel(hazelcast, TestTasks.handlers(hazelcast), name),
+			return new Replication<>(
+					new Channel(hazelcast, TestTasks.handlers(hazelcast), name, () -> Members.of(hazelcast)),
 					new Shards<>(self, node, sharing), (any) -> false)
 				.start();
 		}

@@ -4,9 +4,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 import com.deblox.dockermod.cluster.TestMembers;
@@ -70,7 +68,7 @@ class ShardsTests {
 		shards.apply(source.since(A, Version.NONE));
 		all.set(0, shards);
 		Writes<Item> writes = new Writes<>(shards);
-		writes.claim();
+		writes.claim(false);
 		return writes;
 	}
 
@@ -90,20 +88,23 @@ class ShardsTests {
 	}
 
 	@Test
-	void keyOfSeveralNodesShowsTheOwnEntryThenThatOfAMember() {
+	void keyOfSeveralNodesHasAnEntryForEachThatKeepsItsPlace() {
 		Shards<Item> shards = shards(C);
-		shards.setMembers(Set.of(B, C));
-		for (NodeName node : List.of(B, A)) {
-			shards.set(shards.of(node), "k", new Item(node, ""));
-			assertThat(shards.copy.get("k")).isEqualTo(new Item(B, ""));
-		}
-		shards.setMembers(Set.of(A, C));
-		assertThat(shards.copy.get("k")).isEqualTo(new Item(A, ""));
-		shards.set(shards.of(C), "k", new Item(C, ""));
-		shards.drop(A);
-		assertThat(shards.copy.get("k")).isEqualTo(new Item(C, ""));
-		shards.set(shards.of(C), "k", null);
-		assertThat(shards.copy.all()).isEqualTo(Map.of("k", new Item(B, "")));
+		ShardedMap<Item> map = new ShardedMap<>(shards, new Writes<>(shards), () -> {
+		});
+		List.of(B, A, C).forEach((node) -> shards.set(shards.of(node), "k", new Item(node, "")));
+		shards.set(shards.of(A), "k2", new Item(A, "other"));
+		assertThat(map.everywhere("k")).extracting(Item::node).containsExactly(B, A, C);
+		List<Item> removed = new ArrayList<>();
+		map.addListener((key, before, now) -> removed.add(before));
+		removed.clear();
+		shards.drop(B);
+		shards.set(shards.of(A), "k", new Item(A, "new"));
+		map.remove(C, "k");
+		assertThat(removed).containsExactly(new Item(B, ""), new Item(A, ""), new Item(C, ""));
+		assertThat(map.everywhere("k")).containsExactly(new Item(A, "new"));
+		assertThat(map.get(A, "k")).isEqualTo(new Item(A, "new"));
+		assertThat(map.get(B, "k")).isNull();
 	}
 
 	@Test

@@ -108,9 +108,9 @@ class ComposeDeploysTests {
 		String other = add("other", "b", "");
 		assertThat(send(Requests.get("networks", "net"))).isEqualTo(200);
 		assertThat(send(create(service, "new"))).isEqualTo(200);
-		assertThat(this.index.byId(old)).isNull();
-		assertThat(this.leftovers.isSuperseded(old.substring(0, 12))).isTrue();
-		assertThat(this.leftovers.isSuperseded(other)).isFalse();
+		assertThat(this.index.byId(old)).isEmpty();
+		assertThat(this.leftovers.isSuperseded(null, old.substring(0, 12))).isTrue();
+		assertThat(this.leftovers.isSuperseded(null, other)).isFalse();
 		assertThat(send(Requests.post("containers", old, "stop"))).isEqualTo(204);
 	}
 
@@ -134,7 +134,7 @@ class ComposeDeploysTests {
 		assertRefused(create("web", RECREATED), reason);
 		assertThat(send(list())).as("another project, for which the network is external").isEqualTo(200);
 		assertThat(send(Requests.get("networks", NETWORK))).as("compose down").isEqualTo(200);
-		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 	}
 
 	@Test
@@ -144,10 +144,10 @@ class ComposeDeploysTests {
 		this.cluster.stop("c", now.minusSeconds(119));
 		assertRefused(Requests.get("networks", "net"), "Repeat the command when c is back");
 		assertRefused(create("web", "new"), "only stopped");
-		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 		this.cluster.stop("c", now.minusSeconds(121));
 		assertThat(send(create("web", "new"))).isEqualTo(200);
-		assertThat(this.leftovers.isSuperseded(old)).isTrue();
+		assertThat(this.leftovers.isSuperseded(null, old)).isTrue();
 	}
 
 	@Test
@@ -168,7 +168,7 @@ class ComposeDeploysTests {
 		send(create("web", "new", Requests.ORIGIN, Map.of(Labels.ONE_OFF, "True")));
 		this.status = 400;
 		send(create("web", "new"));
-		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 	}
 
 	@Test
@@ -202,12 +202,12 @@ class ComposeDeploysTests {
 
 	@Test
 	void deployWhenAllContainersAreMissingAndOneIsTiedGivesUpNone() {
-		this.index.remove(Sha256.hex("webb"));
+		this.index.remove(new NodeName("b"), Sha256.hex("webb"));
 		String web = add("web", "c", "");
 		add("db", "c", "ANONYMOUS_VOLUME");
 		assertRefused(Requests.get("networks", "net"), "anonymous volume");
 		assertRefused(create("web", "new"), "anonymous volume");
-		assertThat(this.leftovers.isSuperseded(web)).isFalse();
+		assertThat(this.leftovers.isSuperseded(null, web)).isFalse();
 	}
 
 	@Test
@@ -237,8 +237,8 @@ class ComposeDeploysTests {
 			assertThat(this.index.nodesOfNetwork("net")).containsExactly(new NodeName("b"));
 			throw new EngineException(ErrorCode.FORBIDDEN, null, "has active endpoints");
 		}));
-		assertThat(this.leftovers.isSuperseded(old)).isFalse();
-		assertThat(this.index.byId(old)).isNotNull();
+		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
+		assertThat(this.index.byId(old)).isNotEmpty();
 	}
 
 	@Test
@@ -246,7 +246,7 @@ class ComposeDeploysTests {
 		String old = add("db", "c", "ANONYMOUS_VOLUME");
 		this.status = 403;
 		send(Requests.request("DELETE", DockerPath.of("networks", NETWORK)));
-		assertThat(this.leftovers.isSuperseded(old)).isFalse();
+		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 		assertThat(this.resources.networks()).isNotEmpty();
 	}
 

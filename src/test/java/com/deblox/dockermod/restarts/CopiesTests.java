@@ -47,19 +47,19 @@ class CopiesTests {
 	@Test
 	void isSupersededKnowsWholeAndShortIds() {
 		String old = this.fixtures.put("web", 0, "a").id();
-		assertThat(this.copies.isSuperseded(old)).isFalse();
+		assertThat(this.copies.isSuperseded(null, old)).isFalse();
 		String next = this.fixtures.put("web", 1, "b").id();
-		assertThat(List.of(old, old.substring(0, 12))).allMatch(this.copies::isSuperseded);
+		assertThat(List.of(old, old.substring(0, 12))).allMatch((id) -> this.copies.isSuperseded(null, id));
 		assertThat(List.of(next, old.substring(0, 11), old.substring(0, 12) + "-db", "web", ""))
-			.noneMatch(this.copies::isSuperseded);
+			.noneMatch((id) -> this.copies.isSuperseded(null, id));
 	}
 
 	@Test
 	void findWhenContainerIsReplacedKnowsOnlyTheNewId() {
 		Copy copy = this.fixtures.put("web", 0, "a");
 		this.copies.put(copy.withContainer("f".repeat(64), copy.summary(), copy.blueprint()));
-		assertThat(this.copies.find(copy.id())).isNull();
-		assertThat(this.copies.find("f".repeat(64))).isNotNull();
+		assertThat(this.copies.find(null, copy.id())).isNull();
+		assertThat(this.copies.find(null, "f".repeat(64))).isNotNull();
 	}
 
 	@Test

@@ -1,7 +1,9 @@
 package com.deblox.dockermod.restarts;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 import com.deblox.dockermod.cluster.LocalCopy;
@@ -26,6 +28,9 @@ final class CopyFixtures {
 
 	final Copies copies;
 
+	/** The keys of the records that only the other nodes had. */
+	final Set<String> received = new HashSet<>();
+
 	private final LocalCopy<Copy> records = new LocalCopy<>();
 
 	private Predicate<Copy> isExpired = (copy) -> false;
@@ -40,6 +45,7 @@ final class CopyFixtures {
 			this.records.set(copy.key(), copy);
 			return true;
 		});
+		given(map.isNewerThanDisk(any())).willAnswer((call) -> this.received.contains(call.<String>getArgument(0)));
 		willAnswer((call) -> this.isExpired = call.getArgument(0)).given(map).expire(any());
 		this.copies = new Copies(map, new NodeName(self), this.clock);
 	}
@@ -76,7 +82,7 @@ final class CopyFixtures {
 	/** Returns the copy that another host makes of a container. */
 	static Copy next(Copy old, String node) {
 		Mark mark = mark(old.lineage(), old.mark().generation() + 1, old.mark().witnesses().toArray(String[]::new));
-		Copy next = copy(mark, node, old.born() + 1, old.summary());
+		Copy next = copy(mark.on("engine of " + node), node, old.born() + 1, old.summary());
 		return next.withContainer(next.id(), old.summary(), old.blueprint()).withFiles(old.files());
 	}
 

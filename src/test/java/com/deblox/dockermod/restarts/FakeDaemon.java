@@ -32,6 +32,8 @@ final class FakeDaemon implements Engine {
 
 	boolean refusesStarts;
 
+	boolean remembersRemovals = true;
+
 	private final Clock clock;
 
 	private int created;
@@ -75,6 +77,8 @@ final class FakeDaemon implements Engine {
 		}
 		return switch (request.path().segments().getFirst()) {
 			case "info" -> answer(200, Map.of("ID", this.id, "CgroupDriver", "systemd"));
+			case "events" -> this.remembersRemovals ? answer(200, Map.of("Action", "destroy"))
+					: EngineResponse.of(RoutingCluster.A, 200, Map.of(), new byte[0]);
 			case "images" -> answer(200, Map.of("Id", "sha256:1", "Config", Map.of()));
 			case "containers" -> request.method().equals("GET") ? list(request) : create(request);
 			default -> error(404, "page not found");

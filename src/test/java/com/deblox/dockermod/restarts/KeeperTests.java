@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import com.deblox.dockermod.cluster.HostNotice;
 import com.deblox.dockermod.engine.RequestId;
 import com.deblox.dockermod.routing.RoutingCluster;
 import com.deblox.dockermod.routing.SharedCluster;
@@ -104,6 +105,62 @@ class KeeperTests {
 		this.daemon.containers.clear();
 		this.host.look(web);
 		assertThat(this.host.current(web).isEnded()).isTrue();
+		assertThat(this.daemon.changes).isEmpty();
+	}
+
+	@Test
+	void keepWhenHostIsBackAtASnapshotCreatesItAgain() {
+		Copy web = vanish();
+		this.host.records.received.add(web.key());
+		this.host.look(web);
+		assertThat(this.daemon.changes).containsExactly("create web", "start web");
+		assertThat(this.host.notices.has(HostNotice.Kind.ROLLED_BACK)).isTrue();
+	}
+
+	@Test
+	void keepWhenNobodySawItsRemovalReportsIt() {
+		Copy web = vanish();
+		this.daemon.remembersRemovals = true;
+		this.host.records.received.add(web.key());
+		this.host.look(web);
+		assertThat(this.host.notices.has(HostNotice.Kind.CONTAINER_LOST)).isFalse();
+		this.host.records.received.clear();
+		this.host.look(vanish());
+		assertThat(this.daemon.changes).isEmpty();
+		assertThat(this.host.notices.has(HostNotice.Kind.CONTAINER_LOST)).isTrue();
+	}
+
+	private Copy vanish() {
+		Copy web = this.host.run("web", TestHost.SIMPLE);
+		this.daemon.containers.clear();
+		this.daemon.remembersRemovals = false;
+		this.host.keeper.forgetDaemon();
+		return web;
+	}
+
+	@Test
+	void keepWhenACloneWithThisEngineHasRecordedItKeepsIt() {
+		Copy web = this.host.run("web", TestHost.SIMPLE);
+		this.host.copies.put(new Copy("clone", web.mark(), web.born() + 1, 0, Copy.State.ENDED, web.id(), web.summary(),
+				List.of(), "", ""));
+		this.host.look(web);
+		assertThat(this.daemon.changes).isEmpty();
+		assertThat(this.host.current(web).node()).isEqualTo("a");
+	}
+
+	@Test
+	void keepOnACloneLeavesTheRecordToTheOriginal() {
+		Copy web = this.host.run("web", TestHost.SIMPLE);
+		this.host.copies.put(web.withoutContainer().with(Copy.State.ENDED));
+		this.host.clock.goOn(Duration.ofDays(31));
+		this.host.records.tidy();
+		Copy original = new Copy("b", web.mark(), web.born(), 0, web.state(), web.id(), web.summary(), List.of(),
+				web.blueprint(), "");
+		this.host.copies.put(original);
+		this.daemon.id = "of the clone";
+		this.host.keeper.forgetDaemon();
+		this.host.look(web);
+		assertThat(this.host.copies.all()).extracting(Copy::node).containsExactly("b");
 		assertThat(this.daemon.changes).isEmpty();
 	}
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import com.deblox.dockermod.cluster.HostNotices;
 import com.deblox.dockermod.cluster.TestClock;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
@@ -48,7 +49,7 @@ final class TestHost {
 
 	static final String STRONG = "on-node-failure";
 
-	private final CopyFixtures records = new CopyFixtures("a");
+	final CopyFixtures records = new CopyFixtures("a");
 
 	final TestClock clock = this.records.clock;
 
@@ -67,6 +68,8 @@ final class TestHost {
 
 	final Keeper keeper;
 
+	final HostNotices notices;
+
 	private final RestartFilter filter;
 
 	private final Path group;
@@ -77,12 +80,14 @@ final class TestHost {
 
 	TestHost(RoutingCluster cluster, Path group) {
 		this.group = group;
+		this.notices = cluster.nodeA.notices;
 		cluster.nodeA.engine.answers(this.daemon);
 		RestartsConfiguration beans = new RestartsConfiguration();
 		Map<String, RestartFilter.Services> services = new HashMap<>();
 		this.filter = new RestartFilter(this.copies, () -> Objects.requireNonNull(services.get("")));
 		LocalCopies local = beans.localCopies(RoutingCluster.A, this::execute,
-				(id) -> this.daemon.get(id).at("/Config/Labels").path(Caller.OWNER).stringValue(null), this.copies);
+				(id) -> this.daemon.get(id).at("/Config/Labels").path(Caller.OWNER).stringValue(null), this.copies,
+				cluster.nodeA.nodes);
 		LineageLocks locks = new LineageLocks();
 		GuardedCopies guarded = beans.guardedCopies(lease(), claims(), local, locks);
 		ImageSupply.Sources images = new ImageSupply.Sources(cluster.images, cluster.nodeA.nodes, cluster.fanOut,
@@ -93,11 +98,10 @@ final class TestHost {
 				new NetworkSupply(cluster.fanOut::askNames, cluster.networkUse(), cluster.deadlines::quick,
 						OverlayPlanners.idle()),
 				cluster.index, cluster.places);
-		this.keeper = beans.keeper(adoption, dispatch);
-		services.put("",
-				beans.restartServices(adoption, this.keeper,
-						new KeeperTrigger(this.keeper, local, guarded, locks, dispatch.waits()), locks, dispatch,
-						new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of(), List.of())));
+		this.keeper = beans.keeper(adoption, dispatch, cluster.nodeA.notices);
+		services.put("", beans.restartServices(adoption, this.keeper,
+				new KeeperTrigger(this.keeper, local, guarded, locks, dispatch.waits(), cluster.nodeA.identity), locks,
+				dispatch, new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of(), List.of())));
 	}
 
 	private Lease lease() {
@@ -189,7 +193,7 @@ final class TestHost {
 
 	/** Returns the record of a container of this host. */
 	Copy copyOf(String name) {
-		return Objects.requireNonNull(this.copies.find(Containers.idOf(this.daemon.get(name))), name);
+		return Objects.requireNonNull(this.copies.findOwn(Containers.idOf(this.daemon.get(name))), name);
 	}
 
 	/** Returns the current record of the same container. */

@@ -67,7 +67,7 @@ class FailedUpdatesTests {
 
 	@Test
 	void problemFollowsItsContainerToAnotherHost() {
-		this.index.remove("first");
+		this.index.remove(this.index.byId("first").getFirst().node(), "first");
 		assertThat(open()).isEmpty();
 		add("moved", "c", FAILURE + 10);
 		assertThat(open()).containsExactly("moved");
@@ -78,7 +78,7 @@ class FailedUpdatesTests {
 
 	@Test
 	void containerThatSomebodyCreatesAgainHasNoProblem() {
-		this.index.remove("first");
+		this.index.remove(this.index.byId("first").getFirst().node(), "first");
 		add("second", "a", FAILURE + 10);
 		assertThat(open()).isEmpty();
 	}
