@@ -6,22 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-import com.deblox.dockermod.compose.Layout;
-import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.UnixPaths;
-import com.deblox.dockermod.index.VolumeStorage;
-import com.deblox.dockermod.recreation.Containers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Decides which folders and files of the source come along, and which ones stay.
+ * Decides which of the {@link UsedPaths} come along, and which ones stay.
  */
 final class FolderChoice {
 
@@ -33,23 +27,14 @@ final class FolderChoice {
 
 	private static final String VOLUMES = "/var/lib/docker/volumes/";
 
-	private static final int MOST_LINKS = 8;
-
 	/** A container that only reads them means those of any host. */
 	private static final List<String> OF_SYSTEM = List.of("/etc", "/usr", "/lib", "/lib64", "/bin", "/sbin", "/boot",
 			"/var/log");
 
-	/** The paths that the containers mount, and whether any of them writes there. */
-	private final Map<String, Boolean> mounted = new TreeMap<>();
+	private final UsedPaths used;
 
 	/** The reasons, by path. */
 	private final Map<String, String> staying = new TreeMap<>();
-
-	/** The files that compose reads. They can be links to others. */
-	private final Set<String> projectFiles = new TreeSet<>();
-
-	/** The ends of symbolic links, and the files of compose outside its folder. */
-	private final Set<String> further = new TreeSet<>();
 
 	private final Set<String> missing = new LinkedHashSet<>();
 
@@ -57,30 +42,10 @@ final class FolderChoice {
 
 	private final Predicate<String> isShared;
 
-	private final @Nullable Layout layout;
-
 	FolderChoice(Selection selection, Predicate<String> isShared) {
 		this.leave = selection.order().leave();
 		this.isShared = isShared;
-		selection.containers()
-			.stream()
-			.flatMap(Folder::bindsOf)
-			.forEach(
-					(bind) -> this.mounted.merge(Folder.pathOf(bind), bind.path("RW").asBoolean(), Boolean::logicalOr));
-		selection.volumes()
-			.stream()
-			.filter((volume) -> Volumes.isFolder(volume) && !this.leave.contains(Containers.nameOf(volume)))
-			.forEach((volume) -> this.mounted.put(UnixPaths.clean(VolumeStorage.of(volume).folder()), true));
-		Layout layout = findLayout(selection);
-		this.layout = layout;
-		if (layout != null) {
-			Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"))
-				.flatMap(List::stream)
-				.forEach((name) -> this.projectFiles.add(UnixPaths.clean(layout.folder() + "/" + name)));
-			this.projectFiles.stream()
-				.filter((file) -> !UnixPaths.isIn(file, List.of(layout.folder())))
-				.forEach(this.further::add);
-		}
+		this.used = new UsedPaths(selection);
 		paths().forEach(this::classify);
 	}
 
@@ -109,49 +74,16 @@ final class FolderChoice {
 		return UnixPaths.isIn(path, OF_SYSTEM);
 	}
 
-	/** Users can write any label, so their containers never lead to files of the host. */
-	private static @Nullable Layout findLayout(Selection selection) {
-		return selection.containers()
-			.stream()
-			.filter((container) -> selection.isProject() && Host.label(container, Caller.OWNER).isEmpty())
-			.flatMap((container) -> Stream.ofNullable(Layout.ofLabels(container.path("Config").path("Labels"))))
-			.filter(Layout::hasFilesOnHost)
-			.findFirst()
-			.orElse(null);
-	}
-
-	/** A folder comes before everything in it. */
+	/** Returns the paths that may come along. A folder comes before everything in it. */
 	private Set<String> paths() {
-		Set<String> paths = new TreeSet<>(this.mounted.keySet());
-		paths.addAll(this.further);
-		if (this.layout != null) {
-			paths.add(this.layout.folder());
-		}
+		Set<String> paths = this.used.all();
 		paths.removeAll(this.staying.keySet());
 		return paths;
 	}
 
-	private static String composeFile(Layout layout) {
-		return UnixPaths.clean(layout.folder() + "/" + layout.composeFiles().getFirst());
-	}
-
-	/**
-	 * Looks at the paths of the source, and at those to which their links lead.
-	 * @param volumes the names of the volumes to measure, too
-	 * @param seconds the time for adding up sizes
-	 */
+	/** Looks at some volumes of the source, and at the paths that may come along. */
 	Survey survey(Host source, List<String> volumes, int seconds) {
-		Set<String> sources = new LinkedHashSet<>(volumes);
-		sources.addAll(paths());
-		sources.addAll(this.projectFiles);
-		Survey survey = Survey.EMPTY;
-		boolean hasMore = !sources.isEmpty() || seconds > 0;
-		for (int round = 0; hasMore && round < MOST_LINKS; round++) {
-			survey = Survey.of(source, new Survey.Question(List.copyOf(sources), seconds));
-			hasMore = sources.addAll(
-					survey.entries().values().stream().flatMap((entry) -> Stream.ofNullable(entry.link())).toList());
-		}
-		return survey;
+		return this.used.survey(source, paths(), volumes, seconds);
 	}
 
 	/**
@@ -166,7 +98,7 @@ final class FolderChoice {
 		while (followLinks(folders, source)) {
 			folders = pick(source, target, node);
 		}
-		this.mounted.forEach((path, isWritten) -> {
+		this.used.mounted().forEach((path, isWritten) -> {
 			if (!source.get(path).exists() && !this.staying.containsKey(path)) {
 				this.missing
 					.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
@@ -179,37 +111,16 @@ final class FolderChoice {
 		return folders;
 	}
 
-	/**
-	 * A copy of a folder has its links, and not their data. Returns whether more paths
-	 * come along.
-	 */
+	/** Returns whether links lead to more paths. */
 	private boolean followLinks(List<Folder> folders, Survey source) {
-		boolean hasMore = false;
-		for (String path : Stream.concat(paths().stream(), this.projectFiles.stream()).toList()) {
-			String link = source.get(path).link();
-			if (link == null || folders.stream().noneMatch((folder) -> path.startsWith(folder.path() + "/"))) {
-				continue;
-			}
-			if (!source.get(link).identity().equals(source.get(path).identity())) {
-				this.missing
-					.add(path + " is a symbolic link that the node cannot follow: give the link an absolute target.");
-			}
-			else if (this.further.add(link)) {
-				if (this.mounted.containsKey(path)) {
-					this.mounted.merge(link, this.mounted.getOrDefault(path, false), Boolean::logicalOr);
-				}
-				classify(link);
-				hasMore = true;
-			}
-		}
-		return hasMore;
+		List<String> added = this.used.followLinks(paths(), folders, source, this.missing::add);
+		added.forEach(this::classify);
+		return !added.isEmpty();
 	}
 
 	/** Whether a container can write to a folder, or to a part of it. */
 	boolean isWritten(String folder) {
-		return this.mounted.entrySet()
-			.stream()
-			.anyMatch((mount) -> mount.getValue() && UnixPaths.isIn(mount.getKey(), List.of(folder)));
+		return this.used.isWritten(folder);
 	}
 
 	/** Returns the sentences about the data that the chosen folders lack. */
@@ -222,9 +133,9 @@ final class FolderChoice {
 		for (String path : paths()) {
 			Survey.Entry here = source.get(path);
 			Survey.Entry there = target.get(path);
-			boolean isMounted = this.mounted.containsKey(path);
+			boolean isMounted = this.used.mounted().containsKey(path);
 			if (!here.exists() || UnixPaths.isIn(path, folders.stream().map(Folder::path).toList())
-					|| !(isMounted || hasComposeFile(source))) {
+					|| !(isMounted || this.used.hasComposeFile(source))) {
 				continue;
 			}
 			String inside = this.staying.keySet()
@@ -258,11 +169,6 @@ final class FolderChoice {
 					+ "remove them there, or let the containers use them instead (--leave " + path + ")");
 	}
 
-	/** Compose can have run on a laptop, in a folder that this host has by chance. */
-	private boolean hasComposeFile(Survey source) {
-		return this.layout != null && source.get(composeFile(this.layout)).exists();
-	}
-
 	private @Nullable String reasonToStay(String path, Survey.Entry here, Survey.Entry there, @Nullable NodeName node) {
 		if (!here.folder() && !here.type().equals("f")) {
 			return "it is a socket or a device";
@@ -270,10 +176,10 @@ final class FolderChoice {
 		if (here.identity().equals(there.identity())) {
 			return "both hosts have the very same one";
 		}
-		if (!this.mounted.containsKey(path)) {
+		if (!this.used.mounted().containsKey(path)) {
 			return there.hasContent() ? "it has the compose file, and " + node + " has other files there" : null;
 		}
-		boolean isOfSystem = isOfSystem(path) && !this.mounted.getOrDefault(path, false);
+		boolean isOfSystem = isOfSystem(path) && !this.used.mounted().getOrDefault(path, false);
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 
