@@ -27,16 +27,15 @@ final class Checks {
 
 	private final ProjectFiles files;
 
-	private final FileVolumes volumes;
+	private final FileHosts hosts;
 
 	private final NodePorts ports;
 
-	Checks(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
-			NodePorts ports) {
+	Checks(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileHosts hosts, NodePorts ports) {
 		this.program = program;
 		this.containers = containers;
 		this.files = files;
-		this.volumes = volumes;
+		this.hosts = hosts;
 		this.ports = ports;
 	}
 
@@ -51,8 +50,7 @@ final class Checks {
 		Layout layout = draft.onHost() ? known : known.withoutFiles();
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), layout,
-					this.volumes.hasSubpaths());
+			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts);
 			Model model = loader.load(draft.files(), existing.keySet());
 			this.containers.checkAlone(project, context.caller(), model.owners());
 			Plan plan = new Plan(model, existing);
@@ -124,8 +122,7 @@ final class Checks {
 			return null;
 		}
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project.name(), loaded.layout(),
-					this.volumes.hasSubpaths());
+			ModelLoader loader = new ModelLoader(this.program, workspace, project, loaded.layout(), this.hosts);
 			Model model = loader.load(texts, Set.of());
 			Plan plan = new Plan(model, loaded.containers());
 			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "")),

@@ -7,6 +7,7 @@ import com.deblox.dockermod.engine.NodePorts;
 import com.deblox.dockermod.files.HostFolders;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.index.ResourceIndex;
+import com.deblox.dockermod.placement.PlacementProperties;
 import com.deblox.dockermod.replication.DurableMaps;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.routing.PlaceClaims;
@@ -47,16 +48,31 @@ class ComposeConfiguration {
 	}
 
 	@Bean
-	FileVolumes fileVolumes(Cluster cluster, HostFolders folders, Clock clock) {
-		return new FileVolumes(cluster, folders, clock);
+	VolumeWriter volumeWriter(HostFolders folders, Clock clock) {
+		return new VolumeWriter(folders, clock);
+	}
+
+	@Bean
+	FileVolumes fileVolumes(Cluster cluster, VolumeWriter writer) {
+		return new FileVolumes(cluster, writer);
+	}
+
+	@Bean
+	FileHosts fileHosts(Cluster cluster, ResourceIndex resources, PlacementProperties placement) {
+		return new FileHosts(cluster, resources, placement.newProjects() == PlacementProperties.NewProjects.SPREAD);
+	}
+
+	@Bean
+	FileSupplyFilter fileSupplyFilter(NodeName self, ProjectStore store, VolumeWriter writer) {
+		return new FileSupplyFilter(self, store, writer);
 	}
 
 	@Bean
 	LocalProjects localProjects(ComposeProperties properties, PrivateSockets sockets, PlaceClaims claims,
 			RegistryLogins logins, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
-			NodePorts ports) {
+			FileHosts hosts, NodePorts ports) {
 		ComposeProgram program = new ComposeProgram(volumes.cluster().self(), properties.program());
-		return new LocalProjects(new Checks(program, containers, files, volumes, ports),
+		return new LocalProjects(new Checks(program, containers, files, hosts, ports),
 				new Runs(program, sockets, claims), containers, files, volumes, logins);
 	}
 

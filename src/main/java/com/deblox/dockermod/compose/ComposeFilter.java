@@ -56,6 +56,8 @@ public final class ComposeFilter implements EngineFilter {
 				case "up" -> lines(projects.up(project, Draft.read(request.body()), context));
 				case "down" -> lines(projects.down(project, context));
 				case "progress" -> lines(projects.progress(project));
+				// see FileVolume.PROBE
+				case "mounts" -> json(this.self, Map.of());
 				default -> EngineResponse.error(this.self, 404, "page not found");
 			};
 		}

@@ -4,21 +4,19 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.Sha256;
 import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.web.BadRequests;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns mounted files into configs with content, which compose copies into the container.
- * A copy goes with its container to any host, while a volume would tie it to one. It is
- * refused wherever it would not act as the mount does.
+ * Only a project with a host that cannot mount them gets copies. A copy is refused
+ * wherever it would not act as the mount does.
  *
  * @param model the project
- * @param obstacle the reason why the project cannot use {@link FileVolumes}
+ * @param obstacle the reason why a host cannot use {@link FileVolumes}
  */
 record FileCopies(Model model, String obstacle) {
 
@@ -28,26 +26,6 @@ record FileCopies(Model model, String obstacle) {
 	private static final List<String> OF_DOCKER = List.of("/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/dev",
 			"/proc", "/sys");
 
-	/**
-	 * Returns the reason why a volume of its host does not fit a project, or
-	 * {@code null}.
-	 */
-	static @Nullable String obstacleToVolumes(Model model) {
-		if (model.all("networks").anyMatch((network) -> network.path("labels").has(Labels.PLACEMENT))) {
-			return "the project spans hosts";
-		}
-		if (model.owners().stream().anyMatch((owner) -> !owner.isEmpty())) {
-			return "a service names its owner";
-		}
-		boolean mayLeave = model.all("services")
-			.flatMap((service) -> Stream.of(service.path("environment"), service.path("labels")))
-			.flatMap((entries) -> entries.propertyNames().stream())
-			.anyMatch((name) -> Stream
-				.of("reschedule:", "constraint:", "affinity:", "com.docker.swarm.", Labels.PLACEMENT)
-				.anyMatch(name::startsWith));
-		return mayLeave ? "a service has a reschedule policy, or a rule for its host" : null;
-	}
-
 	void add(MountedFiles.Use use, Consumer<String> warn) {
 		ObjectNode service = (ObjectNode) this.model.entry("services", use.service());
 		String target = path(use.entry().path("target"));
@@ -55,14 +33,14 @@ record FileCopies(Model model, String obstacle) {
 				+ this.obstacle + ". ";
 		if (service.path("read_only").asBoolean(false)) {
 			throw BadRequests.badRequest(
-					gets + "Compose cannot copy it with \"read_only:\": remove that, or put the file into the image");
+					gets + "Compose cannot copy it with \"read_only:\": upgrade this host, or remove that line");
 		}
 		List<String> temporary = Stream
 			.concat(service.path("tmpfs").valueStream().map(FileCopies::path), targets(service, "tmpfs"))
 			.toList();
 		if (UnixPaths.isIn(target, temporary) || UnixPaths.isIn(target, OF_DOCKER)) {
-			throw BadRequests.badRequest(
-					gets + "A tmpfs or a mount of Docker would hide " + target + ": choose another path for the file");
+			throw BadRequests.badRequest(gets + "A tmpfs or a mount of Docker would hide " + target
+					+ ": upgrade this host, or choose another path");
 		}
 		if (UnixPaths.isIn(target, Stream.concat(targets(service, "volume"), targets(service, "bind")).toList())) {
 			warn.accept(gets + "The copy replaces " + target + " in the volume or folder that has this path.");

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
@@ -72,7 +74,9 @@ final class LocalProjects {
 		}
 		return this.runs.start(project, up, context, (progress) -> {
 			this.volumes.fill(project, loaded.model().files(), context);
-			this.files.save(project, loaded.layout(), draft, loaded.model()::isSecret, context)
+			this.files
+				.save(project, loaded.layout(), draft, mounted(project, loaded.model(), context),
+						loaded.model()::isSecret, context)
 				.forEach(progress::print);
 			findings.objections().forEach(progress::print);
 			findings.warnings().forEach(progress::print);
@@ -80,10 +84,24 @@ final class LocalProjects {
 		}, (error, progress) -> {
 			String failure = judge(project, loaded, error, progress, context);
 			if (failure == null) {
-				this.files.confirm(project, draft);
+				this.files.confirm(project, draft, mounted(project, loaded.model(), context));
 			}
 			return failure;
 		});
+	}
+
+	/**
+	 * Returns the files that any host may need. A failed run and an inactive profile
+	 * leave containers with earlier versions.
+	 */
+	private List<MountedFile> mounted(Project project, Model model, RequestContext context) {
+		List<MountedFile> earlier = this.files.mounted(project)
+			.stream()
+			.filter((file) -> !model.files().contains(file))
+			.toList();
+		Predicate<MountedFile> isInUse = earlier.isEmpty() ? (file) -> false : this.containers.mounts(project, context);
+		return Stream.concat(model.files().stream().filter(MountedFile::isPortable), earlier.stream().filter(isInUse))
+			.toList();
 	}
 
 	private @Nullable String judge(Project project, Checks.Loaded loaded, @Nullable String error, Progress progress,
@@ -110,7 +128,8 @@ final class LocalProjects {
 				context, (progress) -> {
 				}, (error, progress) -> {
 					if (error == null) {
-						this.volumes.remove(project, context).forEach(progress::print);
+						this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
+						this.files.unmount(project);
 					}
 					return error;
 				});

@@ -42,7 +42,7 @@ final class Model {
 
 	private final Set<String> kept = new HashSet<>();
 
-	private final Set<FileVolumes.File> files = new LinkedHashSet<>();
+	private final Set<MountedFile> files = new LinkedHashSet<>();
 
 	Model(String project, String folder, ObjectNode json) {
 		this.project = project;
@@ -77,15 +77,13 @@ final class Model {
 	}
 
 	/** Declares the volume of a file. The node creates it, and not compose. */
-	void add(FileVolumes.File file) {
+	void add(String key, MountedFile file) {
 		this.files.add(file);
-		section("volumes").putObject(file.volume())
-			.put("external", true)
-			.put("name", FileVolumes.name(this.project, file.volume()));
+		section("volumes").putObject(key).put("external", true).put("name", file.volume());
 	}
 
 	/** Returns the files that the services mount from the {@link FileVolumes}. */
-	Set<FileVolumes.File> files() {
+	Set<MountedFile> files() {
 		return this.files;
 	}
 

@@ -36,22 +36,22 @@ final class ModelLoader {
 
 	private final Workspace workspace;
 
-	private final String project;
+	private final Project project;
 
 	private final Layout layout;
 
-	private final boolean hasSubpaths;
+	private final FileHosts hosts;
 
 	private final Set<String> warnings = new LinkedHashSet<>();
 
 	private Map<String, String> files = Map.of();
 
-	ModelLoader(ComposeProgram program, Workspace workspace, String project, Layout layout, boolean hasSubpaths) {
+	ModelLoader(ComposeProgram program, Workspace workspace, Project project, Layout layout, FileHosts hosts) {
 		this.program = program;
 		this.workspace = workspace;
 		this.project = project;
 		this.layout = layout;
-		this.hasSubpaths = hasSubpaths;
+		this.hosts = hosts;
 	}
 
 	/**
@@ -62,10 +62,10 @@ final class ModelLoader {
 	Model load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
 		this.files = files;
 		this.workspace.write(this.layout.folder(), files);
-		Model model = new Model(this.project, this.layout.folder(), json(config("", "--format=json")));
+		Model model = new Model(this.project.name(), this.layout.folder(), json(config("", "--format=json")));
 		this.warnings.addAll(model.check());
 		if (!this.layout.hasFilesOnHost()) {
-			this.warnings.addAll(new MountedFiles(model, files).embed(this.hasSubpaths));
+			this.warnings.addAll(new MountedFiles(this.project, model, files).embed(this.hosts));
 		}
 		model.setVariables(valuesOf(model.neededVariables()));
 		if (!model.services().keySet().containsAll(existing)) {
@@ -106,7 +106,7 @@ final class ModelLoader {
 	private String config(String input, String... options) throws IOException, InterruptedException {
 		String folder = this.workspace.inside(this.layout.folder());
 		List<String> arguments = new ArrayList<>(
-				List.of("--project-name=" + this.project, "--project-directory=" + folder));
+				List.of("--project-name=" + this.project.name(), "--project-directory=" + folder));
 		(input.isEmpty() ? this.layout.composeFiles() : List.of("-"))
 			.forEach((file) -> arguments.add("--file=" + file));
 		this.layout.envFiles().forEach((file) -> arguments.add("--env-file=" + file));

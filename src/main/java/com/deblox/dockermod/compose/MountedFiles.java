@@ -6,10 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Caller;
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Brings the files of a project to the containers that mount them. The folder on the host
  * does not have these files, so each one becomes a mount from one of the
- * {@link FileVolumes}, or else one of the {@link FileCopies}.
+ * {@link FileVolumes}. While a host is too old for that, they become {@link FileCopies}.
  */
 final class MountedFiles {
 
@@ -32,6 +33,14 @@ final class MountedFiles {
 
 	private static final int OCTAL = 8;
 
+	/**
+	 * The variables and labels that let a container run on another host than the home.
+	 */
+	private static final List<String> LEAVING = List.of("reschedule:", "constraint:", "affinity:", "whitelist:",
+			"com.docker.swarm.");
+
+	private final Project project;
+
 	private final Model model;
 
 	/** The texts, by their paths on the host. */
@@ -39,34 +48,71 @@ final class MountedFiles {
 
 	private final List<String> warnings = new ArrayList<>();
 
-	MountedFiles(Model model, Map<String, String> files) {
+	MountedFiles(Project project, Model model, Map<String, String> files) {
+		this.project = project;
 		this.model = model;
 		files.forEach((name, text) -> this.files.put(Path.of(model.folder(), name).toString(), text));
 	}
 
-	/**
-	 * Changes the model, and returns warnings.
-	 * @param hasSubpaths whether the daemon can mount one file of a volume
-	 */
-	List<String> embed(boolean hasSubpaths) {
+	/** Changes the model, and returns warnings. */
+	List<String> embed(FileHosts hosts) {
 		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
 			uses.addAll(take(service, "volumes", (mount) -> ofBind(name, mount)));
 			uses.addAll(take(service, "configs", (use) -> of(name, "configs", "/", use)));
 			uses.addAll(take(service, "secrets", (use) -> of(name, "secrets", "/run/secrets/", use)));
 		});
-		String obstacle = hasSubpaths ? FileCopies.obstacleToVolumes(this.model)
-				: "its host has a Docker before version 26";
-		Set<String> written = uses.stream().filter(Use::isWritable).map(Use::source).collect(Collectors.toSet());
+		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
+		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave));
 		for (Use use : uses) {
 			if (obstacle == null) {
-				mount(use, written.contains(use.source()));
+				mount(use, isData(use, uses.stream().filter((other) -> other.source().equals(use.source())).toList(),
+						spans));
 			}
 			else {
 				new FileCopies(this.model, obstacle).add(use, this.warnings::add);
 			}
 		}
 		return this.warnings;
+	}
+
+	private boolean mayLeave(Use use) {
+		JsonNode service = this.model.entry("services", use.service());
+		return Stream.of(service.path("environment"), service.path("labels"))
+			.flatMap((entries) -> entries.propertyNames().stream())
+			.anyMatch((name) -> LEAVING.stream().anyMatch(name::startsWith));
+	}
+
+	/**
+	 * Decides whether a file goes into the volume with data, which ties its containers to
+	 * the home as a file of the host would.
+	 * @param all all uses of this file
+	 * @param spans whether the project spans hosts
+	 */
+	private boolean isData(Use use, List<Use> all, boolean spans) {
+		if (all.stream().noneMatch(Use::isWritable)) {
+			return false;
+		}
+		boolean isData = all.stream().noneMatch(this::mayLeave);
+		String writes = "The service " + use.service() + " may write to " + use.source();
+		if (use.isWritable() && !isData) {
+			this.warnings.add(writes
+					+ ", and a service with this file can run on another host. Each host has its own file, "
+					+ "so a failover, a move or a removal loses what it writes. Add :ro, or use a volume for data.");
+		}
+		else if (use.isWritable() && spans) {
+			this.warnings.add(writes + ", so it stays on " + this.project.node() + ". Add :ro to let it spread.");
+		}
+		if (use.isWritable() && all.stream().anyMatch((other) -> !ownerOf(other).equals(ownerOf(use)))) {
+			this.warnings.add(writes + ", and the services of other owners get a file of their own. "
+					+ "Give them one owner if they must see what it writes.");
+		}
+		return isData;
+	}
+
+	private String ownerOf(Use use) {
+		String named = Model.text(this.model.entry("services", use.service()).path("labels").path(Caller.OWNER));
+		return named.isEmpty() ? this.project.owner() : named;
 	}
 
 	/** Removes the entries of a list that name a file of the project. */
@@ -106,7 +152,7 @@ final class MountedFiles {
 		return (text != null) ? new Use(service, source, text, entry, isWritable) : null;
 	}
 
-	private void mount(Use use, boolean isWritten) {
+	private void mount(Use use, boolean isData) {
 		JsonNode entry = use.entry();
 		long mode = number(entry.path("mode"), OCTAL, use.text().startsWith("#!") ? EXECUTABLE : READABLE)
 				& PERMISSIONS;
@@ -117,16 +163,24 @@ final class MountedFiles {
 		// the old file
 		String version = Sha256.hex(String.join("\0", name, use.text(), mode + " " + user + " " + group))
 			.substring(0, 16);
-		FileVolumes.File file = new FileVolumes.File(isWritten ? FileVolumes.WRITTEN : FileVolumes.READ,
-				version + "-" + Objects.toString(Path.of(name).getFileName()).replaceAll("[^\\w.-]", "_"), use.text(),
-				mode, user, group);
-		this.model.add(file);
+		// each owner may mount only volumes of their own, and sees no files of the others
+		String owner = ownerOf(use);
+		String key = (owner.equals(this.project.owner()) ? "" : plain(owner) + "_")
+				+ (isData ? FileVolumes.WRITTEN : FileVolume.KEY);
+		MountedFile file = new MountedFile(this.project.name() + "_" + key, owner,
+				version + "-" + plain(Objects.toString(Path.of(name).getFileName())), name, use.text(), mode, user,
+				group);
+		this.model.add(key, file);
 		ObjectNode mount = this.model.entry("services", use.service()).withArrayProperty("volumes").addObject();
 		mount.put("type", "volume")
-			.put("source", file.volume())
+			.put("source", key)
 			.put("read_only", !use.isWritable())
 			.set("target", entry.path("target"));
 		mount.putObject("volume").put("nocopy", true).put("subpath", file.path());
+	}
+
+	private static String plain(String name) {
+		return name.replaceAll("[^\\w.-]", "_");
 	}
 
 	/** Compose prints a mode as a number, or as octal digits in a text. */

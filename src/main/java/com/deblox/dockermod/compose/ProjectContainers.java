@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.cluster.Node;
+import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFilters;
@@ -64,6 +67,20 @@ final class ProjectContainers {
 				|| !this.resources.nodesOfNetworks(project).isEmpty();
 	}
 
+	/** Whether a project has containers, or may have some on a host that is away. */
+	boolean hasContainers(Project project, RequestContext context) {
+		return isPartlyAway(project, context) || !list(project, context).isEmpty();
+	}
+
+	private boolean isPartlyAway(Project project, RequestContext context) {
+		Set<NodeName> away = this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.state() != NodeState.UP)
+			.map(Node::name)
+			.collect(Collectors.toSet());
+		return indexed(project.name(), context.caller()).map(ContainerEntry::node).anyMatch(away::contains);
+	}
+
 	/** Returns the homes of the projects with a name, sorted. */
 	List<String> homes(String name, Caller caller) {
 		String project = ContainerEntry.project(name, caller.ownerOfNew(null));
@@ -74,6 +91,16 @@ final class ProjectContainers {
 		}
 		NodeName claimed = homes.isEmpty() ? this.claims.find(PlaceClaims.Kind.PROJECT, project) : null;
 		return (claimed != null) ? List.of(claimed.value()) : List.copyOf(homes);
+	}
+
+	/** Whether the only home of a project has it by a failover from another one. */
+	boolean hasFailedOver(Project project, Layout former, RequestContext context) {
+		return homes(project.name(), context.caller()).equals(List.of(project.node()))
+				&& list(project, context).values()
+					.stream()
+					.flatMap(List::stream)
+					.map((row) -> row.path("Labels"))
+					.anyMatch((labels) -> labels.has(Labels.RESTART) && former.equals(Layout.ofLabels(labels)));
 	}
 
 	/** The label can name a node that has another name now, or is gone for good. */
@@ -172,13 +199,37 @@ final class ProjectContainers {
 
 	/** Inspects a listed container, and its image. */
 	Inspected inspect(Project project, JsonNode row, RequestContext context) {
+		NodeName node = nodeOf(project, row, context);
+		return new Inspected(inspect(node, row, context),
+				find(node, DockerPath.of("images", row.path("ImageID").asString(""), "json"), context));
+	}
+
+	/** Asks the daemons, and returns the test whether a container mounts a file. */
+	Predicate<MountedFile> mounts(Project project, RequestContext context) {
+		List<JsonNode> inspected = list(project, context).values()
+			.stream()
+			.flatMap(List::stream)
+			.map((row) -> inspect(nodeOf(project, row, context), row, context))
+			.toList();
+		Set<String> paths = inspected.stream()
+			.flatMap((container) -> container.at("/HostConfig/Mounts").valueStream())
+			.map((mount) -> mount.at("/VolumeOptions/Subpath").asString(""))
+			.collect(Collectors.toSet());
+		// a container whose host does not answer can mount any file, and fail over
+		boolean isKnown = inspected.stream().noneMatch(JsonNode::isMissingNode) && !isPartlyAway(project, context);
+		return (file) -> !isKnown || paths.contains(file.path());
+	}
+
+	private NodeName nodeOf(Project project, JsonNode row, RequestContext context) {
 		String id = row.path("Id").asString("");
-		NodeName node = indexed(project.name(), context.caller()).filter((entry) -> entry.id().equals(id))
+		return indexed(project.name(), context.caller()).filter((entry) -> entry.id().equals(id))
 			.map(ContainerEntry::node)
 			.findFirst()
 			.orElse(this.cluster.self());
-		return new Inspected(find(node, DockerPath.of("containers", id, "json"), context),
-				find(node, DockerPath.of("images", row.path("ImageID").asString(""), "json"), context));
+	}
+
+	private JsonNode inspect(NodeName node, JsonNode row, RequestContext context) {
+		return find(node, DockerPath.of("containers", row.path("Id").asString(""), "json"), context);
 	}
 
 	private JsonNode find(NodeName node, DockerPath path, RequestContext context) {

@@ -154,15 +154,23 @@ final class ProjectFiles {
 		}
 	}
 
+	/** Returns the files that the cluster keeps for the mounts of a project. */
+	List<MountedFile> mounted(Project project) {
+		StoredProject stored = this.store.find(project);
+		return (stored != null) ? stored.mountedFiles() : List.of();
+	}
+
 	/** Saves a draft, and returns lines for the caller. */
-	List<String> save(Project project, Layout layout, Draft draft, Predicate<String> isSecret, RequestContext context) {
+	List<String> save(Project project, Layout layout, Draft draft, List<MountedFile> mounted,
+			Predicate<String> isSecret, RequestContext context) {
 		if (!layout.hasFilesOnHost()) {
 			StoredProject stored = this.store.find(project);
 			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
 			draft.checkAgainst(current);
-			return this.store.put(project, layout, draft.files(), previous(project, current, current), context.caller())
-					? List.of() : List.of("The files can be lost when all nodes stop, so keep a copy. " + project.node()
-							+ " " + this.store.failure());
+			return this.store.put(project, layout, draft.files(), previous(project, current, current), mounted,
+					context.caller()) ? List.of()
+							: List.of("The files can be lost when all nodes stop, so keep a copy. " + project.node()
+									+ " " + this.store.failure());
 		}
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
 			if (folder == null) {
@@ -172,7 +180,7 @@ final class ProjectFiles {
 			Map<String, String> current = new HashMap<>();
 			draft.files().keySet().forEach((name) -> read(folder, name, current));
 			draft.checkAgainst(current);
-			this.store.checkRoom(project, layout, draft.files());
+			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
 			changed.entrySet().removeAll(current.entrySet());
 			// new files come first: if one lacks its folder, the old ones are still as
@@ -187,7 +195,7 @@ final class ProjectFiles {
 				before.putIfAbsent(".env", "");
 			}
 			this.store.put(project, layout, draft.files(),
-					previous(project, current, changed.isEmpty() ? Map.of() : before), context.caller());
+					previous(project, current, changed.isEmpty() ? Map.of() : before), mounted, context.caller());
 			return changed.keySet()
 				.stream()
 				.map((name) -> "File " + Path.of(layout.folder(), name) + "  Saved")
@@ -203,8 +211,13 @@ final class ProjectFiles {
 	}
 
 	/** Notes that a run of a draft has succeeded. */
-	void confirm(Project project, Draft draft) {
-		this.store.confirm(project, draft.files());
+	void confirm(Project project, Draft draft, List<MountedFile> mounted) {
+		this.store.confirm(project, draft.files(), mounted);
+	}
+
+	/** Notes that the containers of a project are gone. */
+	void unmount(Project project) {
+		this.store.unmount(project);
 	}
 
 }

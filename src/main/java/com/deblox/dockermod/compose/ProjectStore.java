@@ -2,9 +2,12 @@ package com.deblox.dockermod.compose;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
@@ -40,6 +43,19 @@ final class ProjectStore {
 		return (stored == null || stored.files().isEmpty()) ? null : stored;
 	}
 
+	/** Finds a file for a container of an owner, whichever home its project has. */
+	@Nullable MountedFile findMounted(String owner, String volume, String path) {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((stored) -> volume.startsWith(stored.project().name() + "_"))
+			.flatMap((stored) -> stored.mountedFiles().stream())
+			.filter((file) -> file.owner().equals(owner) && file.volume().equals(volume) && file.path().equals(path))
+			.findFirst()
+			.orElse(null);
+	}
+
 	/** Returns the projects of an owner, the newest first. */
 	List<StoredProject> of(String owner) {
 		return this.map.copy()
@@ -56,38 +72,63 @@ final class ProjectStore {
 	 * @return whether they are on the disk of this node
 	 */
 	boolean put(Project project, Layout layout, Map<String, String> files, Caller caller) {
-		return put(project, layout, files, Map.of(), caller);
+		return put(project, layout, files, Map.of(), List.of(), caller);
 	}
 
-	/** Also keeps the files to roll back to, if there is room for them. */
+	/**
+	 * Also keeps the mounted files, and those to roll back to if there is room for them.
+	 */
 	boolean put(Project project, Layout layout, Map<String, String> files, Map<String, String> previous,
-			Caller caller) {
+			Collection<MountedFile> mounted, Caller caller) {
 		StoredProject before = this.map.copy().get(project.key());
 		long time = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 		if (!files.isEmpty()) {
-			checkRoom(project, layout, files);
+			checkRoom(project, layout, files, mounted);
 		}
-		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous);
+		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous, null)
+			.withMounted(mounted);
 		boolean keepsPrevious = !previous.isEmpty() && !previous.equals(files) && findExceededLimit(whole) == null;
-		return this.map
-			.put(keepsPrevious ? whole : new StoredProject(project, layout, files, time, caller.name(), null));
+		return this.map.put(keepsPrevious ? whole
+				: new StoredProject(project, layout, files, time, caller.name(), null, null).withMounted(mounted));
 	}
 
 	String failure() {
 		return this.map.failure();
 	}
 
-	/** Forgets the files to roll back to, because a run of these files has succeeded. */
-	void confirm(Project project, Map<String, String> files) {
+	/**
+	 * Forgets the files to roll back to, because a run of these files has succeeded.
+	 * @param mounted the files that containers still mount
+	 */
+	void confirm(Project project, Map<String, String> files, Collection<MountedFile> mounted) {
 		StoredProject stored = find(project);
-		if (stored != null && stored.previous() != null && stored.files().equals(files)) {
-			// the time still tells which containers are younger than the files
-			this.map.put(new StoredProject(project, stored.layout(), files, stored.changed() + 1, stored.by(), null));
+		if (stored != null && stored.files().equals(files)) {
+			replace(stored, null, mounted);
 		}
 	}
 
-	void checkRoom(Project project, Layout layout, Map<String, String> files) {
-		String limit = findExceededLimit(new StoredProject(project, layout, files, 0, "", null));
+	/** Forgets the mounted files, because the project has no containers any more. */
+	void unmount(Project project) {
+		StoredProject stored = find(project);
+		if (stored != null) {
+			replace(stored, stored.previous(), List.of());
+		}
+	}
+
+	private void replace(StoredProject stored, @Nullable Map<String, String> previous,
+			Collection<MountedFile> mounted) {
+		if (!Objects.equals(previous, stored.previous())
+				|| !Set.copyOf(mounted).equals(Set.copyOf(stored.mountedFiles()))) {
+			// the time still tells which containers are younger than the files
+			this.map.put(new StoredProject(stored.project(), stored.layout(), stored.files(), stored.changed() + 1,
+					stored.by(), previous, null)
+				.withMounted(mounted));
+		}
+	}
+
+	void checkRoom(Project project, Layout layout, Map<String, String> files, Collection<MountedFile> mounted) {
+		String limit = findExceededLimit(
+				new StoredProject(project, layout, files, 0, "", null, null).withMounted(mounted));
 		if (limit != null) {
 			throw new EngineException(ErrorCode.TOO_LARGE, null,
 					"The cluster keeps at most " + limit + ": delete the files of projects that nobody needs");

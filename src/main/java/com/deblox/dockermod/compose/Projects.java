@@ -20,6 +20,7 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
 import com.deblox.dockermod.engine.Streaming;
+import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.routing.Cluster;
 import com.deblox.dockermod.security.RoleRights;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +150,10 @@ public final class Projects {
 		Project project = find(target);
 		StoredProject stored = this.store.find(project);
 		if (stored != null) {
+			if (!stored.mountedFiles().isEmpty() && this.containers.hasContainers(project, target.context())) {
+				throw new EngineException(ErrorCode.CONFLICT, null, "The containers of " + project.name()
+						+ " mount these files, and need them after a failover or a move: remove the project first");
+			}
 			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
 		}
 	}
@@ -167,12 +172,32 @@ public final class Projects {
 		if (stored != null) {
 			Caller by = new Caller(stored.by());
 			this.store.put(new Project(name, old.owner(), to.value()), stored.layout(), stored.files(),
-					stored.previousOf(stored.files()), by);
+					stored.previousOf(stored.files()), stored.mountedFiles(), by);
 			this.store.put(old, stored.layout(), Map.of(), by);
 		}
 	}
 
 	private Project find(Target target) {
+		Project project = locate(target);
+		if (this.store.find(project) == null) {
+			followFailover(project, target.context());
+		}
+		return project;
+	}
+
+	/** A failover can give a project a new home, while its files name the lost one. */
+	private void followFailover(Project project, RequestContext context) {
+		this.store.of(project.owner())
+			.stream()
+			.filter((stored) -> stored.project().name().equals(project.name())
+					&& this.containers.hasFailedOver(project, stored.layout(), context))
+			.findFirst()
+			.ifPresent((stored) -> moved(
+					ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner()),
+					new NodeName(stored.project().node()), new NodeName(project.node())));
+	}
+
+	private Project locate(Target target) {
 		this.rights.checkUse(target.context(), USE);
 		Caller caller = target.context().caller();
 		if (target.node() != null) {

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.compose;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.replication.DurableMap;
@@ -18,9 +20,29 @@ import tools.jackson.databind.json.JsonMapper;
  * @param by the name of the caller who made it
  * @param previous the files to roll back to, until a run has succeeded. Older nodes
  * neither read nor write them
+ * @param mounted the files that containers mount on any host, also earlier versions.
+ * Older nodes neither read nor write them
  */
 record StoredProject(Project project, Layout layout, Map<String, String> files, long changed, String by,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> previous) implements DurableMap.Value {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> previous,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Mounted> mounted) implements DurableMap.Value {
+
+	List<MountedFile> mountedFiles() {
+		return (this.mounted == null) ? List.of()
+				: this.mounted.stream()
+					.map((each) -> each.current()
+							? each.file().withText(this.files.getOrDefault(each.file().name(), "")) : each.file())
+					.toList();
+	}
+
+	StoredProject withMounted(Collection<MountedFile> mounted) {
+		List<Mounted> all = mounted.stream()
+			.map((file) -> file.text().equals(this.files.get(file.name())) ? new Mounted(file.withText(""), true)
+					: new Mounted(file, false))
+			.toList();
+		return new StoredProject(this.project, this.layout, this.files, this.changed, this.by, this.previous,
+				all.isEmpty() ? null : all);
+	}
 
 	/**
 	 * Returns the files to roll back to. There are none if somebody has changed the
@@ -45,6 +67,16 @@ record StoredProject(Project project, Layout layout, Map<String, String> files, 
 	@Override
 	public String toString() {
 		return "StoredProject[" + this.project.key() + "]";
+	}
+
+	/**
+	 * A mounted file, as it is stored.
+	 *
+	 * @param file the file
+	 * @param current whether the project has this text, so that the file needs no room
+	 * for it
+	 */
+	record Mounted(MountedFile file, boolean current) {
 	}
 
 }

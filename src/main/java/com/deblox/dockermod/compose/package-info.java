@@ -2,8 +2,8 @@
  * Runs the program {@code docker compose} for callers, and keeps the files of their
  * projects.
  */
-@ApplicationModule(allowedDependencies = { "updates", "recreation", "files", "routing", "index", "replication",
-		"cluster", "web", "security", "docker", "settings", "engine" })
+@ApplicationModule(allowedDependencies = { "updates", "recreation", "files", "placement", "routing", "index",
+		"replication", "cluster", "web", "security", "docker", "settings", "engine" })
 @NullMarked
 package com.deblox.dockermod.compose;
 

@@ -5,6 +5,7 @@ import java.util.List;
 import com.deblox.dockermod.audit.AuditFilter;
 import com.deblox.dockermod.builds.BuildsFilter;
 import com.deblox.dockermod.compose.ComposeFilter;
+import com.deblox.dockermod.compose.FileSupplyFilter;
 import com.deblox.dockermod.engine.Engine;
 import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.files.FilesFilter;
@@ -55,6 +56,7 @@ import com.deblox.dockermod.rights.RightsFilter;
  * @param homes corrects the labels that an update takes over from a cloned or renamed
  * host
  * @param restarts keeps the promises of containers that restart on another host
+ * @param fileSupply writes the files of a compose project that a new container mounts
  * @param records records the request for each new container
  * @param measures searches in logs, and measures
  * @param starts brings a failed start into the list of problems
@@ -70,15 +72,16 @@ import com.deblox.dockermod.rights.RightsFilter;
  */
 record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
-		LimitsFilter limits, HomeFilter homes, RestartFilter restarts, RecordFilter records, MeasuresFilter measures,
-		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
-		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		LimitsFilter limits, HomeFilter homes, RestartFilter restarts, FileSupplyFilter fileSupply,
+		RecordFilter records, MeasuresFilter measures, FailedStarts starts, TakenPorts ports, OverlayFilter overlays,
+		ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets,
+		NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
-				this.index, this.rights, this.limits, this.homes, this.restarts, this.records, this.measures,
-				this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
-				this.networkGuard);
+				this.index, this.rights, this.limits, this.homes, this.restarts, this.fileSupply, this.records,
+				this.measures, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds,
+				this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Sha256;
 import tools.jackson.databind.JsonNode;
 
@@ -40,6 +41,9 @@ public record VolumeStorage(Kind kind, String folder, String options) {
 		JsonNode options = volume.path("Options");
 		if (!driver.equals(LOCAL)) {
 			return new VolumeStorage(Kind.DRIVER, "", hash(driver, options));
+		}
+		if (FileVolume.isName(volume.path("Name").asString("")) && options.isEmpty()) {
+			return new VolumeStorage(Kind.NETWORK, "", hash(FileVolume.KEY, options));
 		}
 		String type = options.path("type").asString("");
 		String device = options.path("device").asString("");

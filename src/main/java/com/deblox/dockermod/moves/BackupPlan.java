@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.index.VolumeStorage;
@@ -38,6 +39,13 @@ record BackupPlan(Selection selection, List<Folder> folders, List<String> writte
 
 	static BackupPlan of(Host self, MoveOrder order) {
 		Selection selection = Selection.ofBackup(self, order);
+		// only the home of a project has all its files, each in the newest version
+		if (selection.containers()
+			.stream()
+			.map((container) -> Host.label(container, Labels.HOME))
+			.anyMatch((home) -> !home.isEmpty() && !home.equals(self.name().value()))) {
+			selection.volumes().removeIf(Volumes::hasProjectFiles);
+		}
 		FolderChoice choice = FolderChoice.ofBackup(selection);
 		Survey survey = choice.survey(self, List.of(), 0);
 		List<Folder> folders = choice.choose(survey, Survey.EMPTY, null);
@@ -115,8 +123,9 @@ record BackupPlan(Selection selection, List<Folder> folders, List<String> writte
 
 	Summary summary(Host self, Predicate<String> isShared, boolean stops) {
 		Map<String, String> sources = new TreeMap<>();
-		volumes().forEach((volume) -> sources.put(Containers.nameOf(volume),
-				Volumes.isShared(volume) ? VolumeStorage.of(volume).toString() : self.name().value()));
+		volumes().forEach(
+				(volume) -> sources.put(Containers.nameOf(volume), Volumes.hasProjectFiles(volume) ? Summary.READ_ONLY
+						: Volumes.isShared(volume) ? VolumeStorage.of(volume).toString() : self.name().value()));
 		this.folders.stream()
 			.map(Folder::path)
 			.forEach((path) -> sources.put(path, !this.written.contains(path) ? Summary.READ_ONLY

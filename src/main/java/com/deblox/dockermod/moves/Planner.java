@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerPath;
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
@@ -20,6 +21,7 @@ import com.deblox.dockermod.networks.Overlay;
 import com.deblox.dockermod.placement.Placement;
 import com.deblox.dockermod.placement.PortFilter;
 import com.deblox.dockermod.recreation.Containers;
+import com.deblox.dockermod.recreation.DaemonError;
 import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.JsonNode;
 
@@ -50,6 +52,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		String project = keepsHome(selection, source) ? "" : selection.project();
 		List<JsonNode> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
+		checkProjectFiles(selection, target);
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		checkPorts(selection, residents, node);
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
@@ -72,7 +75,7 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 		Map<String, String> staying = new LinkedHashMap<>(folders.staying());
 		selection.volumes()
 			.stream()
-			.filter(Volumes::isShared)
+			.filter((volume) -> Volumes.isShared(volume) && !Volumes.hasProjectFiles(volume))
 			.forEach((volume) -> staying.put(Containers.nameOf(volume), "its driver keeps the data for all hosts"));
 		Journal journal = new Journal(context.id().value(),
 				new Journal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
@@ -131,6 +134,19 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 			if (there != null && !Volumes.isSame(volume, there)) {
 				throw Volumes.exists(Containers.nameOf(volume), target.name());
 			}
+		}
+	}
+
+	/** An older node would leave the volume empty. */
+	private static void checkProjectFiles(Selection selection, Host target) {
+		try {
+			if (selection.volumes().stream().anyMatch(Volumes::hasProjectFiles)) {
+				target.containers().execute("POST", FileVolume.PROBE, null);
+			}
+		}
+		catch (DaemonError ex) {
+			throw Host.refusal(target.name() + " has an older version of DockerMod, which cannot mount the files of "
+					+ selection.order().name() + ": upgrade " + target.name() + " first");
 		}
 	}
 
@@ -194,7 +210,8 @@ record Planner(Hosts hosts, Placement placement, ContainerIndex index, Predicate
 				local.stream().filter((network) -> isOwn(network, selection, project)).map(Containers::nameOf).toList(),
 				selection.volumes()
 					.stream()
-					.filter((volume) -> !Volumes.hasOwnData(volume) && !Volumes.isShared(volume))
+					.filter((volume) -> Volumes.hasProjectFiles(volume)
+							|| (!Volumes.hasOwnData(volume) && !Volumes.isShared(volume)))
 					.map(Containers::nameOf)
 					.toList());
 	}

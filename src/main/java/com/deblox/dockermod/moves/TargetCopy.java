@@ -125,7 +125,7 @@ record TargetCopy(Host host, Journal journal) {
 			.stream()
 			.filter((volume) -> Host.label(volume, RequestId.LABEL).equals(this.journal.request()))
 			// a driver would delete the data for all hosts
-			.filter((volume) -> !Volumes.isShared(volume))
+			.filter((volume) -> !Volumes.isShared(volume) || Volumes.hasProjectFiles(volume))
 			// people can have begun to use the copy while the source was lost
 			.filter((volume) -> others.stream().flatMap(Volumes::of).noneMatch(Containers.nameOf(volume)::equals))
 			.toList();

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.EngineException;
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestId;
@@ -52,6 +53,11 @@ record Volumes(Host host, String work) {
 	static boolean isShared(JsonNode volume) {
 		VolumeStorage.Kind kind = VolumeStorage.of(volume).kind();
 		return kind == VolumeStorage.Kind.NETWORK || kind == VolumeStorage.Kind.DRIVER;
+	}
+
+	/** Whether each host fills a volume itself, with the files of a compose project. */
+	static boolean hasProjectFiles(JsonNode volume) {
+		return isShared(volume) && FileVolume.isName(Containers.nameOf(volume));
 	}
 
 	/** Whether the volumes of two hosts with one name stand for the same storage. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.recreation.ChangedFiles;
 import com.deblox.dockermod.recreation.ContainerFiles;
 import com.deblox.dockermod.recreation.Containers;
@@ -25,6 +26,11 @@ final class WrittenFiles {
 		changes.removed()
 			.ifPresent((path) -> warn
 				.accept(name + " gets back the files that it has removed from its image, such as " + path + "."));
+		container.path("Mounts")
+			.valueStream()
+			.filter((mount) -> mount.path("RW").asBoolean(false) && FileVolume.isName(mount.path("Name").asString("")))
+			.forEach((mount) -> warn.accept(name + " gets " + mount.path("Destination").asString("")
+					+ " from the files of its project, without the changes that it has written there."));
 		int count = changes.trees().size();
 		if (changes.isCut() || count > ChangedFiles.MOST) {
 			throw tooMany(container, changes.isCut() ? "too many" : Integer.toString(count));

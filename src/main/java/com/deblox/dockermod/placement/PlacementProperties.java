@@ -3,6 +3,7 @@ package com.deblox.dockermod.placement;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.index.SharedFolders;
 import com.deblox.dockermod.index.VolumeStorage;
 import com.deblox.dockermod.settings.WrongSettingException;
@@ -59,7 +60,7 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 
 	@Override
 	public boolean isShared(String path) {
-		return isIn(path, SAME_EVERYWHERE) || isIn(path, this.sharedFolders);
+		return isIn(path, SAME_EVERYWHERE) || isIn(path, this.sharedFolders) || FileVolume.isName(path);
 	}
 
 	private static boolean isIn(String path, List<String> folders) {

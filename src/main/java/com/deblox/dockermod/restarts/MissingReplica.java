@@ -6,6 +6,7 @@ import java.util.Set;
 
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.index.ContainerEntry;
@@ -53,7 +54,8 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 		if (traits.contains(Trait.ANONYMOUS_VOLUME)) {
 			return "has an anonymous volume there";
 		}
-		return (files.isEmpty() || shares(files, traits)) ? null : "mounts " + files.getFirst();
+		List<String> own = files.stream().filter((file) -> !FileVolume.isName(file)).toList();
+		return (own.isEmpty() || shares(files, traits)) ? null : "mounts " + own.getFirst();
 	}
 
 	/** A failover would take the name between compose's list and its create. */

@@ -104,12 +104,12 @@ class ProjectStoreTests {
 	@Test
 	void previousFilesSurviveARestartUntilARunSucceeds() {
 		Map<String, String> bad = Map.of(".env", "PASSWORD=");
-		start("a", SECRET).put(SHOP, Layout.of("/srv"), bad, FILES, Caller.TOKEN);
+		start("a", SECRET).put(SHOP, Layout.of("/srv"), bad, FILES, List.of(), Caller.TOKEN);
 		ProjectStore store = restart("a", SECRET);
-		store.confirm(SHOP, FILES);
+		store.confirm(SHOP, FILES, List.of());
 		assertThat(store.of("").getFirst().previousOf(bad)).isEqualTo(FILES);
 		assertThat(store.of("").getFirst().previousOf(Map.of(".env", "edited on the host"))).isEmpty();
-		store.confirm(SHOP, bad);
+		store.confirm(SHOP, bad, List.of());
 		assertThat(store.of("").getFirst().toJson()).doesNotContain("previous");
 	}
 
@@ -118,8 +118,24 @@ class ProjectStoreTests {
 		ProjectStore store = start(null, SECRET);
 		Map<String, String> large = Map.of("a", "x".repeat(Draft.MOST_BYTES));
 		IntStream.range(0, 4).forEach((i) -> put(store, new Project("p" + i, "ann", "node1"), large));
-		store.put(new Project("more", "ann", "node1"), Layout.of("/srv"), FILES, large, Caller.TOKEN);
+		store.put(new Project("more", "ann", "node1"), Layout.of("/srv"), FILES, large, List.of(), Caller.TOKEN);
 		assertThat(store.of("ann")).hasSize(5).allMatch((stored) -> stored.previous() == null);
+	}
+
+	@Test
+	void mountedFilesSurviveARestartInEachVersionAndOnlyForTheirOwner() {
+		MountedFile now = new MountedFile("shop_dockermod-files", "", "2-.env", ".env", "PASSWORD=grüße-1234", 0, 1, 2);
+		MountedFile old = new MountedFile("shop_dockermod-files", "", "1-.env", ".env", "", 0, 1, 2);
+		start("a", SECRET).put(SHOP, Layout.of("/srv"), FILES, Map.of(), List.of(now, old), Caller.TOKEN);
+		ProjectStore store = restart("a", SECRET);
+		assertThat(store.of("").getFirst().toJson()).containsOnlyOnce("PASSWORD");
+		assertThat(store.findMounted("", now.volume(), now.path())).isEqualTo(now);
+		assertThat(store.findMounted("", old.volume(), old.path())).isEqualTo(old);
+		assertThat(store.findMounted("ann", now.volume(), now.path())).isNull();
+		store.confirm(SHOP, FILES, List.of(now));
+		assertThat(store.findMounted("", old.volume(), old.path())).isNull();
+		store.unmount(SHOP);
+		assertThat(store.of("").getFirst().toJson()).contains("PASSWORD").doesNotContain("mounted");
 	}
 
 	@Test
@@ -131,7 +147,7 @@ class ProjectStoreTests {
 							 "layout": {"folder": "/srv", "composeFiles": ["c.yaml"], "envFiles": []}, "later": 1}""",
 					StoredProject.class))
 			.isEqualTo(new StoredProject(SHOP, new Layout("/srv", List.of("c.yaml"), List.of()), Map.of("c.yaml", "x"),
-					5, "ann", null));
+					5, "ann", null, null));
 	}
 
 	private ProjectStore restart(String disk, @Nullable String secret) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * One of three hosts still has an older Docker, as while the hosts are upgraded.
@@ -52,6 +54,38 @@ class MixedEnginesLabTests extends LabTests {
 		}
 		finally {
 			OverlayLab.clear();
+		}
+	}
+
+	@Test
+	void projectThatCanReachTheOlderEngineGetsCopiesOrARefusalThatNamesIt() {
+		assumeTrue(Lab.hasLandlock());
+		String path = "/cluster/projects/copied/";
+		UnaryOperator<String> up = (tmpfs) -> {
+			ObjectNode draft = Http.JSON.createObjectNode();
+			draft.putObject("files")
+				.put("word.txt", "one")
+				.put("compose.yaml",
+						"""
+								services:
+								  web: {image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: "true", interval: 200ms},
+								        environment: ["%s"], secrets: [word], tmpfs: [%s]}
+								secrets: {word: {file: word.txt}}
+								"""
+							.formatted(RestartLab.SIMPLE, tmpfs));
+			return node1.send("POST", path + "up?node=node2", draft.toString()).text();
+		};
+		try {
+			await(30).untilAsserted(() -> assertThat(node2.stateOf("node3")).isEqualTo("up"));
+			assertThat(up.apply("/run")).contains("node3 has a Docker before version 26",
+					"would hide /run/secrets/word");
+			assertThat(up.apply("/tmp")).contains("{\"done\":true}");
+			assertThat(lab.docker("node1", "exec", "copied-web-1", "cat", "/run/secrets/word").output())
+				.contains("one");
+		}
+		finally {
+			node1.send("DELETE", path + "files?node=node2");
+			RestartLab.clear();
 		}
 	}
 

@@ -40,8 +40,9 @@ class PageComposeLabTests extends LabTests {
 
 	@AfterEach
 	void clean() {
-		Lab.NODES.forEach((node) -> node1.send("DELETE", PATH + "files?node=" + node));
 		lab.engines().forEach(Engine::clear);
+		Lab.NODES.forEach(
+				(node) -> await(30).until(() -> node1.send("DELETE", PATH + "files?node=" + node).status() == 204));
 	}
 
 	@Test
@@ -109,22 +110,6 @@ class PageComposeLabTests extends LabTests {
 		assertThat(MoveLab.volumes("node3")).containsExactlyInAnyOrder("paged_data", "paged_dockermod-data");
 		assertThat(ann.send(node1, "DELETE", PATH + "files?node=node3", null).status()).isEqualTo(204);
 		MoveLab.clear();
-	}
-
-	@Test
-	void serviceThatCanFailOverGetsCopiesOrARefusal() {
-		String services = """
-				services:
-				  web: {image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: "true", interval: 200ms},
-				        environment: ["%s"], secrets: [word], tmpfs: [%s]}
-				secrets: {word: {file: word.txt}}
-				""";
-		assertThat(send("up", draft("compose.yaml", services.formatted(RestartLab.SIMPLE, "/run"), "word.txt", "one"))
-			.text()).contains("because a service has a reschedule policy", "would hide /run/secrets/word");
-		up(draft("compose.yaml", services.formatted(RestartLab.SIMPLE, "/tmp"), "word.txt", "one"));
-		assertThat(exec("cat /run/secrets/word")).isEqualTo("one");
-		assertThat(MoveLab.volumes("node2")).isEmpty();
-		RestartLab.clear();
 	}
 
 	private static String exec(String script) {
