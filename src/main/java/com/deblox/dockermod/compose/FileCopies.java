@@ -33,14 +33,14 @@ record FileCopies(Model model, String obstacle) {
 				+ this.obstacle + ". ";
 		if (service.path("read_only").asBoolean(false)) {
 			throw BadRequests.badRequest(
-					gets + "Compose cannot copy it with \"read_only:\": upgrade this host, or remove that line");
+					gets + "Compose cannot copy it with \"read_only:\": upgrade that host, or remove that line");
 		}
 		List<String> temporary = Stream
 			.concat(service.path("tmpfs").valueStream().map(FileCopies::path), targets(service, "tmpfs"))
 			.toList();
 		if (UnixPaths.isIn(target, temporary) || UnixPaths.isIn(target, OF_DOCKER)) {
 			throw BadRequests.badRequest(gets + "A tmpfs or a mount of Docker would hide " + target
-					+ ": upgrade this host, or choose another path");
+					+ ": upgrade that host, or choose another path");
 		}
 		if (UnixPaths.isIn(target, Stream.concat(targets(service, "volume"), targets(service, "bind")).toList())) {
 			warn.accept(gets + "The copy replaces " + target + " in the volume or folder that has this path.");

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.compose;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,9 +89,10 @@ public final class FileSupplyFilter implements EngineFilter {
 			if (!FileVolume.isName(volume) || path.isEmpty()) {
 				continue;
 			}
-			MountedFile file = this.store.findMounted(FileVolumes.ownerOf(spec), volume, path);
-			if (file != null) {
-				files.computeIfAbsent(volume, (name) -> new ArrayList<>()).add(file);
+			// a backup can take the volume from any host, so each gets all its files
+			List<MountedFile> stored = this.store.findMounted(FileVolumes.ownerOf(spec), volume);
+			if (stored.stream().anyMatch((file) -> file.path().equals(path))) {
+				files.put(volume, stored);
 			}
 			else if (spec.path("Labels").has(Labels.RESTART)) {
 				throw new DaemonError(ErrorCode.CONFLICT.status(),

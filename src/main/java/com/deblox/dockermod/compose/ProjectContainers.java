@@ -200,7 +200,7 @@ final class ProjectContainers {
 	/** Inspects a listed container, and its image. */
 	Inspected inspect(Project project, JsonNode row, RequestContext context) {
 		NodeName node = nodeOf(project, row, context);
-		return new Inspected(inspect(node, row, context),
+		return new Inspected(inspectOn(node, row, context),
 				find(node, DockerPath.of("images", row.path("ImageID").asString(""), "json"), context));
 	}
 
@@ -209,7 +209,7 @@ final class ProjectContainers {
 		List<JsonNode> inspected = list(project, context).values()
 			.stream()
 			.flatMap(List::stream)
-			.map((row) -> inspect(nodeOf(project, row, context), row, context))
+			.map((row) -> inspectOn(nodeOf(project, row, context), row, context))
 			.toList();
 		Set<String> paths = inspected.stream()
 			.flatMap((container) -> container.at("/HostConfig/Mounts").valueStream())
@@ -228,7 +228,7 @@ final class ProjectContainers {
 			.orElse(this.cluster.self());
 	}
 
-	private JsonNode inspect(NodeName node, JsonNode row, RequestContext context) {
+	private JsonNode inspectOn(NodeName node, JsonNode row, RequestContext context) {
 		return find(node, DockerPath.of("containers", row.path("Id").asString(""), "json"), context);
 	}
 

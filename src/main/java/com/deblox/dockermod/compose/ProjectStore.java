@@ -43,17 +43,16 @@ final class ProjectStore {
 		return (stored == null || stored.files().isEmpty()) ? null : stored;
 	}
 
-	/** Finds a file for a container of an owner, whichever home its project has. */
-	@Nullable MountedFile findMounted(String owner, String volume, String path) {
+	/** Finds the files of an owner's volume, whichever home their project has. */
+	List<MountedFile> findMounted(String owner, String volume) {
 		return this.map.copy()
 			.all()
 			.values()
 			.stream()
 			.filter((stored) -> volume.startsWith(stored.project().name() + "_"))
 			.flatMap((stored) -> stored.mountedFiles().stream())
-			.filter((file) -> file.owner().equals(owner) && file.volume().equals(volume) && file.path().equals(path))
-			.findFirst()
-			.orElse(null);
+			.filter((file) -> file.owner().equals(owner) && file.volume().equals(volume))
+			.toList();
 	}
 
 	/** Returns the projects of an owner, the newest first. */

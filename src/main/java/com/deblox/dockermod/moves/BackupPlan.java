@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.index.VolumeStorage;
@@ -39,13 +38,6 @@ record BackupPlan(Selection selection, List<Folder> folders, List<String> writte
 
 	static BackupPlan of(Host self, MoveOrder order) {
 		Selection selection = Selection.ofBackup(self, order);
-		// only the home of a project has all its files, each in the newest version
-		if (selection.containers()
-			.stream()
-			.map((container) -> Host.label(container, Labels.HOME))
-			.anyMatch((home) -> !home.isEmpty() && !home.equals(self.name().value()))) {
-			selection.volumes().removeIf(Volumes::hasProjectFiles);
-		}
 		FolderChoice choice = FolderChoice.ofBackup(selection);
 		Survey survey = choice.survey(self, List.of(), 0);
 		List<Folder> folders = choice.choose(survey, Survey.EMPTY, null);

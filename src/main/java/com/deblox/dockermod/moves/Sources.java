@@ -1,6 +1,7 @@
 package com.deblox.dockermod.moves;
 
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import com.deblox.dockermod.engine.DockerPath;
 import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.ErrorCode;
+import com.deblox.dockermod.engine.FileVolume;
 import com.deblox.dockermod.engine.Labels;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
@@ -56,13 +58,25 @@ record Sources(Cluster cluster, ContainerIndex containers, ResourceIndex resourc
 	List<Found> findAll(MoveOrder order, RequestContext context) {
 		boolean mayBeProject = order.from() == null
 				&& !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(order.kind());
-		Set<NodeName> nodes = mayBeProject ? nodesOfProject(order.name()) : Set.of();
+		Set<NodeName> nodes = mayBeProject ? nodesOfBackup(order.name()) : Set.of();
 		if (nodes.size() > 1 && containersOf(order.name()).map((entry) -> entry.project() + " " + entry.home())
 			.distinct()
 			.count() == 1) {
 			return nodes.stream().map((node) -> new Found(node, order.of(MoveOrder.PROJECT, order.name()))).toList();
 		}
 		return List.of(find(order, context));
+	}
+
+	/**
+	 * A backup takes the mounted files of a project from the first node that has them.
+	 * Its home has the newest ones, also if it runs no container.
+	 */
+	private Set<NodeName> nodesOfBackup(String project) {
+		Set<NodeName> holders = this.resources.nodes(ResourceEntry.Kind.VOLUME, project + "_" + FileVolume.KEY);
+		Set<NodeName> nodes = new LinkedHashSet<>();
+		containersOf(project).map(ContainerEntry::home).filter(holders::contains).forEach(nodes::add);
+		nodes.addAll(nodesOfProject(project));
+		return nodes;
 	}
 
 	private Stream<ContainerEntry> containersOf(String project) {

@@ -129,11 +129,10 @@ class ProjectStoreTests {
 		start("a", SECRET).put(SHOP, Layout.of("/srv"), FILES, Map.of(), List.of(now, old), Caller.TOKEN);
 		ProjectStore store = restart("a", SECRET);
 		assertThat(store.of("").getFirst().toJson()).containsOnlyOnce("PASSWORD");
-		assertThat(store.findMounted("", now.volume(), now.path())).isEqualTo(now);
-		assertThat(store.findMounted("", old.volume(), old.path())).isEqualTo(old);
-		assertThat(store.findMounted("ann", now.volume(), now.path())).isNull();
+		assertThat(store.findMounted("", now.volume())).containsExactly(now, old);
+		assertThat(store.findMounted("ann", now.volume())).isEmpty();
 		store.confirm(SHOP, FILES, List.of(now));
-		assertThat(store.findMounted("", old.volume(), old.path())).isNull();
+		assertThat(store.findMounted("", now.volume())).containsExactly(now);
 		store.unmount(SHOP);
 		assertThat(store.of("").getFirst().toJson()).contains("PASSWORD").doesNotContain("mounted");
 	}

@@ -137,6 +137,16 @@ class MountedFilesLabTests extends LabTests {
 		Lab.NODES.forEach((node) -> assertThat(MoveLab.volumes(node)).isEmpty());
 	}
 
+	@Test
+	void backupWhenTheHomeRunsNoContainerHasTheFiles() {
+		assertThat(up("node2", SPREAD + "services: {web: {<<: *web, environment: ['constraint:node==node1']}}",
+				"kept-word"))
+			.contains(DONE);
+		assertThat(node3.send("POST", "/cluster/backups?stop=true", "{\"project\": \"mounted\"}").text())
+			.contains("kept-word", "\"complete\" : true");
+		awaitFiles(WEB, "kept-word");
+	}
+
 	private String up(String node, String services, String word) {
 		ObjectNode draft = ((ObjectNode) send("GET", "files?node=" + node, null).json()).retain("versions");
 		draft.putObject("files")
