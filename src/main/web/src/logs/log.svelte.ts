@@ -167,7 +167,7 @@ export class Log {
 
   private addLine(sent: Sent, position: Position): void {
     const time = sent.time ?? '';
-    const identity = `${time} ${sent.containerId} ${sent.line}`;
+    const identity = `${time} ${sent.dockerInstance} ${sent.containerId} ${sent.line}`;
     if (time === position.time) {
       if (position.latest.includes(identity)) {
         // a new connection repeats the lines of the last moment

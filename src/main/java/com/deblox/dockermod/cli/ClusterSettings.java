@@ -64,8 +64,9 @@ record ClusterSettings(String cluster, String address, String selector, int port
 			while ((member = yaml.getProperty("dockermod.members.addresses[" + members.size() + "]")) != null) {
 				members.add(member.toString());
 			}
+			String cluster = value(yaml, "dockermod.cluster-address");
 			String selector = value(yaml, "dockermod.members.interface");
-			return new ClusterSettings(value(yaml, "dockermod.cluster-address"),
+			return new ClusterSettings(cluster,
 					HostAddress.following(value(yaml, "server.address"), selector, HostAddress.ofThisHost()), selector,
 					Integer.parseInt(value(yaml, "server.port")),
 					Integer.parseInt(value(yaml, "dockermod.members.port")), members);

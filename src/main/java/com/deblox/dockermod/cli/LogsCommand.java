@@ -73,9 +73,8 @@ final class LogsCommand implements Callable<Integer> {
 			.with("since", since);
 		for (String container : this.containers) {
 			Source source = find(container);
-			if (sources.put(source.id(), source) == null) {
-				path = path.with("container",
-						source.node().isEmpty() ? source.id() : source.node() + "/" + source.id());
+			if (sources.put(source.reference(), source) == null) {
+				path = path.with("container", source.reference());
 			}
 		}
 		try (EngineResponse response = this.parent.node().open("GET", path, Map.of(), Deadline.in(TIMEOUT))) {
@@ -102,7 +101,7 @@ final class LogsCommand implements Callable<Integer> {
 		Set<String> running = new HashSet<>(sources.keySet());
 		for (String next = lines.readLine(); next != null; next = lines.readLine()) {
 			JsonNode json = Json.read(next);
-			String id = json.path("containerId").asString("");
+			String id = reference(json.path("dockerInstance").asString(""), json.path("containerId").asString(""));
 			if (json.has("line")) {
 				running.add(id);
 				String time = this.timestamps ? json.path("time").asString("") + " " : "";
@@ -126,12 +125,19 @@ final class LogsCommand implements Callable<Integer> {
 		}
 	}
 
+	/** A cloned host has the ids of its original. */
+	private static String reference(String node, String id) {
+		return node.isEmpty() ? id : node + "/" + id;
+	}
+
 	private void failed(String notice) {
 		this.failures++;
 		this.parent.err().printNow(notice);
 	}
 
-	/** By the ids of the containers. All containers of a node have the same colour. */
+	/**
+	 * By the references of the containers. All containers of a node have the same colour.
+	 */
 	private Map<String, String> prefixes(Collection<Source> sources) {
 		List<String> nodes = sources.stream().map(Source::node).distinct().sorted().toList();
 		int width = sources.stream().mapToInt((source) -> source.name().length()).max().orElse(0);
@@ -140,7 +146,7 @@ final class LogsCommand implements Callable<Integer> {
 		for (Source source : sources) {
 			String text = source.name() + " ".repeat(width - source.name().length()) + " | ";
 			int colour = COLOURS[nodes.indexOf(source.node()) % COLOURS.length];
-			prefixes.put(source.id(), coloured ? "\u001b[" + colour + "m" + text + RESET : text);
+			prefixes.put(source.reference(), coloured ? "\u001b[" + colour + "m" + text + RESET : text);
 		}
 		return prefixes;
 	}
@@ -153,6 +159,11 @@ final class LogsCommand implements Callable<Integer> {
 	 * @param id the id of the container
 	 */
 	private record Source(String node, String name, String id) {
+
+		String reference() {
+			return LogsCommand.reference(this.node, this.id);
+		}
+
 	}
 
 }

@@ -106,10 +106,10 @@ class ClusterConfiguration {
 	}
 
 	@Bean(initMethod = "start")
-	Membership membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher,
+	Membership membership(HazelcastInstance hazelcast, Nodes nodes, NodeRecordPublisher publisher,
 			MirroredMap<NodeRecord> nodeRecords, MirroredMap<PoolEntry> poolEntries, Pool pool, DaemonMonitor engine,
 			HostNotices notices) {
-		Membership membership = new Membership(hazelcast, nodes, lostNodes, publisher, notices);
+		Membership membership = new Membership(hazelcast, nodes, publisher, notices);
 		membership.maintain(poolEntries, (entry) -> true, pool::restore);
 		membership.maintain(nodeRecords, (node) -> !nodes.isForgotten(node));
 		engine.addListener(membership);

@@ -32,6 +32,11 @@ final class LostNodes {
 		this.pool = pool;
 	}
 
+	/** Reads the shared records, and restores those that only this node remembers. */
+	void readAgain() {
+		this.records.reload((node) -> !this.nodes.isForgotten(node));
+	}
+
 	/** Writes the time of each loss. The first node that writes it decides for all. */
 	void recordLosses() {
 		for (NodeRecord node : this.records.values()) {

@@ -62,8 +62,6 @@ public final class Membership
 
 	private final Nodes nodes;
 
-	private final LostNodes lostNodes;
-
 	private final NodeRecordPublisher publisher;
 
 	private final HostNotices notices;
@@ -81,11 +79,9 @@ public final class Membership
 	private final ScheduledExecutorService thread = Executors
 		.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("membership").daemon().factory());
 
-	Membership(HazelcastInstance hazelcast, Nodes nodes, LostNodes lostNodes, NodeRecordPublisher publisher,
-			HostNotices notices) {
+	Membership(HazelcastInstance hazelcast, Nodes nodes, NodeRecordPublisher publisher, HostNotices notices) {
 		this.hazelcast = hazelcast;
 		this.nodes = nodes;
-		this.lostNodes = lostNodes;
 		this.publisher = publisher;
 		this.notices = notices;
 		this.mirrors = new Mirrors(hazelcast);
@@ -247,8 +243,6 @@ public final class Membership
 		Set<Member> members = this.hazelcast.getCluster().getMembers();
 		this.nodes.setMembers(members);
 		this.memberListeners.forEach((listener) -> listener.accept(members));
-		this.lostNodes.recordLosses();
-		this.lostNodes.checkRetention();
 		this.publisher.publish();
 		this.notices.publish();
 	}

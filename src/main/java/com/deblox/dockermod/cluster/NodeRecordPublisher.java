@@ -11,7 +11,7 @@ import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes this node's record into the shared map.
+ * Writes this node's record into the shared map, and keeps those of lost nodes right.
  */
 final class NodeRecordPublisher {
 
@@ -32,6 +32,9 @@ final class NodeRecordPublisher {
 	private final HazelcastInstance hazelcast;
 
 	private volatile @Nullable String address;
+
+	/** The id of this member at the last call. */
+	private @Nullable UUID member;
 
 	private volatile boolean leaving;
 
@@ -81,14 +84,17 @@ final class NodeRecordPublisher {
 	 * Writes the record if it has changed, and removes it if this node must not serve.
 	 */
 	void publish() {
+		this.lostNodes.recordLosses();
+		this.lostNodes.checkRetention();
 		UUID member = this.hazelcast.getCluster().getLocalMember().getUuid();
+		if (this.member != null && !this.member.equals(member)) {
+			// after a merge, the copy lacks the records of the other side
+			this.lostNodes.readAgain();
+		}
+		this.member = member;
 		NodeRecord shared = this.records.get(this.self.value());
 		boolean isOwn = shared != null && shared.member().equals(member);
 		String address = this.address;
-		if (!isOwn && address != null && this.identity.isServing()) {
-			// after a merge, the copy lacks the records of the other side
-			this.records.reload();
-		}
 		HostIdentity host = this.identity.verify() ? this.identity.serving() : null;
 		if (host == null) {
 			if (shared != null && isOwn) {

@@ -97,7 +97,9 @@ public final class Nodes {
 	public NodeName presentName(NodeName name, long time) {
 		for (NodeRecord node : this.records.values()) {
 			Long renamed = (node.identity() != null) ? node.identity().formerNames().get(name.value()) : null;
-			if (renamed != null && TimeUnit.SECONDS.toMillis(time) <= renamed) {
+			// a clone can have had the name while its original was off
+			if (renamed != null && TimeUnit.SECONDS.toMillis(time) <= renamed
+					&& (since(name) > renamed || hasEngineOf(name, node))) {
 				return node.name();
 			}
 		}
@@ -112,6 +114,11 @@ public final class Nodes {
 	 */
 	public boolean isYounger(NodeName name, NodeName other) {
 		return since(name) > since(other);
+	}
+
+	private boolean hasEngineOf(NodeName name, NodeRecord other) {
+		NodeRecord node = this.records.get(name.value());
+		return node != null && Objects.equals(node.engineId(), other.engineId());
 	}
 
 	private long since(NodeName name) {

@@ -68,12 +68,20 @@ class ComposeConfiguration {
 	}
 
 	@Bean
-	LocalProjects localProjects(ComposeProperties properties, PrivateSockets sockets, PlaceClaims claims,
-			RegistryLogins logins, ProjectContainers containers, ProjectFiles files, FileVolumes volumes,
-			FileHosts hosts, NodePorts ports) {
-		ComposeProgram program = new ComposeProgram(volumes.cluster().self(), properties.program());
-		return new LocalProjects(new Checks(program, containers, files, hosts, ports),
-				new Runs(program, sockets, claims), containers, files, volumes, logins);
+	ComposeProgram composeProgram(NodeName self, ComposeProperties properties) {
+		return new ComposeProgram(self, properties.program());
+	}
+
+	@Bean
+	Runs composeRuns(ComposeProgram program, PrivateSockets sockets, PlaceClaims claims) {
+		return new Runs(program, sockets, claims);
+	}
+
+	@Bean
+	LocalProjects localProjects(ComposeProgram program, Runs runs, RegistryLogins logins, ProjectContainers containers,
+			ProjectFiles files, FileVolumes volumes, FileHosts hosts, NodePorts ports) {
+		return new LocalProjects(new Checks(program, containers, files, hosts, ports), runs, containers, files, volumes,
+				logins);
 	}
 
 	@Bean

@@ -19,14 +19,11 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Sends a request to all registered nodes, and merges their responses into one. The
- * header {@value #INCOMPLETE} names the nodes whose part is missing.
+ * header {@value EngineResponse#INCOMPLETE} names the nodes whose part is missing.
  *
  * @param cluster the cluster
  */
 record ResponseMerger(Cluster cluster) {
-
-	/** The header that names the nodes whose part is missing, with the reasons. */
-	static final String INCOMPLETE = EngineResponse.INCOMPLETE;
 
 	private static final int MAX_HEADER_LENGTH = 2000;
 
@@ -140,7 +137,8 @@ record ResponseMerger(Cluster cluster) {
 	static void addIncomplete(Map<String, List<String>> headers, List<String> missing) {
 		if (!missing.isEmpty()) {
 			String text = String.join("; ", missing).replaceAll("[^\\x20-\\x7e]", " ");
-			headers.put(INCOMPLETE, List.of(text.substring(0, Math.min(text.length(), MAX_HEADER_LENGTH))));
+			headers.put(EngineResponse.INCOMPLETE,
+					List.of(text.substring(0, Math.min(text.length(), MAX_HEADER_LENGTH))));
 		}
 	}
 

@@ -75,13 +75,30 @@ class DoctorConfiguration {
 	}
 
 	@Bean
-	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, HasUsers hasUsers, ClusterUsage usage, UserBuilds builds,
-			Restarts restarts, HostNotices notices, HazelcastInstance hazelcast, Clock clock) {
-		List<Supplier<List<Finding>>> others = List.of(new NoticesCheck(notices),
-				new LimitsCheck(hasUsers, usage, hazelcast), new BuildersCheck(hasUsers, builds),
-				new RestartsCheck(() -> restarts.list(RequestContext.ofNode()), nodes::find));
-		return new ClusterCheck(nodes, images, () -> others.stream().flatMap((check) -> check.get().stream()).toList(),
-				hazelcast, clock);
+	FeatureChecks featureChecks(Nodes nodes, HostNotices notices, HasUsers hasUsers, ClusterUsage usage,
+			UserBuilds builds, Restarts restarts, HazelcastInstance hazelcast) {
+		return new FeatureChecks(List.of(new NoticesCheck(notices), new LimitsCheck(hasUsers, usage, hazelcast),
+				new BuildersCheck(hasUsers, builds),
+				new RestartsCheck(() -> restarts.list(RequestContext.ofNode()), nodes::find)));
+	}
+
+	@Bean
+	ClusterCheck clusterCheck(Nodes nodes, ImageIndex images, FeatureChecks checks, HazelcastInstance hazelcast,
+			Clock clock) {
+		return new ClusterCheck(nodes, images, checks::run, hazelcast, clock);
+	}
+
+	/**
+	 * The checks that need no report of a node.
+	 *
+	 * @param all the checks
+	 */
+	record FeatureChecks(List<Supplier<List<Finding>>> all) {
+
+		List<Finding> run() {
+			return this.all.stream().flatMap((check) -> check.get().stream()).toList();
+		}
+
 	}
 
 }

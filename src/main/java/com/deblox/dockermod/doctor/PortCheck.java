@@ -41,14 +41,8 @@ final class PortCheck {
 					"Every Docker host has that address for itself: others can never reach this node there.",
 					"set server.address to the host's own address: ip -brief address"));
 		}
-		List<HostAddress> host = HostAddress.ofThisHost();
-		if (address.matches("[0-9.]+") && !address.startsWith("127.") && !HostAddress.isThere(address, host)) {
-			findings.add(Finding.error("address", "",
-					"server.address is " + address + ", which this host does not have. Its addresses are "
-							+ HostAddress.list(HostAddress.outward(host)),
-					"The node does not start, and no other host reaches one that still runs.", HostAddress.CHANGE
-							+ ", or change server.address and dockermod.members.interface in your own settings"));
-			return findings;
+		if (isMissing(address)) {
+			return List.of(missing(address));
 		}
 		boolean taken = PortProbe.failure(address + ":" + port).isEmpty();
 		boolean ours = taken && (settings.isTls() || isNode(address, port));
@@ -70,6 +64,19 @@ final class PortCheck {
 			findings.addAll(tls(settings));
 		}
 		return findings;
+	}
+
+	private static boolean isMissing(String address) {
+		return address.matches("[0-9.]+") && !address.startsWith("127.")
+				&& !HostAddress.isThere(address, HostAddress.ofThisHost());
+	}
+
+	private static Finding missing(String address) {
+		return Finding.error("address", "",
+				"server.address is " + address + ", which this host does not have. Its addresses are "
+						+ HostAddress.list(HostAddress.outward(HostAddress.ofThisHost())),
+				"The node does not start, and no other host reaches one that still runs.",
+				HostAddress.CHANGE + ", or change server.address and dockermod.members.interface in your own settings");
 	}
 
 	private static List<Finding> tls(LocalSettings settings) {

@@ -69,9 +69,9 @@ class IndexConfiguration {
 	}
 
 	@Bean
-	Tracker tracker(NodeName self, DockerEngine engine, Identity identity, ShardedMap<ContainerEntry> containers,
-			JsonMapper json, ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
-		return new Tracker(self, engine, identity, containers, json, owners, images, host, clock);
+	Tracker tracker(DockerEngine engine, Identity identity, ShardedMap<ContainerEntry> containers, JsonMapper json,
+			ContainerOwners owners, RecordedImages images, HostChanges host, Clock clock) {
+		return new Tracker(host.nodes().self(), engine, identity, containers, json, owners, images, host, clock);
 	}
 
 	@Bean

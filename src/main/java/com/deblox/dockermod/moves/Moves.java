@@ -34,8 +34,8 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The moves of the cluster, as the asked node serves them. The node beside the data does
- * the work, so this node can die during a move.
+ * The moves of the cluster, as the node of the client serves them. The node beside the
+ * data does the work, so this node can die during a move.
  */
 public final class Moves {
 

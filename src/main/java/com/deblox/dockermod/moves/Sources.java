@@ -90,10 +90,11 @@ record Sources(Cluster cluster, ContainerIndex containers, ResourceIndex resourc
 	}
 
 	private Found container(MoveOrder order, @Nullable NodeName from, RequestContext context) {
-		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("containers", order.name(), "json"), context,
-				Deadline.in(TIME));
+		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("containers",
+				(from != null && !order.name().contains("/")) ? from + "/" + order.name() : order.name(), "json"),
+				context, Deadline.in(TIME));
 		try {
-			NodeResponse.Answered answer = NodeResponse.Answered.of(this.cluster.execute(inspect.withNode(from)));
+			NodeResponse.Answered answer = NodeResponse.Answered.of(this.cluster.execute(inspect));
 			JsonNode container = answer.json();
 			if (container != null) {
 				return new Found(answer.node(), order.of(MoveOrder.CONTAINER, Containers.nameOf(container)));

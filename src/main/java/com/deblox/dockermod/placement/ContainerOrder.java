@@ -10,6 +10,7 @@ import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.RequestContext;
+import com.deblox.dockermod.engine.UnixPaths;
 import com.deblox.dockermod.index.ContainerEntry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -150,7 +151,7 @@ public record ContainerOrder(ObjectNode spec, @Nullable String name, @Nullable I
 	public Set<String> files() {
 		Set<String> files = new TreeSet<>(volumes());
 		files.removeIf(DockerFormat::isId);
-		folders().forEach((folder) -> files.add(folder.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "")));
+		folders().forEach((folder) -> files.add(UnixPaths.clean(folder)));
 		files.remove("");
 		return files;
 	}

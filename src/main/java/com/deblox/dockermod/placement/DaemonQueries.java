@@ -15,7 +15,6 @@ import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
 import com.deblox.dockermod.engine.NodeResponse;
 import com.deblox.dockermod.engine.RequestContext;
-import com.deblox.dockermod.index.ContainerEntry;
 import com.deblox.dockermod.index.ContainerIndex;
 import com.deblox.dockermod.routing.FanOut;
 import com.deblox.dockermod.routing.OperationDeadlines;

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param image another image, or {@code null} for the newest one of the same name
  * @param env variables by name; {@code null} in JSON removes one
  * @param spec a JSON merge patch for the spec that creates the container
- * @param keepsImage whether the container keeps the very image that it has
+ * @param keepsImage whether the container keeps its present image
  * @param acceptsDifferences whether the caller accepts {@link Differences}
  */
 record Change(@Nullable String image, JsonNode env, JsonNode spec, boolean keepsImage, boolean acceptsDifferences) {

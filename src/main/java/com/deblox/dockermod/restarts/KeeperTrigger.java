@@ -162,11 +162,11 @@ final class KeeperTrigger implements EventListener, ShutdownParticipant, AutoClo
 	}
 
 	private void look(String lineage, Duration patience) {
-		if (!this.identity.verify()) {
-			// the records under this name are those of another host
-			return;
-		}
 		try (LineageLocks.Lock lock = this.locks.tryLock(lineage, patience)) {
+			if (!this.identity.verify()) {
+				// the records under this name are those of another host
+				return;
+			}
 			if (lock == null || (!(this.isStopping && patience.isZero()) && !this.keeper.keep(lineage))) {
 				lookSoon(lineage, AGAIN);
 			}

@@ -33,7 +33,7 @@ record Selection(List<Container> containers, List<EngineException> failures) {
 			for (Future<Container> each : found) {
 				try {
 					Container container = each.get();
-					containers.put(container.id(), container);
+					containers.put(container.reference(), container);
 				}
 				catch (java.util.concurrent.ExecutionException ex) {
 					if (!(ex.getCause() instanceof EngineException failure)) {

@@ -58,11 +58,11 @@ public final class Targets {
 				throw new EngineException(ErrorCode.NOT_FOUND, response.node(), response.errorMessage());
 			}
 			Target target = Target.ofInspected(response.node(), container);
-			found.putIfAbsent(target.id(), target);
+			found.putIfAbsent(target.reference(), target);
 		}
 		Map<NodeName, String> missing = new ConcurrentSkipListMap<>();
 		if (choice.hasFilters() || choice.isEmpty()) {
-			list(choice, context, missing).forEach((target) -> found.putIfAbsent(target.id(), target));
+			list(choice, context, missing).forEach((target) -> found.putIfAbsent(target.reference(), target));
 		}
 		return new Found(List.copyOf(found.values()), List.copyOf(missing.values()));
 	}

@@ -65,8 +65,8 @@ class DockerModCommandTests {
 			.isEqualTo(CommandResult.at(this.node, "cluster", "join", "--help"));
 		CommandResult unknown = CommandResult.at(this.node, "help", "cluster", "fly");
 		assertThat(unknown.status()).isEqualTo(2);
-		assertThat(unknown.err())
-			.isEqualTo("There is no command 'cluster fly'. The commands are: create, join, invite, " + "leave\n");
+		assertThat(unknown.err()).isEqualTo(
+				"There is no command 'cluster fly'. The commands are: create, join, address, invite, " + "leave\n");
 	}
 
 	@Test

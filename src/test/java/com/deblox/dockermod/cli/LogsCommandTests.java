@@ -35,12 +35,17 @@ class LogsCommandTests {
 
 	private static String line(int second, String container, String text) {
 		return """
-				{"time":"2026-11-28T03:00:%02d.000000001Z","containerId":"id-%s","stream":"stdout","line":"%s"}"""
-			.formatted(second, container, text);
+				{"time":"2026-11-28T03:00:%02d.000000001Z","dockerInstance":"%s","containerId":"id-%s","stream":"stdout","line":"%s"}"""
+			.formatted(second, nodeOf(container), container, text);
+	}
+
+	private static String nodeOf(String container) {
+		return container.equals("web") ? "node1" : "node2";
 	}
 
 	private static String stopped(String container) {
-		return "{\"notice\":\"it does not run\",\"containerId\":\"id-" + container + "\",\"state\":\"exited\"}";
+		return "{\"notice\":\"it does not run\",\"dockerInstance\":\"" + nodeOf(container) + "\",\"containerId\":\"id-"
+				+ container + "\",\"state\":\"exited\"}";
 	}
 
 	@Test

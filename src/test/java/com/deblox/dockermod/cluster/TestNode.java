@@ -90,7 +90,7 @@ public final class TestNode implements AutoCloseable {
 		this.identity = new Identity(this.nodes, this.monitor, new HostFile(new CacheFile(null), clock), this.notices);
 		NodeRecordPublisher publisher = new NodeRecordPublisher(name, "1.2.3", Map.of("zone", name.value()),
 				this.monitor, this.identity, this.records, this.lostNodes, hazelcast);
-		this.membership = new Membership(hazelcast, this.nodes, this.lostNodes, publisher, this.notices);
+		this.membership = new Membership(hazelcast, this.nodes, publisher, this.notices);
 		this.membership.maintain(this.poolEntries, (entry) -> true, this.pool::restore);
 		this.membership.maintain(this.records, (node) -> !this.nodes.isForgotten(node));
 		this.monitor.addListener(this.membership);

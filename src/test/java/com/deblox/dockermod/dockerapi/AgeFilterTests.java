@@ -83,8 +83,10 @@ class AgeFilterTests {
 
 	private EngineResponse inspect(EngineRequest request) {
 		return switch (request.path().containerReference()) {
-			case "mid" -> this.nodes.a.answer(200, "{\"Id\":\"mid\",\"Created\":\"1970-01-01T00:00:10.100000001Z\"}");
-			case "tie" -> this.nodes.b.answer(200, "{\"Id\":\"tie\",\"Created\":\"1970-01-01T00:00:10.100000002Z\"}");
+			case "mid", "a/mid" ->
+				this.nodes.a.answer(200, "{\"Id\":\"mid\",\"Created\":\"1970-01-01T00:00:10.100000001Z\"}");
+			case "tie", "b/tie" ->
+				this.nodes.b.answer(200, "{\"Id\":\"tie\",\"Created\":\"1970-01-01T00:00:10.100000002Z\"}");
 			default -> this.nodes.c.answer(404, "{}");
 		};
 	}

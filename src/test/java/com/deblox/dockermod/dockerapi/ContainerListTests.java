@@ -41,7 +41,7 @@ class ContainerListTests {
 					+ "{\"Id\":\"3\",\"Names\":[\"/db\"],\"Created\":20,\"Ports\":[],\"Nodes\":[\"b\"]},"
 					+ "{\"Id\":\"1\",\"Names\":[\"/a/web\"],\"Created\":10,\"Ports\":[{\"IP\":\"10.0.0.1\",\"PublicPort\":80}],"
 					+ "\"Big\":12345678901234567890,\"Nodes\":[\"a\"]}]");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isNull();
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
 	@Test
@@ -91,7 +91,7 @@ class ContainerListTests {
 		this.nodes.b.answers(200, "[{\"Id\" 2}]");
 		EngineResponse response = list("all=1");
 		assertThat(text(response)).isEqualTo("[{\"Id\":\"1\",\"Created\":10,\"Nodes\":[\"a\"]}]");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).startsWith("b: ");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).startsWith("b: ");
 	}
 
 	@Test
@@ -101,7 +101,7 @@ class ContainerListTests {
 		});
 		EngineResponse response = list("all=1");
 		assertThat(response.status()).isEqualTo(200);
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isEqualTo("b: b is lost  X: y");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isEqualTo("b: b is lost  X: y");
 	}
 
 	@Test

@@ -69,7 +69,7 @@ class ImageRoutesTests {
 		this.nodes.c.answers(200, "[]");
 		EngineResponse response = execute("GET", "/images/json");
 		assertThat(text(response)).isEqualTo("[{\"Id\":\"i\",\"Nodes\":[\"b\"]}]");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isNull();
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
 	@Test
@@ -80,7 +80,7 @@ class ImageRoutesTests {
 		EngineResponse response = execute("POST", "/images/create?fromImage=x&tag=1");
 		assertThat(text(response).lines()).containsExactlyInAnyOrder("{\"status\":\"1\"}", "{\"status\":\"2\"}",
 				"{\"status\":\"3\"}", "{\"status\":\"4\"}");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isNull();
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
 	@Test
@@ -130,7 +130,7 @@ class ImageRoutesTests {
 		this.nodes.cluster.lose("b");
 		EngineResponse response = execute("POST", "/images/create?fromImage=x");
 		assertThat(text(response).lines()).hasSize(2);
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).startsWith("b: lost since");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).startsWith("b: lost since");
 		assertThat(this.nodes.b.asked).isEmpty();
 	}
 
@@ -141,7 +141,7 @@ class ImageRoutesTests {
 		EngineRequest pull = request("POST", "/images/create?fromImage=x").withDeadline(Deadline.untilCallerLeaves());
 		EngineResponse response = this.table.handler(pull.operation()).execute(pull);
 		assertThat(text(response).lines()).hasSize(2);
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).startsWith("b: its Docker engine has not answered yet");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).startsWith("b: its Docker engine has not answered yet");
 	}
 
 	@Test
@@ -249,7 +249,7 @@ class ImageRoutesTests {
 		EngineResponse response = execute("GET", "/images/x/json");
 		assertThat(response.status()).isEqualTo(404);
 		assertThat(text(response)).isEqualTo(GONE);
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isEqualTo("b: NODE_LOST at b");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isEqualTo("b: NODE_LOST at b");
 	}
 
 	@Test
@@ -308,7 +308,7 @@ class ImageRoutesTests {
 		this.nodes.c.answers(200, "[{\"Untagged\":\"x:1\"},{\"Deleted\":\"2\"}]");
 		EngineResponse response = execute("DELETE", "/images/x");
 		assertThat(text(response)).isEqualTo("[{\"Untagged\":\"x:1\"},{\"Deleted\":\"1\"},{\"Deleted\":\"2\"}]");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isNull();
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
 	@Test

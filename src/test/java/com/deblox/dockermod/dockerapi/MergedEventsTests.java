@@ -78,7 +78,7 @@ class MergedEventsTests extends FollowedNodes {
 	void executeWhenANodeIsLostNamesItAndFollowsItLater() throws IOException {
 		this.nodes.b.fails(ErrorCode.NODE_LOST);
 		try (EngineResponse response = this.events.execute(request("GET", "/events"))) {
-			assertThat(response.header(ResponseMerger.INCOMPLETE)).contains("b: NODE_LOST");
+			assertThat(response.header(EngineResponse.INCOMPLETE)).contains("b: NODE_LOST");
 			this.b.follows();
 			this.b.says(101);
 			assertThat(lines(response).readLine()).isEqualTo(event(101, "b"));
@@ -93,7 +93,7 @@ class MergedEventsTests extends FollowedNodes {
 		this.nodes.c.fails(ErrorCode.NODE_LOST);
 		EngineResponse response = this.events.execute(request("GET", "/events?since=1&until=50"));
 		assertThat(text(response)).isEqualTo(event(2, "b") + "\n" + event(3, "a") + "\n");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).contains("c: NODE_LOST");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).contains("c: NODE_LOST");
 	}
 
 	@Test

@@ -53,7 +53,7 @@ class NetworkRoutesTests {
 		EngineResponse response = execute("GET", "/networks", null);
 		assertThat(text(response)).isEqualTo("[{\"Name\":\"bridge\",\"Id\":\"1\",\"Nodes\":[\"a\",\"b\"]},"
 				+ "{\"Name\":\"own\",\"Id\":\"3\",\"Nodes\":[\"b\"]}]");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).contains("c: ENGINE_DOWN");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).contains("c: ENGINE_DOWN");
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class NetworkRoutesTests {
 		this.nodes.a.answers(200, "[]");
 		this.nodes.b.answers(200, "[{\"Id\":");
 		this.nodes.c.answers(200, "[]");
-		assertThat(execute("GET", "/networks", null).header(ResponseMerger.INCOMPLETE)).startsWith("b: ");
+		assertThat(execute("GET", "/networks", null).header(EngineResponse.INCOMPLETE)).startsWith("b: ");
 	}
 
 	@Test
@@ -147,7 +147,7 @@ class NetworkRoutesTests {
 		loseNetwork();
 		assertThat(text(execute("GET", "/networks/net", null)))
 			.isEqualTo("{\"Id\":\"12ab\",\"Name\":\"net\",\"Labels\":{\"tier\":\"1\"},\"Containers\":{}}");
-		assertThat(execute("GET", "/networks/12a", null).header(ResponseMerger.INCOMPLETE)).startsWith("c: lost");
+		assertThat(execute("GET", "/networks/12a", null).header(EngineResponse.INCOMPLETE)).startsWith("c: lost");
 	}
 
 	@Test

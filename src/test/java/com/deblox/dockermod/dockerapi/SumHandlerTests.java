@@ -26,7 +26,7 @@ class SumHandlerTests {
 		this.nodes.c.answers(200, "{\"ContainersDeleted\":[\"2\"],\"SpaceReclaimed\":5}");
 		EngineResponse response = this.prune.execute(request("POST", "/containers/prune"));
 		assertThat(text(response)).isEqualTo("{\"ContainersDeleted\":[\"1\",\"2\"],\"SpaceReclaimed\":3000000005}");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isNull();
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
 	@Test
@@ -64,7 +64,7 @@ class SumHandlerTests {
 		this.nodes.c.answers(200, "{\"NetworksDeleted\":[\"net\"]}");
 		EngineResponse response = this.prune.execute(request("POST", "/networks/prune"));
 		assertThat(text(response)).isEqualTo("{\"NetworksDeleted\":[\"net\"]}");
-		assertThat(response.header(ResponseMerger.INCOMPLETE)).isEqualTo("b: a prune operation is already running");
+		assertThat(response.header(EngineResponse.INCOMPLETE)).isEqualTo("b: a prune operation is already running");
 	}
 
 	@Test

@@ -97,16 +97,19 @@ class DiagnosisTests {
 	@Test
 	void diagnoseWhenNameOrEngineIsSharedFindsErrorWithFix() {
 		NodeReport name = new NodeReport("node1", "10.0.0.2:5701", "2.0.0", "e",
-				"This node does not serve: its name, node1, is …", NOW, Duration.ZERO, Map.of("test", "abc"), List.of(),
-				Map.of(), false, Map.of(), List.of(), Map.of(), "");
+				"This node does not serve: its name, node1, is that of the node at 10.0.0.1:5701, which was here first. Give one of them another name with dockermod.node.name",
+				NOW, Duration.ZERO, Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
+				"");
 		Finding twice = only(of(answer(well("node1")), answer(name)));
 		assertThat(twice.check()).isEqualTo("identity");
 		assertThat(twice.what()).startsWith("At 10.0.0.2:5701: This node does not serve: its name");
 		assertThat(twice.fix()).contains("dockermod.node.name");
 		NodeReport engine = new NodeReport("node2", "10.0.0.2:5701", "2.0.0", "e",
-				"This node does not serve: its Docker engine (id e) is that of node1", NOW, Duration.ZERO,
-				Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(), "");
-		assertThat(only(of(answer(well("node1")), answer(engine))).fix()).contains("rm /var/lib/docker/engine-id");
+				"This node does not serve: its Docker engine (id e) is that of node1 at 10.0.0.1, which is lost: rm /var/lib/docker/engine-id",
+				NOW, Duration.ZERO, Map.of("test", "abc"), List.of(), Map.of(), false, Map.of(), List.of(), Map.of(),
+				"");
+		assertThat(only(of(answer(well("node1")), answer(engine))).fix())
+			.isEqualTo("at 10.0.0.2: rm /var/lib/docker/engine-id");
 	}
 
 	@Test

@@ -28,7 +28,7 @@ class HostFiltersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "GET, containers/x/json, RightsFilter RecordFilter OverlayFilter ImageIdFilter NetworkIdFilter",
-			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter RestartFilter FileSupplyFilter RecordFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
+			"POST, containers/create, RecreationFilter RightsFilter LimitsFilter HomeFilter RestartFilter FileSupplyFilter RecordFilter OverlayFilter ImageTagFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/recreate, MoveFilter RecreationFilter RightsFilter ImageIdFilter NetworkIdFilter",
 			"POST, containers/x/start, MoveFilter RightsFilter LimitsFilter RestartFilter RecordFilter FailedStarts TakenPorts OverlayFilter ImageIdFilter NetworkIdFilter",
 			"POST, networks/create, IndexFilter RightsFilter LimitsFilter OverlayFilter NetworkIdFilter SubnetFilter NetworkGuardFilter",

@@ -93,8 +93,7 @@ class TrackerTests {
 		this.tracker.reconcile(Map.of());
 		assertThat(this.map.all().keySet()).containsExactlyInAnyOrder("a", "b");
 		assertThat(this.map.get("a")).extracting(ContainerEntry::names).isEqualTo(List.of("web"));
-		assertThat(this.map.everywhere("a")).extracting((entry) -> entry.node().value())
-			.containsExactly("node2", "node1");
+		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
 		assertThat(node.engine.asked.getFirst().path()).hasToString("/containers/json?all=1");
 	}
 
@@ -232,7 +231,8 @@ class TrackerTests {
 	void reconcileAddsAContainerWhoseIdTheMapHasElsewhere() {
 		this.map.put("a", entry("a", "node2", "web"));
 		this.tracker.reconcile(Map.of());
-		assertThat(this.map.get("a")).extracting(ContainerEntry::node).isEqualTo(new NodeName("node1"));
+		assertThat(this.map.everywhere("a")).extracting((entry) -> entry.node().value())
+			.containsExactly("node2", "node1");
 	}
 
 	@Test

@@ -70,7 +70,7 @@ class UsageTests {
 		List.of(old, container("other", "db", 10), new Use("alice", Limit.VOLUMES, "old", "old", old.node(), null))
 			.forEach((use) -> uses.put(use.key(), use));
 		ClusterUsage cluster = new ClusterUsage(new Limits(Map.of(), Map.of(), Map.of()), uses,
-				new FakeCluster("a")::nodes, Clock.systemUTC(), "old"::equals);
+				new FakeCluster("a")::nodes, Clock.systemUTC(), (use) -> use.id().equals("old"));
 		Usage usage = cluster.of("alice", (key, use) -> true);
 		assertThat(usage.sum(Limit.CONTAINERS)).isEqualTo(1);
 		assertThat(usage.sum(Limit.MEMORY)).isEqualTo(10 * MIB);
