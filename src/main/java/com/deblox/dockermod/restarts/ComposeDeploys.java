@@ -156,8 +156,7 @@ public final class ComposeDeploys implements EngineFilter {
 
 	/** Compose can have listed a container just before its host was lost. */
 	private EngineResponse stopOrRemove(EngineRequest request, Engine next) {
-		Leftover leftover = this.leftovers.find(request.path().containerReference());
-		return (leftover != null && request.caller().owns(leftover.owner()))
+		return this.leftovers.isGone(request.path().containerReference(), request.caller())
 				? EngineResponse.of(this.missing.cluster().self(), 204, Map.of(), new byte[0]) : next.execute(request);
 	}
 

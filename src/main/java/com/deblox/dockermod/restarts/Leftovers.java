@@ -3,12 +3,13 @@ package com.deblox.dockermod.restarts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.LocalCopy;
+import com.deblox.dockermod.engine.Caller;
 import com.deblox.dockermod.engine.DockerFormat;
 import com.deblox.dockermod.engine.EngineResponse;
 import com.deblox.dockermod.engine.NodeName;
@@ -52,22 +53,26 @@ final class Leftovers {
 		this.map.copy().addListener(listener);
 	}
 
-	/** Finds a container by its whole or short id. */
-	@Nullable Leftover find(String id) {
-		Map.Entry<String, Leftover> next = (id.length() >= DockerFormat.SHORT_ID)
-				? this.map.copy().all().ceilingEntry(id) : null;
-		return (next != null && next.getValue().id().startsWith(id)
-				&& next.getValue().kind() == Leftover.Kind.CONTAINER) ? next.getValue() : null;
+	/** Finds the records for a whole or short id. A cloned host has the same ids. */
+	private Stream<Leftover> find(String id) {
+		return (id.length() < DockerFormat.SHORT_ID) ? Stream.empty()
+				: this.map.copy().all().tailMap(id, true).values().stream()
+					.takeWhile((leftover) -> leftover.id().startsWith(id))
+					.filter((leftover) -> leftover.kind() == Leftover.Kind.CONTAINER);
+	}
+
+	/** Whether an id means a leftover of the caller, and no other container. */
+	boolean isGone(String id, Caller caller) {
+		return find(id).anyMatch((leftover) -> caller.owns(leftover.owner())
+				&& this.containers.byId(leftover.id()).stream().allMatch(this::hasRecord));
 	}
 
 	boolean hasRecord(ContainerEntry container) {
-		Leftover leftover = find(container.id());
-		return leftover != null && leftover.node().equals(container.node().value());
+		return find(container.id()).anyMatch((leftover) -> leftover.node().equals(container.node().value()));
 	}
 
 	boolean isSuperseded(@Nullable NodeName node, String id) {
-		Leftover leftover = find(id);
-		return (leftover != null && (node == null || leftover.node().equals(node.value()))) || this.replacing.stream()
+		return find(id).anyMatch((leftover) -> node == null || leftover.node().equals(node.value())) || this.replacing.stream()
 			.anyMatch((old) -> old.id().equals(id) && (node == null || old.node().equals(node)));
 	}
 

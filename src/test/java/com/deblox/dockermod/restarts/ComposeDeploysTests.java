@@ -228,6 +228,22 @@ class ComposeDeploysTests {
 	}
 
 	@Test
+	void stopWhenALivingHostHasTheIdOfALeftoverReachesThatHost() {
+		String id = add("web", "c", "");
+		ContainerEntry original = this.index.byId(id).getFirst();
+		send(create("web", "new"));
+		ContainerEntry clone = new ContainerEntry(id, new NodeName("b"), original.names(), "alpine", "running",
+				original.labels(), 1, List.of("net"));
+		this.index.add(clone);
+		assertThat(send(Requests.post("containers", id, "stop"))).isEqualTo(200);
+		assertThat(send(Requests.request("DELETE", DockerPath.of("containers", id)))).isEqualTo(200);
+		this.cluster.lose("b");
+		send(create("web", "new"));
+		assertThat(List.of(original, clone)).allMatch(this.leftovers::hasRecord);
+		assertThat(send(Requests.post("containers", id, "stop"))).isEqualTo(204);
+	}
+
+	@Test
 	void downWhenTheNetworkStaysGivesUpNothing() {
 		String old = add("web", "c", "");
 		EngineRequest removal = Requests.request("DELETE", DockerPath.of("networks", NETWORK));
