@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The Debian packages that a lab needs. Programs that are already installed stay as they are.
+# The packages that a lab needs. Programs that are already installed stay as they are.
 
 need_engine_packages() {
   local missing=()
@@ -65,11 +65,26 @@ need_clients() {
   # for docker's ssh:// addresses; its service does not start
   has sshd || missing+=(openssh-server)
   install_packages "${missing[@]}"
+  need_newest_compose
   need_npm dockerode
   need_npm stompjs
   need_browser
   need_openapi_generator
 }
+
+# Debian has no compose 5, and conda-forge has. Without it, the tests skip this version. To get a newer one, delete the folder.
+need_newest_compose() (
+  folder=/var/cache/dockermod-lab/compose
+  [[ ! -x $folder/bin/docker-compose ]] && has micromamba || exit 0
+  mkdir -p "${folder%/*}"
+  # Another lab may be installing.
+  exec 5>"$folder.lock"
+  flock --wait 300 5 && [[ ! -x $folder/bin/docker-compose ]] || exit 0
+  progress "installing conda-forge's docker-compose"
+  rm -rf "$folder"
+  timeout 300 micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge 'docker-compose>=5' \
+    >"$folder.log" 2>&1 </dev/null || say "The tests skip compose 5, because micromamba could not install it: see $folder.log."
+)
 
 # The browser that uses the web page, and what drives it.
 need_browser() {
