@@ -1,21 +1,14 @@
 package com.deblox.dockermod.restarts;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.cluster.Node;
 import com.deblox.dockermod.cluster.NodeState;
-import com.deblox.dockermod.engine.Deadline;
 import com.deblox.dockermod.engine.DockerFilters;
 import com.deblox.dockermod.engine.Engine;
-import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineFilter;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.EngineResponse;
@@ -30,12 +23,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets compose deploy while a host is unavailable, or refuses before it stops anything.
- * Compose inspects its networks, lists the containers, creates those that it misses,
- * replaces the changed ones, and only then starts any. So one failed create leaves all
- * changed services stopped. Thread-safe.
+ * Lets compose deploy while a host is unavailable. If a missing container has no safe
+ * replacement, it refuses each create of the project, so that compose replaces none of
+ * the other containers. {@link DeployRollbacks} then starts those that compose has
+ * stopped. It never refuses a read, a stop or the removal of a container. Thread-safe.
  */
 public final class ComposeDeploys implements EngineFilter {
+
+	static final String STOP = "POST /containers/{id}/stop";
+
+	static final String RENAME = "POST /containers/{id}/rename";
 
 	private static final String CREATE = "POST /containers/create";
 
@@ -43,29 +40,23 @@ public final class ComposeDeploys implements EngineFilter {
 
 	private static final String LIST_NETWORKS = "GET /networks";
 
+	private static final String DISCONNECT = "POST /networks/{id}/disconnect";
+
 	private static final String REMOVE_NETWORK = "DELETE /networks/{id}";
 
-	private static final Set<String> OPERATIONS = Set.of(CREATE, INSPECT_NETWORK, LIST_NETWORKS, REMOVE_NETWORK,
-			"POST /containers/{id}/stop", "DELETE /containers/{id}");
-
-	/** The name of a new container whose predecessor compose stops next. */
-	private static final Pattern RECREATED = Pattern.compile("/?[0-9a-f]{12}_.+");
-
-	/** The longest time between compose's inspect of a network and its list. */
-	private static final Duration NEXT_REQUEST = Duration.ofSeconds(10);
-
-	/** A deploy whose refusal is forgotten fails at its first recreate. */
-	private static final int MOST_REFUSED = 100;
+	private static final Set<String> OPERATIONS = Set.of(CREATE, INSPECT_NETWORK, LIST_NETWORKS, DISCONNECT,
+			REMOVE_NETWORK, STOP, RENAME, "DELETE /containers/{id}");
 
 	private final MissingReplicas missing;
 
 	private final Leftovers leftovers;
 
-	private final Queue<Refused> refused = new ArrayBlockingQueue<>(MOST_REFUSED);
+	private final DeployRollbacks rollbacks;
 
-	ComposeDeploys(MissingReplicas missing) {
+	ComposeDeploys(MissingReplicas missing, DeployRollbacks rollbacks) {
 		this.missing = missing;
 		this.leftovers = missing.leftovers();
+		this.rollbacks = rollbacks;
 	}
 
 	@Override
@@ -75,77 +66,52 @@ public final class ComposeDeploys implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
+		String operation = request.operation().name();
 		boolean isCompose = Objects.requireNonNullElse(request.header("User-Agent"), "").contains("compose/");
-		return switch (request.operation().name()) {
+		if (!isCompose && !operation.equals(CREATE)) {
+			return next.execute(request);
+		}
+		return switch (operation) {
 			case CREATE -> create(request, next);
-			case INSPECT_NETWORK -> isCompose ? inspectNetwork(request, next) : next.execute(request);
-			case LIST_NETWORKS -> isCompose ? listNetworks(request, next) : next.execute(request);
-			case REMOVE_NETWORK -> isCompose ? removeNetwork(request, next) : next.execute(request);
-			default -> isCompose ? stopOrRemove(request, next) : next.execute(request);
+			case INSPECT_NETWORK, LIST_NETWORKS -> readNetworks(request, next);
+			case DISCONNECT -> disconnect(request, next);
+			case REMOVE_NETWORK -> removeNetwork(request, next);
+			case RENAME -> this.rollbacks.change(request, next);
+			default -> stopOrRemove(request, next);
 		};
 	}
 
-	/** Only a deploy inspects a network by its name, and it has stopped nothing yet. */
-	private EngineResponse inspectNetwork(EngineRequest request, Engine next) {
-		String name = request.path().segments().get(1);
-		List<ResourceEntry> found = networks(request).stream().filter((one) -> one.name().equals(name)).toList();
-		EngineException refusal = found.isEmpty() ? null
-				: this.missing.find(projectOf(found.getFirst()), request).refusal();
-		if (refusal != null) {
-			Refused newest = new Refused(request.caller().name(), name, refusal, Deadline.in(NEXT_REQUEST));
-			while (!this.refused.offer(newest)) {
-				this.refused.poll();
-			}
-			throw refusal;
+	/**
+	 * A deploy reads its networks before it stops anything, so earlier stops are those of
+	 * a {@code compose stop}.
+	 */
+	private EngineResponse readNetworks(EngineRequest request, Engine next) {
+		if (request.operation().name().equals(INSPECT_NETWORK)) {
+			networks(request).forEach((network) -> this.rollbacks.begin(projectName(network), request));
+		}
+		else {
+			DockerFilters.of(request)
+				.remove("label")
+				.stream()
+				.filter((label) -> label.startsWith(Labels.PROJECT + "="))
+				.forEach((label) -> this.rollbacks.begin(label.substring(label.indexOf('=') + 1), request));
 		}
 		return next.execute(request);
 	}
 
-	/**
-	 * Compose ignores the error of the inspect, and reports that of the list that
-	 * follows. A project for which the network is external sends only the list.
-	 */
-	private EngineResponse listNetworks(EngineRequest request, Engine next) {
-		for (Refused earlier : List.copyOf(this.refused)) {
-			if (!earlier.until().isExpired() && earlier.caller().equals(request.caller().name())
-					&& DockerFilters.of(request).remove("name").contains(earlier.network())
-					&& this.refused.remove(earlier)) {
-				throw earlier.error();
-			}
-		}
-		return next.execute(request);
-	}
-
-	/**
-	 * Compose brings a service to its full number on the hosts that it sees, so any
-	 * create replaces all missing containers of the service.
-	 */
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
 		if (body == null || !(NetworkGuardFilter.read(body) instanceof ObjectNode spec) || !isNewReplica(spec)) {
 			return next.execute(request);
 		}
 		this.missing.locations().nameOwner(spec, request.caller());
-		MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
-		EngineException refusal = found.refusal();
-		if (refusal != null && RECREATED.matcher(String.valueOf(request.path().parameter("name"))).matches()) {
-			throw refusal;
-		}
-		String service = spec.path("Labels").path(Labels.SERVICE).asString("");
-		List<ContainerEntry> replaced = new ArrayList<>();
-		for (MissingReplica replica : found.replicas()) {
-			if (MissingReplica.serviceOf(replica.container()).equals(service)) {
-				String hazard = replica.hazard();
-				if (hazard != null) {
-					throw replica.refusal(hazard);
-				}
-				replaced.add(replica.container());
-			}
-		}
-		if (refusal != null && !replaced.isEmpty()) {
-			throw refusal;
-		}
-		return this.leftovers.replace(replaced, () -> next.execute(request));
+		return this.rollbacks.attempt(spec.path("Labels").path(Labels.PROJECT).asString(""), request, (deploy) -> {
+			MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
+			found.check(deploy.hasStopped());
+			List<ContainerEntry> replaced = found.replacedBy(spec.path("Labels").path(Labels.SERVICE).asString(""),
+					DeployRollbacks.finalName(request));
+			return this.leftovers.replace(replaced, () -> next.execute(request));
+		});
 	}
 
 	/** A tool that copies a container, such as Watchtower, also copies its home. */
@@ -157,7 +123,26 @@ public final class ComposeDeploys implements EngineFilter {
 	/** Compose can have listed a container just before its host was lost. */
 	private EngineResponse stopOrRemove(EngineRequest request, Engine next) {
 		return this.leftovers.isGone(request.path().containerReference(), request.caller())
-				? EngineResponse.of(this.missing.cluster().self(), 204, Map.of(), new byte[0]) : next.execute(request);
+				? EngineResponse.of(this.missing.cluster().self(), 204, Map.of(), new byte[0])
+				: this.rollbacks.change(request, next);
+	}
+
+	/**
+	 * If a network has changed, compose stops and disconnects its containers before any
+	 * create. They could not run again without the network.
+	 */
+	private EngineResponse disconnect(EngineRequest request, Engine next) {
+		List<ResourceEntry> found = networks(request);
+		if (found.isEmpty()) {
+			return next.execute(request);
+		}
+		return this.rollbacks.attempt(projectName(found.getFirst()), request, (deploy) -> {
+			// compose 1 also disconnects a container for a plain start
+			if (deploy.hasStopped()) {
+				this.missing.find(projectOf(found.getFirst()), request).check(true);
+			}
+			return next.execute(request);
+		});
 	}
 
 	/**
@@ -203,11 +188,11 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	private static String projectOf(ResourceEntry network) {
-		JsonNode labels = Objects.requireNonNull(network.network()).json().path("Labels");
-		return ContainerEntry.project(labels.path(Labels.PROJECT).asString(""), network.owner());
+		return ContainerEntry.project(projectName(network), network.owner());
 	}
 
-	private record Refused(String caller, String network, EngineException error, Deadline until) {
+	private static String projectName(ResourceEntry network) {
+		return Objects.requireNonNull(network.network()).json().path("Labels").path(Labels.PROJECT).asString("");
 	}
 
 }

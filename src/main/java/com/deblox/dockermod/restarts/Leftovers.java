@@ -56,7 +56,11 @@ final class Leftovers {
 	/** Finds the records for a whole or short id. A cloned host has the same ids. */
 	private Stream<Leftover> find(String id) {
 		return (id.length() < DockerFormat.SHORT_ID) ? Stream.empty()
-				: this.map.copy().all().tailMap(id, true).values().stream()
+				: this.map.copy()
+					.all()
+					.tailMap(id, true)
+					.values()
+					.stream()
 					.takeWhile((leftover) -> leftover.id().startsWith(id))
 					.filter((leftover) -> leftover.kind() == Leftover.Kind.CONTAINER);
 	}
@@ -72,8 +76,9 @@ final class Leftovers {
 	}
 
 	boolean isSuperseded(@Nullable NodeName node, String id) {
-		return find(id).anyMatch((leftover) -> node == null || leftover.node().equals(node.value())) || this.replacing.stream()
-			.anyMatch((old) -> old.id().equals(id) && (node == null || old.node().equals(node)));
+		return find(id).anyMatch((leftover) -> node == null || leftover.node().equals(node.value()))
+				|| this.replacing.stream()
+					.anyMatch((old) -> old.id().equals(id) && (node == null || old.node().equals(node)));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.restarts;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.Set;
 
 import com.deblox.dockermod.cluster.NodeState;
 import com.deblox.dockermod.engine.DockerPath;
-import com.deblox.dockermod.engine.EngineException;
 import com.deblox.dockermod.engine.EngineRequest;
 import com.deblox.dockermod.engine.ErrorCode;
 import com.deblox.dockermod.engine.NodeName;
@@ -20,7 +20,6 @@ import com.deblox.dockermod.index.Trait;
 import com.deblox.dockermod.leases.LeaseProperties;
 import com.deblox.dockermod.placement.Locations;
 import com.deblox.dockermod.routing.Cluster;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the containers of a compose project that compose cannot see, because their hosts
@@ -120,17 +119,40 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 	 */
 	record Found(List<MissingReplica> replicas, boolean othersRun) {
 
-		/** Returns the error for a deploy that must not begin, or {@code null}. */
-		@Nullable EngineException refusal() {
+		/**
+		 * Refuses a deploy that could fail after it has replaced some containers.
+		 * @param hasStopped whether the deploy has stopped containers
+		 */
+		void check(boolean hasStopped) {
 			// a failing deploy also gives up missing containers, and starts no successor
-			boolean isAtRisk = this.othersRun || this.replicas.stream().anyMatch((one) -> one.hazard() == null);
+			boolean isAtRisk = this.othersRun || hasStopped
+					|| this.replicas.stream().anyMatch((one) -> one.hazard() == null);
 			for (MissingReplica replica : this.replicas) {
 				String obstacle = replica.obstacle();
 				if (isAtRisk && obstacle != null) {
-					return replica.refusal(obstacle);
+					throw replica.refusal(obstacle);
 				}
 			}
-			return null;
+		}
+
+		/**
+		 * Returns the containers that a new one replaces, or refuses it. Compose brings a
+		 * service to its full number on the hosts that it sees, so any create replaces
+		 * all missing containers of the service. A name can also pass to another service.
+		 */
+		List<ContainerEntry> replacedBy(String service, String name) {
+			List<ContainerEntry> replaced = new ArrayList<>();
+			for (MissingReplica replica : this.replicas) {
+				ContainerEntry container = replica.container();
+				if (MissingReplica.serviceOf(container).equals(service) || container.names().contains(name)) {
+					String hazard = replica.hazard();
+					if (hazard != null) {
+						throw replica.refusal(hazard);
+					}
+					replaced.add(container);
+				}
+			}
+			return replaced;
 		}
 
 	}

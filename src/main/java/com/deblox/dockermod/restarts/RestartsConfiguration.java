@@ -63,7 +63,8 @@ class RestartsConfiguration {
 	@Bean
 	ComposeDeploys composeDeploys(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
 			Copies copies, Leftovers leftovers) {
-		return new ComposeDeploys(new MissingReplicas(cluster, index, resources, locations, copies, leftovers));
+		return new ComposeDeploys(new MissingReplicas(cluster, index, resources, locations, copies, leftovers),
+				new DeployRollbacks(cluster, index));
 	}
 
 	@Bean

@@ -32,6 +32,11 @@ class ComposeLostHostLabTests extends LabTests {
 
 	private static final String NAMED = WEB + ", job: {<<: *idle, container_name: PROJECT-job, " + ON_LOST + "}";
 
+	/** This version of a project also has {@link #PINNED}. */
+	private static final int NEEDS_LOST = 4;
+
+	private static final String PINNED = ", pin: {<<: *idle, depends_on: [web, job], environment: ['constraint:node==node3']}";
+
 	/** The services of each project. */
 	private static final Map<String, String> PROJECTS = Map
 		.of("replicas", REPLICAS, "personal", NAMED, "paged", NAMED, "ended", NAMED, "data", """
@@ -54,7 +59,7 @@ class ComposeLostHostLabTests extends LabTests {
 	}
 
 	@Test
-	void upWhenAHostIsCutOffDeploysOnTheOthersOrStopsNothing() throws IOException {
+	void upWhenAHostIsCutOffDeploysOnTheOthersOrLeavesAllRunning() throws IOException {
 		Person ann = Person.of(node1, this.folder, "ann", "user");
 		for (String project : List.of("replicas", "ended", "data")) {
 			done(up(project, 1));
@@ -79,6 +84,8 @@ class ComposeLostHostLabTests extends LabTests {
 		await(120).untilAsserted(() -> done(up("homeless", 2)));
 		Map<String, Integer> sizes = Map.of("replicas", 3, "personal", 2, "paged", 2, "ended", 2, "homeless", 4);
 		sizes.forEach((project, size) -> assertRuns(project, size, 2));
+		assertThat(ann.docker(node1, command("personal", NEEDS_LOST, "up", "-d")).output()).contains("run again");
+		assertRuns("personal", 2, NEEDS_LOST);
 
 		lab.run("heal", LOST);
 		awaitWhole();
@@ -138,7 +145,7 @@ class ComposeLostHostLabTests extends LabTests {
 				x-idle: &idle {image: busybox, command: sleep 10000, stop_signal: KILL}
 				services: {%s}
 				networks: {default: {labels: {dockermod.placement: spread}}}
-				""".formatted(PROJECTS.get(project))
+				""".formatted(PROJECTS.get(project) + ((version == NEEDS_LOST) ? PINNED : ""))
 			.replace("PROJECT", project)
 			.replace("VERSION", String.valueOf(version));
 	}

@@ -1,11 +1,11 @@
 package com.deblox.dockermod.restarts;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 import com.deblox.dockermod.cluster.LocalCopy;
 import com.deblox.dockermod.engine.Deadline;
@@ -41,12 +41,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -73,7 +73,8 @@ class ComposeDeploysTests {
 	private final Leftovers leftovers = new Leftovers(inMemory(), this.copies, this.index, this.resources);
 
 	private final ComposeDeploys deploys = new ComposeDeploys(new MissingReplicas(this.cluster, this.index,
-			this.resources, mock(Locations.class), this.copies, this.leftovers));
+			this.resources, mock(Locations.class), this.copies, this.leftovers),
+			new DeployRollbacks(this.cluster, this.index, Duration.ZERO, Duration.ofDays(1)));
 
 	private String home = "a";
 
@@ -91,7 +92,7 @@ class ComposeDeploysTests {
 		IndexFixtures.put(this.networks, new ResourceEntry(ResourceEntry.Kind.NETWORK, "net", new NodeName("c"), "",
 				null, VolumeStorage.HOST, definition));
 		add("web", "b", "");
-		this.cluster.answers(200, "OK");
+		this.cluster.answers(200, "{}");
 		this.cluster.lose("c");
 	}
 
@@ -125,15 +126,15 @@ class ComposeDeploysTests {
 			web | a | AFFINITY                  | no other host
 			job | c | ''                        | the project's home
 			""")
-	void deployWhenTheMissingContainerIsTiedFailsBeforeAnyStop(String service, String home, @Nullable String traits,
-			String reason) {
+	void deployWhenTheMissingContainerIsTiedRefusesEachCreateAndNoReadOrStop(String service, String home,
+			@Nullable String traits, String reason) {
 		this.home = home;
 		String old = add(service, "c", traits);
-		assertRefused(Requests.get("networks", "net"), reason);
-		assertRefused(list(), reason);
+		assertRefused(create("web", "new"), reason);
 		assertRefused(create("web", RECREATED), reason);
-		assertThat(send(list())).as("another project, for which the network is external").isEqualTo(200);
-		assertThat(send(Requests.get("networks", NETWORK))).as("compose down").isEqualTo(200);
+		assertThat(List.of(list(), Requests.get("networks", "net"),
+				Requests.post("containers", Sha256.hex("webb"), "stop")))
+			.allMatch((request) -> send(request) == 200);
 		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 	}
 
@@ -142,7 +143,7 @@ class ComposeDeploysTests {
 		String old = add("web", "c", "");
 		Instant now = Instant.ofEpochMilli(this.copies.now());
 		this.cluster.stop("c", now.minusSeconds(119));
-		assertRefused(Requests.get("networks", "net"), "Repeat the command when c is back");
+		assertRefused(create("web", RECREATED), "Repeat the command when c is back");
 		assertRefused(create("web", "new"), "only stopped");
 		assertThat(this.leftovers.isSuperseded(null, old)).isFalse();
 		this.cluster.stop("c", now.minusSeconds(121));
@@ -205,7 +206,6 @@ class ComposeDeploysTests {
 		this.index.remove(new NodeName("b"), Sha256.hex("webb"));
 		String web = add("web", "c", "");
 		add("db", "c", "ANONYMOUS_VOLUME");
-		assertRefused(Requests.get("networks", "net"), "anonymous volume");
 		assertRefused(create("web", "new"), "anonymous volume");
 		assertThat(this.leftovers.isSuperseded(null, web)).isFalse();
 	}
@@ -214,17 +214,42 @@ class ComposeDeploysTests {
 	void deployWhenAStoppedContainerHasAConstraintAssumesThatItPublishesPorts() {
 		this.state = "exited";
 		add("web", "c", "CONSTRAINT");
-		assertRefused(Requests.get("networks", "net"), "no other host");
+		assertRefused(create("web", RECREATED), "no other host");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "worker-c", "/worker-c", "0123456789ab_worker-c" })
+	void createWhenTheNamePassesToAnotherServiceReplacesItsHolder(String name) {
+		String old = add("worker", "c", "");
+		String other = add("other", "c", "");
+		assertThat(send(create("jobs", name))).isEqualTo(200);
+		assertThat(this.leftovers.isSuperseded(null, old)).isTrue();
+		assertThat(this.leftovers.isSuperseded(null, other)).isFalse();
 	}
 
 	@Test
-	void refusalsThatNoListFollowsDoNotPileUp() {
+	void deployWhenItIsRefusedStartsOnlyItsOwnStopsAgain() {
 		add("db", "c", "ANONYMOUS_VOLUME");
-		for (int i = 0; i < 150; i++) {
-			assertRefused(Requests.get("networks", "net"), "anonymous volume");
+		this.status = 204;
+		for (EngineRequest first : List.of(Requests.get("networks", "net"), list())) {
+			send(Requests.post("containers", add("earlier", "b", ""), "stop"));
+			send(first);
+			this.deploys.before((passed) -> this.cluster.engine("b").answer(204, ""))
+				.execute(Requests.post("containers", add("manual", "b", ""), "stop"))
+				.close();
+			send(Requests.post("containers", add("proxy", "b", ""), "stop"));
+			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> send(create("web", RECREATED)))
+				.withMessageEndingWith("unregister c'. These containers run again: proxy-b");
 		}
-		assertThat(IntStream.range(0, 150).filter((i) -> catchThrowable(() -> send(list())) != null).count())
-			.isLessThanOrEqualTo(100);
+	}
+
+	@Test
+	void disconnectWhenADeployThatCannotSucceedHasStoppedContainersIsRefused() {
+		add("db", "c", "ANONYMOUS_VOLUME");
+		this.status = 204;
+		assertThat(send(Requests.post("networks", "net", "disconnect"))).isEqualTo(204);
+		send(Requests.post("containers", Sha256.hex("webb"), "stop"));
+		assertRefused(Requests.post("networks", "net", "disconnect"), "run again: web-b");
 	}
 
 	@Test
@@ -307,7 +332,8 @@ class ComposeDeploysTests {
 	}
 
 	private static EngineRequest list() {
-		return Requests.request("GET", DockerPath.of("networks").withFilter("name", List.of("net")));
+		return Requests.request("GET",
+				DockerPath.of("networks").withFilter("label", List.of(Labels.PROJECT + "=shop")));
 	}
 
 	private static EngineRequest create(String service, String name) {
