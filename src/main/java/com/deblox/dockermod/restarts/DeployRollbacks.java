@@ -180,10 +180,13 @@ final class DeployRollbacks {
 			return "Compose has already removed %s";
 		}
 		catch (EngineException | DaemonError ex) {
-			logger.warn("This node could not {} {} after its deploy failed: {}",
-					(step.action() == Action.RENAME) ? "rename" : "start", step.name(), ex.getMessage());
-			return (step.action() == Action.RENAME) ? null
-					: "The node could not start %s again: 'docker start' shows the reason";
+			if (step.action() == Action.RENAME) {
+				// after a complete recreate, the successor has the name
+				logger.debug("{} does not get its name back: {}", step.name(), ex.getMessage());
+				return null;
+			}
+			logger.warn("This node could not start {} after its deploy failed: {}", step.name(), ex.getMessage());
+			return "The node could not start %s again: 'docker start' shows the reason";
 		}
 	}
 

@@ -35,7 +35,8 @@ class ComposeLostHostLabTests extends LabTests {
 	/** This version of a project also has {@link #PINNED}. */
 	private static final int NEEDS_LOST = 4;
 
-	private static final String PINNED = ", pin: {<<: *idle, depends_on: [web, job], environment: ['constraint:node==node3']}";
+	private static final String PINNED = ", pin: {<<: *idle, depends_on: [web, job], "
+			+ "environment: ['constraint:node==node3']}";
 
 	/** The services of each project. */
 	private static final Map<String, String> PROJECTS = Map
