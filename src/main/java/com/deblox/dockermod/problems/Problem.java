@@ -3,6 +3,7 @@ package com.deblox.dockermod.problems;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.CompactFields;
@@ -41,6 +42,9 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	private static final int MAX_TEXT = 1000;
 
+	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK,
+			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST);
+
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
 	}
@@ -74,9 +78,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		return this.node + "/" + switch (this.kind) {
 			case DISK_FULL -> "disk";
 			case UPDATE_FAILED -> "update/" + this.containerId;
-			case NOT_SERVING, CLONED, ROLLED_BACK, CONTAINER_LOST, ADDRESS_CHANGED, ADDRESS_LOST ->
-				this.kind.label() + "/" + this.name;
-			default -> this.containerId;
+			default -> NOTICES.contains(this.kind) ? this.kind.label() + "/" + this.name : this.containerId;
 		};
 	}
 
@@ -108,7 +110,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		if (this.restarts > 0) {
 			out.put("restarts", this.restarts);
 		}
-		if (!this.reason.isEmpty()) {
+		// the notice of a host names the containers of all owners
+		if (!this.reason.isEmpty() && (!NOTICES.contains(this.kind) || caller.sees(null))) {
 			out.put("reason", this.reason);
 		}
 		if (!this.output.isEmpty() && caller.owns(this.owner)) {

@@ -135,7 +135,8 @@ public final class ShardedMap<V> {
 		synchronized (this.shards) {
 			V value = get(key);
 			if (value != null) {
-				this.writes.write(this.shards.nodeOf(value), List.of(new Change<>(key, null)));
+				int end = key.indexOf(Shards.SEPARATOR);
+				remove(this.shards.nodeOf(value), (end < 0) ? key : key.substring(0, end));
 			}
 		}
 	}

@@ -45,6 +45,9 @@ class HostCloneLabTests extends LabTests {
 		lab.run("start-host", "node3");
 
 		assertThat(HostLab.awaitProblem(node1, "cloned")).contains("node3 is a clone of node2", "shop-db-1, web");
+		assertThat(Person.of(node1, this.folder, "alice", "user").send(node1, "GET", "/cluster/problems", null).text())
+			.contains("is a clone")
+			.doesNotContain("shop-db-1");
 		assertThat(HostLab.doctor(node1)).contains("docker rm -f node3/NAME");
 		assertThat(node1.send("GET", "/cluster/containers?id=" + web).json().path("containers")).hasSize(2);
 		assertThat(OverlayLab.tried("rm -f web").output()).contains("Several containers match", "node2/web",

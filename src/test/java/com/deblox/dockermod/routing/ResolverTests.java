@@ -77,6 +77,20 @@ class ResolverTests {
 		assertThat(response.status()).isEqualTo(204);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { ID, "web" })
+	void executeWhenACloneHasTheIdIsAmbiguousAlsoIfOneHostIsSilent(String reference) {
+		this.cluster.dockerB.containers.put(ID, "web");
+		this.cluster.dockerC.containers.put(ID, "web");
+		this.cluster.containers.put(ID, IndexFixtures.entry(ID, "b", "web"));
+		this.cluster.containers.put(ID, IndexFixtures.entry(ID, "c", "web"));
+		assertThat(failure(stop(reference))).hasMessageContainingAll("b/web", "c/web", "cloned host");
+		this.cluster.nodeC.engine.fails(ErrorCode.ENGINE_DOWN);
+		assertThat(failure(stop(reference)).errorCode()).isEqualTo(ErrorCode.CONFLICT);
+		assertThat(this.cluster.asked()).noneMatch((path) -> path.startsWith("POST"));
+		assertThat(this.cluster.engine.execute(stop("b/" + reference)).node()).isEqualTo(RoutingCluster.B);
+	}
+
 	@Test
 	void executeWhenAllSaySoIsNotFound() {
 		EngineException failure = failure(stop("web"));
