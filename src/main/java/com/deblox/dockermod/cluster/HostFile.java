@@ -47,10 +47,6 @@ final class HostFile {
 		return this.last;
 	}
 
-	boolean isOf(String name, String address) {
-		return this.last != null && this.last.is(name, this.last.engineId(), address);
-	}
-
 	/**
 	 * Returns the identity that this host would serve with.
 	 * @param engineId the id of the daemon, or {@code null} while it does not answer

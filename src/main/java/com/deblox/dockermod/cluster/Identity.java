@@ -51,18 +51,12 @@ public final class Identity {
 	}
 
 	/**
-	 * Decides before any other part of the node works. With another name or address than
-	 * before, the files can be those of another host, so only the daemon knows its id.
+	 * Decides before any other part of the node works, and so before the monitor knows
+	 * the daemon. The disk can be that of another host, so only the daemon knows its id.
 	 */
 	void start() {
-		if (!this.file.isOf(this.nodes.self().value(), address(this.notices.members()))) {
-			this.firstEngineId = this.engine.readId();
-		}
+		this.firstEngineId = this.engine.readId();
 		verify();
-	}
-
-	private static String address(Members members) {
-		return members.self().getAddress().getHost();
 	}
 
 	/**
@@ -112,7 +106,8 @@ public final class Identity {
 
 	/**
 	 * Whether the cluster last knew this same host under this name, so that its memory of
-	 * the node's containers is about this daemon.
+	 * the node's containers is about this daemon. An older version has kept no files
+	 * about it.
 	 * @return whether it did, when this node began to serve
 	 */
 	public boolean isReturning() {
@@ -150,7 +145,7 @@ public final class Identity {
 		Members members = this.notices.members();
 		DaemonInfo engine = this.engine.info();
 		HostIdentity own = this.file.find(this.nodes.self().value(),
-				(engine != null) ? engine.id() : this.firstEngineId, address(members));
+				(engine != null) ? engine.id() : this.firstEngineId, members.self().getAddress().getHost());
 		Conflict before = this.conflict;
 		Conflict found = new Conflicts(own, members, (before != null) ? before.rival() : "").find(this.nodes.records());
 		this.serving = (found == null) ? serve(own, members) : null;
@@ -171,7 +166,8 @@ public final class Identity {
 		if (this.serving == null || own.since() == HostIdentity.NEVER) {
 			this.isReturning = this.nodes.records()
 				.stream()
-				.anyMatch((last) -> own.is(last.name().value(), String.valueOf(last.engineId()), last.host()));
+				.anyMatch((last) -> last.identity() != null
+						&& own.is(last.name().value(), String.valueOf(last.engineId()), last.host()));
 		}
 		HostIdentity identity = own;
 		if (own.since() == HostIdentity.NEVER) {

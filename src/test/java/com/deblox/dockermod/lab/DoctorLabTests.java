@@ -37,8 +37,8 @@ class DoctorLabTests extends LabTests {
 		assertThat(doctor.status()).isZero();
 		assertThat(doctor.json().path("nodes").size()).isEqualTo(3);
 		String host = lab.socket("node1").replace("unix://", "").replace("/api/docker.sock", "");
-		Dockermod local = Dockermod.run(node1, "doctor", "--directory", host);
-		assertThat(local.out()).isEqualTo("No problems found; nodes checked: 3.\n");
+		assertThat(lab.run("shell", "node1", "dockermod", "doctor", "--directory", host).strip())
+			.isEqualTo("No problems found; nodes checked: 3.");
 	}
 
 	@Test
