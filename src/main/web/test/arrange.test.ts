@@ -29,9 +29,9 @@ test('the busiest containers come first', () => {
 
 test('projects are groups, which can be closed', () => {
   const all = [container('alone'), container('web', 'shop'), container('db', 'shop')];
-  expect(group(all, new Set()).map(({ key }) => key)).toEqual(['project shop', 'web', 'db', 'others', 'alone']);
-  expect(group(all, new Set(['shop'])).map(({ key }) => key)).toEqual(['project shop', 'others', 'alone']);
-  expect(group([container('alone')], new Set()).map(({ key }) => key)).toEqual(['alone']);
+  expect(group(all, new Set()).map(({ key }) => key)).toEqual(['project shop', 'node1/web', 'node1/db', 'others', 'node1/alone']);
+  expect(group(all, new Set(['shop'])).map(({ key }) => key)).toEqual(['project shop', 'others', 'node1/alone']);
+  expect(group([container('alone')], new Set()).map(({ key }) => key)).toEqual(['node1/alone']);
 });
 
 test('the first order of a load is marked as descending', () => {

@@ -115,3 +115,14 @@ test('a rescheduled container gets its move, and the row of its old copy goes', 
   expect(containers.get('web')?.reschedule).toEqual(reschedule);
   expect(containers.get('old')).toBeUndefined();
 });
+
+test('a host and its clone each have a row for one id', async () => {
+  const [original, copy] = [container('web'), { ...container('web'), dockerInstance: 'node2' }];
+  const containers = await open([original, copy]);
+  expect([...containers.all()].map((row) => containers.idOf(row))).toEqual(['node1/web', 'node2/web']);
+  cluster.rows = [copy];
+  tell('container-removed', 'web');
+  await vi.advanceTimersByTimeAsync(1_500);
+  expect([...containers.all()]).toEqual([copy]);
+  expect(containers.idOf(copy)).toBe('web');
+});

@@ -54,6 +54,8 @@ class Containers {
 
   /** The rows by their keys. */
   private readonly rows = new Map<string, Container>();
+  /** The nodes that have had a row. */
+  private readonly hosts = new Set<string>();
   /** The ids of the containers to read again, with the time of the last event of each. */
   private readonly changed = new Map<string, number>();
   /** The containers with an event since the list was asked for. Its answer can be older than they are. */
@@ -89,8 +91,13 @@ class Containers {
     return this.rows.get(id) ?? this.withId(id)[0];
   }
 
+  private put(row: Container): void {
+    this.hosts.add(row.dockerInstance);
+    this.rows.set(keyOf(row), row);
+  }
+
   private withId(containerId: string): Container[] {
-    return this.nodes.flatMap(({ dockerInstance }) => this.rows.get(keyOf({ dockerInstance, containerId })) ?? []);
+    return [...this.hosts].flatMap((dockerInstance) => this.rows.get(keyOf({ dockerInstance, containerId })) ?? []);
   }
 
   /** The id of a container, with its node before it if another host can have the same one. */
@@ -128,7 +135,7 @@ class Containers {
     const page = await this.read({ name, limit: `${PAGE}` }).catch(() => undefined);
     const found = page?.containers.filter((row) => row.names.includes(name) && !this.rows.has(keyOf(row))) ?? [];
     if (found.length > 0) {
-      found.forEach((row) => this.rows.set(keyOf(row), row));
+      found.forEach((row) => this.put(row));
       this.redrawNow();
     }
   }
@@ -174,7 +181,7 @@ class Containers {
       const page = await this.read({ limit: `${PAGE}`, offset: `${offset}`, ...(query ? { q: query } : {}) });
       page.containers.forEach((row) => {
         if (!this.newer.has(row.containerId)) {
-          this.rows.set(keyOf(row), row);
+          this.put(row);
         }
         seen.add(keyOf(row));
       });
@@ -222,11 +229,11 @@ class Containers {
       this.rows.delete(key);
     } else if (state) {
       const { exitCode: _, health: __, ...known } = row ?? newRow(event);
-      this.rows.set(key, { ...known, state, since, ...(event.exitCode === undefined ? {} : { exitCode: event.exitCode }) });
+      this.put({ ...known, state, since, ...(event.exitCode === undefined ? {} : { exitCode: event.exitCode }) });
     } else if (row && event.event === 'container-renamed' && event.name) {
-      this.rows.set(key, { ...row, name: event.name, names: [event.name] });
+      this.put({ ...row, name: event.name, names: [event.name] });
     } else if (row && event.event === 'container-health') {
-      this.rows.set(key, { ...row, health: event.health });
+      this.put({ ...row, health: event.health });
     } else if (event.event === 'container-rescheduled') {
       // a lost host sends no event for its old copy
       const old = this.find(`${event.from}/${event.name}`);
@@ -255,7 +262,7 @@ class Containers {
       const page = await node.json<ContainerPage>(`/cluster/containers?${parameters}`);
       const settled = new Set(ids.filter((id) => !this.changed.has(id)));
       this.rows.forEach(({ containerId }, key) => settled.has(containerId) && this.rows.delete(key));
-      page.containers.filter(({ containerId }) => settled.has(containerId)).forEach((row) => this.rows.set(keyOf(row), row));
+      page.containers.filter(({ containerId }) => settled.has(containerId)).forEach((row) => this.put(row));
       this.redrawSoon();
     } catch {
       ids.forEach((id) => this.changed.set(id, this.changed.get(id) ?? 0));
