@@ -70,8 +70,7 @@ public final class GuardedJoin extends DefaultNodeContext {
 		EndpointConfig members = Objects
 			.requireNonNull(config.getAdvancedNetworkConfig().getEndpointConfigs().get(EndpointQualifier.MEMBER));
 		int memberPort = ((ServerSocketEndpointConfig) members).getPort();
-		int streamPort = streams.open(members.getInterfaces().getInterfaces().iterator().next(),
-				Math.max(0, memberPort - 1));
+		int streamPort = streams.open(MemberNetwork.boundAddress(config), Math.max(0, memberPort - 1));
 		config.getMemberAttributeConfig().setAttribute(HazelcastSettings.STREAM_PORT, Integer.toString(streamPort));
 		try {
 			return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), this);
