@@ -147,8 +147,8 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 
 	/**
 	 * The node on which the compose project of the container was begun.
-	 * @return that node; the container's own node if it was created past the cluster, or
-	 * cloned with the disk of another host
+	 * @return that node; the container's own node if it was created directly at the
+	 * daemon, or cloned with the disk of another host
 	 */
 	public NodeName home() {
 		String home = this.labels.getOrDefault(Labels.HOME, "");
