@@ -41,6 +41,11 @@ public final class Released {
 	private Released() {
 	}
 
+	/** Returns the commit of the latest release. */
+	public static String latest() throws IOException {
+		return Files.readString(FOLDER.resolve("latest")).strip();
+	}
+
 	/** Returns the file of this name from each release that has one, and at least one. */
 	public static List<Path> files(String name) throws IOException {
 		try (Stream<Path> releases = Files.list(FOLDER)) {

@@ -43,7 +43,7 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 			"compose-projects", "restarts", "leftovers", "leases", "audit", "compose", "containers", "failed-updates",
 			"host", "newest-container", "cloned-containers");
 
-	/** Released builds do not work on the usual kinds of these hosts. */
+	/** The first releases do not work on the usual kinds of these hosts. */
 	private static final List<String> SPECIAL_HOSTS = List.of("node2", "node3");
 
 	private static final Logger logger = LoggerFactory.getLogger(AbstractUpgradeLabTests.class);

@@ -1,0 +1,63 @@
+package com.deblox.dockermod.upgrade;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A cluster of a release keeps all its features and data during an upgrade in which hosts
+ * are lost, a node rolls back, and all nodes stop.
+ */
+@Tag("release-upgrade")
+class UpgradeWithFaultsLabTests extends AbstractRollingUpgradeLabTests {
+
+	static List<String> releases() throws IOException {
+		return List.of("53790888", "edc1c718", Released.latest());
+	}
+
+	@ParameterizedTest
+	@MethodSource("releases")
+	void upgradeWhenHostsAreLostAndANodeRollsBackKeepsEveryFeatureAndAllData(String release)
+			throws IOException, InterruptedException {
+		Path old = build(release);
+		List<UpgradeFeature> features = installAndUpgradeFirstNode(old);
+
+		// from an old node to a new one
+		failOver(node2);
+		upgrade(node2);
+		check(features);
+
+		withoutInterruption(() -> upgrade(node3));
+		use(features, node2, node3);
+		check(features);
+
+		withoutInterruption(() -> rollBack(node1, old));
+		use(features, node3, node1);
+		check(features);
+
+		// from a new node to an old one
+		failOver(node3);
+		restartAll(node1, features);
+		check(features);
+		finish();
+	}
+
+	/** The host looks dead to the others, but its plain containers keep running. */
+	private void failOver(LabNode lost) {
+		lab.run("cut", lost.name());
+		try {
+			lab.run("kill", lost.name());
+			each("lose " + lost.name(), List.of(this.failover), (feature) -> feature.awaitLeft(lost));
+		}
+		finally {
+			lab.run("heal", lost.name());
+		}
+	}
+
+}
