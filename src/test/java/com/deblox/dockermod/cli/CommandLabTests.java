@@ -14,6 +14,7 @@ import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -145,6 +146,7 @@ class CommandLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void logsWhenDaemonSplitsLinePrintOneLine() {
 		LabDaemon engine = lab.engine("node2");
 		String id = engine.post("/containers/create?name=long", """
@@ -181,6 +183,7 @@ class CommandLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void drainWhenStopIsSetShowsProgress() {
 		speaker("node1", "first", 1);
 		speaker("node1", "second", 1);
@@ -197,6 +200,7 @@ class CommandLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void eventsWhenInterruptedEndSilently() throws Exception {
 		Path out = this.folder.resolve("out");
 		Path err = this.folder.resolve("err");

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.lab;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,17 +34,46 @@ public abstract class LabTests {
 
 	private boolean broken;
 
+	private List<OutageCheck> checks = List.of();
+
 	/** Says that the test breaks something, so that it is repaired whatever happens. */
 	public void breaks(String... verb) {
 		this.broken = true;
 		lab.run(verb);
 	}
 
+	/**
+	 * Takes {@code node3} through one outage. Each step runs the checks in their order.
+	 * @param failure the verb of {@code script/cluster} that starts the outage
+	 * @param remedy the verb that ends it
+	 */
+	public void outage(String failure, String remedy, OutageCheck... checks) throws Exception {
+		this.checks = List.of(checks);
+		for (OutageCheck check : checks) {
+			check.before();
+		}
+		breaks(failure, "node3");
+		for (OutageCheck check : checks) {
+			check.during();
+		}
+		lab.run(remedy, "node3");
+		awaitWhole();
+		for (OutageCheck check : checks) {
+			check.after();
+		}
+	}
+
 	@AfterEach
 	public void repair() {
-		if (this.broken) {
-			lab.repair();
-			awaitWhole();
+		try {
+			if (this.broken) {
+				lab.repair();
+				awaitWhole();
+			}
+		}
+		finally {
+			this.checks.forEach(OutageCheck::clean);
+			this.checks = List.of();
 		}
 	}
 
@@ -89,12 +120,12 @@ public abstract class LabTests {
 	}
 
 	/** Runs the calls concurrently, and returns all their results. */
-	public static <T> java.util.List<T> atOnce(int times, IndexedCall<T> call) {
+	public static <T> List<T> atOnce(int times, IndexedCall<T> call) {
 		try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-			java.util.List<Future<T>> pending = IntStream.range(0, times)
+			List<Future<T>> pending = IntStream.range(0, times)
 				.mapToObj((i) -> threads.submit((Callable<T>) () -> call.call(i)))
 				.toList();
-			java.util.List<T> results = new java.util.ArrayList<>();
+			List<T> results = new ArrayList<>();
 			for (Future<T> one : pending) {
 				results.add(one.get());
 			}

@@ -9,9 +9,8 @@ import java.util.Map;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,9 +19,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EngineFailureLabTests extends LabTests {
 
-	@ParameterizedTest
-	@CsvSource({ "kill-engine, start-engine", "hang-engine, resume-engine" })
-	void requestWhenDaemonIsDownNamesNodeAndRecovers(String failure, String remedy) {
+	@Test
+	void requestWhenDaemonIsKilledNamesNodeAndRecovers() {
+		checkOutage("kill-engine", "start-engine");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void requestWhenDaemonHangsNamesNodeAndRecovers() {
+		checkOutage("hang-engine", "resume-engine");
+	}
+
+	private void checkOutage(String failure, String remedy) {
 		String on1 = node1.create("dockerInstance", "node1");
 		String on3 = node1.create("dockerInstance", "node3");
 		await(10).until(() -> node1.listedIds().size() == 2);
@@ -57,6 +65,7 @@ class EngineFailureLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-load")
 	void requestsWhenOneDaemonHangsDoNotSlowDownOthers() throws Exception {
 		String on1 = node1.create("dockerInstance", "node1");
 		String on2 = node1.create("dockerInstance", "node2");

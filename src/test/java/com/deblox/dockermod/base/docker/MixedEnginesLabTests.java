@@ -30,6 +30,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * One of three hosts still has an older Docker, as while the hosts are upgraded.
  */
+@Tag("release-variants")
 class MixedEnginesLabTests extends LabTests {
 
 	@TempDir
@@ -160,7 +161,6 @@ class MixedEnginesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void failoverThatLosesASettingNamesIt() {
 		try {
 			OverlayLab.docker("run -d --name job -e " + FailoverLab.SIMPLE

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * How nodes find each other on hosts that have Docker's bridge and a user-defined one,
  * when no file names the address to use.
  */
+@Tag("release-variants")
 class DiscoveryLabTests extends LabTests {
 
 	private static final String NETWORK = """
@@ -102,7 +103,6 @@ class DiscoveryLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void joinWhenDnsNameGetsAddressesLaterSucceeds() throws IOException {
 		Files.writeString(this.names, "");
 		Files.writeString(this.file, NETWORK + LIST + item("nodes.example.org"));

@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A host keeps its containers and its state when it is renamed, when another host wants
  * its name, and when it is rolled back to a snapshot.
  */
+@Tag("release-outages")
 class HostChangeLabTests extends LabTests {
 
 	@TempDir
@@ -33,7 +34,6 @@ class HostChangeLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void nameStaysWithItsEngineWhileThatRestarts() {
 		MoveLab.onDaemon("node2", "run --rm -v data:/data busybox touch /data/note");
 		breaks("stop", "node3");
@@ -50,7 +50,6 @@ class HostChangeLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
 	void renamedHostKeepsItsDrainItsProjectAndItsContainerWithAPolicy() throws IOException {
 		String job = HostLab.runWithPolicy("job", "node3");
 		Path wide = MoveLab.project(this.folder, "wide", """

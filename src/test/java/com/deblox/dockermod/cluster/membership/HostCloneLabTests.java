@@ -75,7 +75,7 @@ class HostCloneLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void originalGetsItsNameBackFromACloneThatStartedFirst() {
 		String web = HostLab.runWithPolicy("web", "node2");
 		breaks("stop", "node2");

@@ -5,14 +5,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 import com.deblox.dockermod.frontends.api.ServerSentEvents.Event;
 import com.deblox.dockermod.lab.Docker;
@@ -24,6 +20,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,16 +36,16 @@ class ClusterEventsLabTests extends LabTests {
 	private static final Map<String, String> KINDS = Map.of("create", "created", "start", "started", "pause", "paused",
 			"unpause", "unpaused", "die", "died", "destroy", "removed", "rename", "renamed");
 
-	private final Map<LabNode, FollowedEvents> followed = new LinkedHashMap<>();
+	private final Subscribers subscribers = new Subscribers();
 
 	@AfterEach
 	void leave() {
-		this.followed.values().forEach(FollowedEvents::close);
+		this.subscribers.leave();
 	}
 
 	@Test
 	void eventsWhenDaemonActsArriveAtEveryNodeOnceAndInOrder() {
-		followAll();
+		this.subscribers.subscribeFromNow();
 		Instant begin = Instant.now();
 		atOnce(Lab.NODES.size(), (i) -> lifeOf("c" + i, lab.engines().get(i)));
 		for (int i = 0; i < Lab.NODES.size(); i++) {
@@ -59,11 +56,11 @@ class ClusterEventsLabTests extends LabTests {
 					"container-created short", "container-started short", "container-died short",
 					"container-removed short");
 			String owner = Lab.NODES.get(i);
-			for (FollowedEvents client : this.followed.values()) {
+			for (FollowedEvents client : this.subscribers.all()) {
 				await(10).untilAsserted(() -> assertThat(client.words(owner)).isEqualTo(told));
 			}
 		}
-		assertThat(this.followed.get(node1)).isNotNull().satisfies((client) -> {
+		assertThat(this.subscribers.at(node1)).satisfies((client) -> {
 			Event renamed = client.events()
 				.stream()
 				.filter((event) -> event.kind().equals("container-renamed"))
@@ -75,7 +72,7 @@ class ClusterEventsLabTests extends LabTests {
 				.extracting((event) -> event.data().path("exitCode").asInt())
 				.containsExactlyInAnyOrder(137, 137, 137, 7, 7, 7);
 		});
-		this.followed.values().forEach((client) -> assertThat(client.events()).noneMatch(Event::missed));
+		this.subscribers.all().forEach((client) -> assertThat(client.events()).noneMatch(Event::missed));
 	}
 
 	/**
@@ -123,80 +120,52 @@ class ClusterEventsLabTests extends LabTests {
 	}
 
 	@Test
-	void eventsWhenNodeIsKilledReportLossAndReturn() {
-		followAll();
-		breaks("kill", "node3");
-		for (LabNode node : List.of(node1, node2)) {
-			await(10).untilAsserted(() -> assertThat(words(node, "node3")).containsExactly("node-lost"));
-		}
-		lab.engine("node3").create("unseen");
-		lab.run("start", "node3");
-		for (LabNode node : List.of(node1, node2)) {
-			await(30).untilAsserted(() -> assertThat(words(node, "node3")).containsExactly("node-lost", "?node-back"));
-		}
-		createUntilSeen("node3", "later", () -> words(node1, "node3"));
-		createUntilSeen("node3", "last", () -> words(node2, "node3"));
-		for (LabNode node : List.of(node1, node2)) {
-			assertThat(words(node, "node3")).startsWith("node-lost", "?node-back")
-				.doesNotContain("container-created unseen");
-		}
-	}
-
-	/** Events can be lost while the nodes find each other again. */
-	private static void createUntilSeen(String host, String name, Supplier<List<String>> words) {
-		AtomicInteger created = new AtomicInteger();
-		await(60).pollInterval(Duration.ofMillis(500)).until(() -> {
-			lab.engine(host).create(name + created.incrementAndGet());
-			return words.get().stream().anyMatch((word) -> word.contains("container-created " + name));
-		});
+	@Tag("release-outages")
+	void eventsWhenNodeIsKilledReportLossAndReturn() throws Exception {
+		outage("kill", "start", new EventsOfKilledNode());
 	}
 
 	@Test
-	void eventsWhenNodeWasDisconnectedContinueInBothDirections() {
-		followAll();
-		breaks("cut", "node3");
-		await(60).untilAsserted(() -> assertThat(words(node1, "node3")).containsExactly("node-lost"));
-		lab.engine("node1").create("on-one-side");
-		lab.run("heal", "node3");
-		await(90).untilAsserted(() -> assertThat(words(node1, "node3")).contains("?node-back"));
-		awaitWhole();
-		createUntilSeen("node3", "from-there", () -> words(node1, "node3"));
-		try (FollowedEvents there = FollowedEvents.follow(node3)) {
-			createUntilSeen("node1", "from-here", () -> there.words("node1"));
-		}
+	@Tag("release-outages")
+	void eventsWhenNodeWasDisconnectedContinueInBothDirections() throws Exception {
+		outage("cut", "heal", new EventsOfCutHost());
 	}
 
 	@Test
+	@Tag("release-outages")
 	void eventsWhenDaemonIsKilledReportMissedEvents() {
 		lab.engine("node2").create("before");
-		followAll();
+		this.subscribers.subscribeFromNow();
 		breaks("kill-engine", "node2");
 		for (LabNode node : lab.nodes()) {
-			await(10).untilAsserted(() -> assertThat(words(node, "node2")).containsExactly("engine-down"));
+			await(10).untilAsserted(
+					() -> assertThat(this.subscribers.at(node).words("node2")).containsExactly("engine-down"));
 		}
 		lab.run("start-engine", "node2");
 		for (LabNode node : lab.nodes()) {
-			await(30).untilAsserted(() -> assertThat(words(node, "node2")).containsExactly("engine-down", "engine-up"));
+			await(30).untilAsserted(() -> assertThat(this.subscribers.at(node).words("node2"))
+				.containsExactly("engine-down", "engine-up"));
 		}
 		await(30).until(() -> lab.engine("node2").get("/info").json().path("NEventsListener").asInt() > 0);
 		lab.engine("node2").create("after");
 		for (LabNode node : lab.nodes()) {
-			await(10).untilAsserted(() -> assertThat(words(node, "node2")).containsExactly("engine-down", "engine-up",
-					"?container-created after"));
+			await(10).untilAsserted(() -> assertThat(this.subscribers.at(node).words("node2"))
+				.containsExactly("engine-down", "engine-up", "?container-created after"));
 		}
 	}
 
 	@Test
 	void eventsWhenPoolChangesArriveAtEveryNode() {
-		followAll();
+		this.subscribers.subscribeFromNow();
 		node1.action("unregister", "hostname", "node2");
 		for (LabNode node : lab.nodes()) {
-			await(10).untilAsserted(() -> assertThat(words(node, "node2")).containsExactly("node-unregistered"));
+			await(10).untilAsserted(
+					() -> assertThat(this.subscribers.at(node).words("node2")).containsExactly("node-unregistered"));
 		}
 		node3.action("register", "hostname", "node2");
 		for (LabNode node : lab.nodes()) {
-			await(10).untilAsserted(
-					() -> assertThat(words(node, "node2")).containsExactly("node-unregistered", "node-registered"));
+			await(10).untilAsserted(() -> assertThat(this.subscribers.at(node).words("node2"))
+				.containsExactly("node-unregistered", "node-registered"));
 		}
 	}
 
@@ -210,14 +179,16 @@ class ClusterEventsLabTests extends LabTests {
 		}
 		lab.engine("node2").create("meanwhile2");
 		lab.engine("node3").create("meanwhile3");
-		followAllFrom("Last-Event-ID", last);
+		this.subscribers.subscribe("Last-Event-ID", last);
 		lab.engine("node2").create("after");
 		for (LabNode node : lab.nodes()) {
-			await(10).until(() -> words(node, "node2").contains("container-created after"));
-			assertThat(words(node, "node2")).endsWith("container-created meanwhile2", "container-created after");
-			await(10).untilAsserted(() -> assertThat(words(node, "node3")).endsWith("container-created meanwhile3"));
+			await(10).until(() -> this.subscribers.at(node).words("node2").contains("container-created after"));
+			assertThat(this.subscribers.at(node).words("node2")).endsWith("container-created meanwhile2",
+					"container-created after");
+			await(10).untilAsserted(() -> assertThat(this.subscribers.at(node).words("node3"))
+				.endsWith("container-created meanwhile3"));
 		}
-		assertThat(words(node1, "node2")).as("exactly, where it was").hasSize(2);
+		assertThat(this.subscribers.at(node1).words("node2")).as("exactly, where it was").hasSize(2);
 	}
 
 	@ParameterizedTest
@@ -243,31 +214,6 @@ class ClusterEventsLabTests extends LabTests {
 			running.destroyForcibly();
 			Files.delete(output);
 		}
-	}
-
-	/** Ignores the events of earlier changes. */
-	private void followAll() {
-		followAllFrom();
-		atOnce(Lab.NODES.size(), (i) -> {
-			LabDaemon engine = lab.engines().get(i);
-			engine.remove(engine.create("mark"));
-			return engine;
-		});
-		for (FollowedEvents client : this.followed.values()) {
-			for (String node : Lab.NODES) {
-				await(10).until(() -> client.words(node).contains("container-removed mark"));
-			}
-			client.events().clear();
-		}
-	}
-
-	private void followAllFrom(String... headers) {
-		lab.nodes().forEach((node) -> this.followed.put(node, FollowedEvents.follow(node, headers)));
-	}
-
-	private List<String> words(LabNode at, String about) {
-		FollowedEvents client = this.followed.get(at);
-		return (client != null) ? client.words(about) : List.of();
 	}
 
 }

@@ -14,6 +14,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Many clients subscribe to the cluster's events at one node, and one of them does not
  * read.
  */
+@Tag("release-load")
 class EventFollowersLabTests extends LabTests {
 
 	private static final int FOLLOWERS = 1000;

@@ -50,6 +50,7 @@ class ImageTagsLabTests extends AbstractImageTagsLabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0", "1" })
+	@Tag("release-variants")
 	void runUsesTheImageThatGotTheTagLast(String buildKit) throws IOException {
 		write("live", "busybox");
 		for (int i = 0; i < Lab.NODES.size(); i++) {
@@ -72,6 +73,7 @@ class ImageTagsLabTests extends AbstractImageTagsLabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0", "1" })
+	@Tag("release-variants")
 	void buildFindsImagesThatWereBuiltThroughOtherNodes(String buildKit) throws IOException {
 		for (int i = 0; i < Lab.NODES.size(); i++) {
 			write("base", "busybox");
@@ -86,6 +88,7 @@ class ImageTagsLabTests extends AbstractImageTagsLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void buildKeepsItsCacheWhateverTheTag() throws IOException {
 		write("live", "busybox");
 		for (String buildKit : List.of("0", "1")) {
@@ -99,6 +102,7 @@ class ImageTagsLabTests extends AbstractImageTagsLabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void buildOnAHostThatWasCutOffCountsWhenTheHostIsBack() throws IOException {
 		write("live", "busybox");
 		Files.writeString(this.folder.resolve("page"), "old");
@@ -115,7 +119,7 @@ class ImageTagsLabTests extends AbstractImageTagsLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void runAfterAllNodesHaveStoppedUsesTheImageThatGotTheTagLast() throws IOException {
 		write("live", "busybox");
 		Files.writeString(this.folder.resolve("page"), "old");

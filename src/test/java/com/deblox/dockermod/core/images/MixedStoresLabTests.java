@@ -6,6 +6,7 @@ import java.util.Set;
 
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.MoveLab;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MixedStoresLabTests extends AbstractImageTagsLabTests {
 
 	@Test
+	@Tag("release-variants")
 	void containerMovesBetweenTheStores() {
 		MoveLab.checkThereAndBack("node3");
 	}

@@ -1,19 +1,21 @@
 package com.deblox.dockermod.core.networks;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static com.deblox.dockermod.core.networks.NetworkLab.SLEEPER;
+import static com.deblox.dockermod.core.networks.NetworkLab.done;
+import static com.deblox.dockermod.core.networks.NetworkLab.idsAt;
+import static com.deblox.dockermod.core.networks.NetworkLab.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -21,8 +23,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * all hosts.
  */
 class NetworkIdLabTests extends LabTests {
-
-	private static final String SLEEPER = "sleeper";
 
 	@BeforeEach
 	@AfterEach
@@ -55,25 +55,10 @@ class NetworkIdLabTests extends LabTests {
 	}
 
 	@Test
-	void networkKeepsItsIdWhileNodesFailAndReturn() {
-		String id = done("node1", "network", "create", "lasting");
-		done("node3", "network", "create", "renewed");
-		done("node3", "network", "create", "left");
-		run("node2", "lasting");
-		breaks("cut", "node3");
-		await(30).until(() -> node1.stateOf("node3").equals("lost"));
-		assertThat(idsAt("node1", "lasting")).containsExactly(id);
-		String left = done("node1", "network", "inspect", "-f", "{{.Id}}", "left");
-		done("node1", "run", "--rm", "--network", "left", "busybox", "true");
-		assertThat(done("node2", "network", "ls", "--no-trunc", "-q", "-f", "name=left")).as("made elsewhere")
-			.isEqualTo(left);
-		done("node1", "network", "rm", "renewed");
-		String renewed = done("node1", "network", "create", "renewed");
-		lab.run("heal", "node3");
-		await(60).untilAsserted(() -> assertThat(
-				lab.docker("node3", "network", "ls", "--no-trunc", "-q", "-f", "name=renewed").output().strip())
-			.as("the old network of node3 goes")
-			.isEqualTo(renewed));
+	@Tag("release-outages")
+	void networkKeepsItsIdWhileNodesFailAndReturn() throws Exception {
+		outage("cut", "heal", new NetworksOfCutHost());
+		String id = done("node1", "network", "inspect", "-f", "{{.Id}}", "lasting");
 		Lab.NODES.forEach((node) -> lab.run("kill", node));
 		lab.repair();
 		awaitWhole();
@@ -101,6 +86,7 @@ class NetworkIdLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void networksOfDifferentNodesCanHaveTheSameAddresses() {
 		for (String node : Lab.NODES) {
 			done(node, "network", "create", "--subnet", "172.30.5.0/24", "of-" + node);
@@ -111,6 +97,7 @@ class NetworkIdLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void createWhenTheDaemonHasNoAddressesLeftFindsSome() {
 		LabDaemon engine = lab.engine("node1");
 		IntStream.range(0, 40).forEach((i) -> engine.post("/networks/create", "{\"Name\":\"full" + i + "\"}"));
@@ -118,33 +105,6 @@ class NetworkIdLabTests extends LabTests {
 		assertThat(done("node2", "network", "inspect", "-f", "{{(index .IPAM.Config 0).Subnet}}", "more"))
 			.startsWith("198.18.");
 		done("node1", "run", "--rm", "--network", "more", "-e", "constraint:node==node1", "busybox", "true");
-	}
-
-	private static void run(String node, String network) {
-		done("node2", "run", "-d", "--name", SLEEPER, "--network", network, "-e", "constraint:node==" + node, "busybox",
-				"sleep", "3600");
-	}
-
-	/** All ids that the answers of a node give a network. */
-	private static Set<String> idsAt(String node, String network) {
-		return new TreeSet<>(List.of(done(node, "network", "inspect", "-f", "{{.Id}}", network),
-				done(node, "network", "ls", "--no-trunc", "-q", "-f", "name=" + network),
-				done(node, "inspect", "-f", "{{range .NetworkSettings.Networks}}{{.NetworkID}}{{end}}", SLEEPER),
-				lab.node(node)
-					.list()
-					.body()
-					.path(0)
-					.path("NetworkSettings")
-					.path("Networks")
-					.path(network)
-					.path("NetworkID")
-					.asString("")));
-	}
-
-	private static String done(String node, String... words) {
-		Docker docker = lab.docker(node, words);
-		assertThat(docker.exit()).as(docker.output()).isZero();
-		return docker.output().strip();
 	}
 
 }

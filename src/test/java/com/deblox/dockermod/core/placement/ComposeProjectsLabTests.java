@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class ComposeProjectsLabTests extends LabTests {
 
 	/** People limit each service to more than it uses. */
 	@Test
+	@Tag("release-variants")
 	void servicesWithLimitsLargerThanTheHostAllRun() throws IOException {
 		writeServices("""
 				x-limited: &limited
@@ -137,30 +139,13 @@ class ComposeProjectsLabTests extends LabTests {
 	}
 
 	@Test
-	void projectOfLostHostIsRefusedAndNothingIsBegunElsewhere() {
-		done("node3", "shop", "up", "-d");
-		done("node3", "shop", "exec", "-T", "web", "sh", "-c", "echo kept > /data/file");
-		await(10).until(() -> node1.listedIds().size() == 2);
-		breaks("cut", "node3");
-		await(30).until(() -> node1.stateOf("node3").equals("lost"));
-		Docker refused = compose("node1", "shop", "up", "-d");
-		assertThat(refused.exit()).as(refused.output()).isNotZero();
-		assertThat(refused.output()).contains("node3, lost since");
-		Docker volume = lab.docker("node1", "volume", "create", "shop_data");
-		assertThat(volume.exit()).isNotZero();
-		assertThat(volume.output()).contains("node3, lost since").contains("unregister the node to free the name");
-		assertThat(lab.docker("node1", "run", "-d", "--stop-signal", "SIGKILL", "busybox", "sleep", "3600").exit())
-			.as("everything else works")
-			.isZero();
-		lab.repair();
-		awaitWhole();
-		assertThat(lab.engine("node1").get("/volumes/shop_data").status()).isEqualTo(404);
-		done("node1", "shop", "down", "-t", "0");
-		done("node1", "shop", "up", "-d");
-		assertThat(done("node2", "shop", "exec", "-T", "web", "cat", "/data/file")).contains("kept");
+	@Tag("release-outages")
+	void projectOfLostHostIsRefusedAndNothingIsBegunElsewhere() throws Exception {
+		outage("cut", "heal", new ProjectOfCutHost(this.folder));
 	}
 
 	@Test
+	@Tag("release-variants")
 	void containerWithFolderOfHostStaysOnTheAskedNode() {
 		for (String node : Lab.NODES) {
 			String name = "agent-" + node;

@@ -21,7 +21,6 @@ import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,9 +33,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RecreationLabTests extends AbstractRecreationLabTests {
 
-	@ParameterizedTest
-	@CsvSource({ "node1, node3", "node3, node1" })
-	void everyFieldOutlastsAnUpdateAndAMove(String from, String to) {
+	@Test
+	void everyFieldOutlastsAnUpdateAndAMove() {
+		checkEveryField("node1", "node3");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void everyFieldOutlastsAnUpdateAndAMoveFromTheContainerdStore() {
+		checkEveryField("node3", "node1");
+	}
+
+	private void checkEveryField(String from, String to) {
 		createNetworks(from);
 		build(from, "kept-all", EveryField.FIRST_IMAGE);
 		ObjectNode spec = EveryField.spec("kept-all",
@@ -61,7 +69,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void everyFieldAndTheTagOutlastARestartOnAnotherHost() {
 		createNetworks("node2");
 		build("node2", "kept-all", EveryField.FIRST_IMAGE);
@@ -181,6 +189,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void secretThatComposeCopiesAgainIsTheOneThatStays() throws IOException {
 		for (String word : List.of("first", "second")) {
 			Path project = MoveLab.project(this.folder, "safe",
@@ -199,6 +208,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void filesThatAreTooLargeForTheRecordComeFromTheOldContainer() throws IOException {
 		Path site = this.folder.resolve("site");
 		Files.createDirectories(site.resolve("empty"));
@@ -237,6 +247,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("release-variants")
 	void updateNeedsNoOldImage(boolean hasRecord) {
 		build("node3", "kept-app", "FROM busybox\nCOPY --from=busybox /etc/passwd /first");
 		runOn("node3", hasRecord, "run -d --name web -e OWN=1" + QUICK + "kept-app sleep 3000");
@@ -286,6 +297,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 
 	/** No host can run the other platform, so only its daemon creates the container. */
 	@Test
+	@Tag("release-variants")
 	void platformStays() {
 		String other = MoveLab.onDaemon("node3", "version -f {{.Server.Arch}}").equals("arm64") ? "amd64" : "arm64";
 		OverlayLab.done(Docker.run(lab.socket("node3"), "FROM scratch\nCOPY <<END /file\ntext\nEND", "build", "-q",
@@ -300,6 +312,7 @@ class RecreationLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void ruleInALabelOfTheImageBlocksNoMove() {
 		build("node1", "kept-app", "FROM busybox\nLABEL com.docker.swarm.constraints='[\"node==node1\"]'");
 		runOn("node1", false, "create --name web kept-app sleep 3000");

@@ -15,6 +15,7 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class UserAttacksLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-load")
 	void largestRequestsWhenTwentyComeAtOnceLeaveNodesAlive() {
 		String onNode1 = ",\"Env\":[\"constraint:node==node1\"]";
 		String labels = ",\"Labels\":{\"a\":\"" + "x".repeat(63_000) + "\"}}";

@@ -14,6 +14,7 @@ import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -53,6 +54,7 @@ class WorkForOwnersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void imageWithTheLabelsOfAnotherLineageRemovesNothing() {
 		run(this.bob, "bobs", "-e constraint:node==node2 " + POLICY);
 		run(this.ada, "adas", ON_NODE1 + POLICY);
@@ -124,6 +126,7 @@ class WorkForOwnersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void moveOfAContainerThatHasLeftItsNetworkJoinsNoneOnTheTarget() {
 		does(this.ada, "network create shop");
 		run(this.ada, "left", ON_NODE1 + "--network shop");
@@ -139,6 +142,7 @@ class WorkForOwnersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void projectIsAnOwnerAndAName() {
 		MoveLab.run("node1", "ledger", "-v books:/data", MoveLab.IDLE);
 		does(this.ada, "volume create --label com.docker.compose.project=ledger decoy");
@@ -166,6 +170,7 @@ class WorkForOwnersLabTests extends LabTests {
 
 	/** The nodes of the lab give this user 1 GiB. */
 	@Test
+	@Tag("release-variants")
 	void containerKeepsItsRoomInTheLimitsWhileTheNodeReplacesIt() {
 		Person greedy = Person.of(node1, this.folder, "greedy", "user");
 		run(greedy, "web", ON_NODE1 + "-m 900m");

@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -52,6 +53,7 @@ class TokensLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void revokedTokenStaysRevokedWhenAllNodesWereKilled() {
 		JsonNode kept = issue("kept");
 		JsonNode revoked = issue("revoked");

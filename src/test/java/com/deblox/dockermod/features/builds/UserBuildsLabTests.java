@@ -19,6 +19,7 @@ import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -196,6 +197,7 @@ class UserBuildsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void buildEndsWithItsBuilderItsNodeAndItsToken() throws IOException {
 		loadBuilder("node2");
 		Path alice = user("alice");
@@ -235,6 +237,7 @@ class UserBuildsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void hostWithAnOlderDockerRunsBuilders() throws IOException {
 		assumeTrue(!IMAGE.isEmpty(), "needs DOCKERMOD_LAB_BUILDER");
 		try {

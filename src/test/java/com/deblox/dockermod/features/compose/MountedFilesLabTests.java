@@ -71,7 +71,7 @@ class MountedFilesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void filesOfAUserOutlastAFailoverAfterAFailedApply() {
 		this.user = Person.of(node1, this.folder, "ann", "user");
 		String services = "services: {web: {<<: *web, environment: ['%s']}}".formatted(FailoverLab.SIMPLE);
@@ -99,6 +99,7 @@ class MountedFilesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void filesOfAnotherOwnerOutlastARebootAnUpdateAndAMove() {
 		Person ben = Person.of(node1, this.folder, "ben", "user");
 		assertThat(
@@ -145,6 +146,7 @@ class MountedFilesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void backupWhenTheHomeRunsNoContainerHasTheFiles() {
 		assertThat(up("node2", SPREAD + "services: {web: {<<: *web, environment: ['constraint:node==node1']}}",
 				"kept-word"))

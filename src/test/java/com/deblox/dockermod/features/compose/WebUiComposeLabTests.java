@@ -19,6 +19,7 @@ import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -79,6 +80,7 @@ class WebUiComposeLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void mountedFilesOfAUserAreMountsAndOutlastAnUpdateAndAMove() {
 		Person ann = Person.of(node1, this.folder, "ann", "user");
 		String services = """
@@ -179,6 +181,7 @@ class WebUiComposeLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void upWhenItCannotReproduceTheProjectReplacesNothing() throws IOException {
 		String services = """
 				name: paged

@@ -109,7 +109,7 @@ class ComposeLostHostLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void upWhenADaemonIsDownDeploysOnTheOtherHosts() throws IOException {
 		done(up("ended", 1));
 		assertThat(listed("ended", LOST)).hasSize(1);

@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Each version of compose stops, renames and creates in another order. All of them deploy
  * during one network outage of a host.
  */
+@Tag("release-outages")
 class ComposeVersionsLostHostLabTests extends LabTests {
 
 	private static final String LOST = "node3";

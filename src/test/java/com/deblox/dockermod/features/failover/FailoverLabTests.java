@@ -249,7 +249,7 @@ class FailoverLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-faults")
+	@Tag("release-outages")
 	void restartsOfNodesAndOfADaemonMoveNothing() {
 		for (String host : Lab.NODES) {
 			run("simple-" + host, SIMPLE, host, "");
@@ -281,7 +281,7 @@ class FailoverLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-faults")
+	@Tag("release-outages")
 	void killedNodeKeepsAContainerOfTheSimplePromiseForAMinute() {
 		run("simple", SIMPLE, LOST, "");
 		Instant killed = Instant.now();
@@ -294,7 +294,7 @@ class FailoverLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-faults")
+	@Tag("release-outages")
 	void onlyHostThatReturnsAfterAllWereOffRunsTheContainersOfTheSimplePromise() {
 		run("strong", STRONG, LOST, "");
 		Lab.NODES.forEach((host) -> run("simple-" + host, SIMPLE, host, "-e FIRST=" + host));

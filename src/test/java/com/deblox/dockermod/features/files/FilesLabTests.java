@@ -10,6 +10,7 @@ import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The lists of folders whose entries a user has chosen.
  */
+@Tag("release-load")
 class FilesLabTests extends LabTests {
 
 	private static final int MEBIBYTE = 1024 * 1024;

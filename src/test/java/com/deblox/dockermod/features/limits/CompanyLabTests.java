@@ -16,6 +16,7 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class CompanyLabTests extends LabTests {
 
 	/** The nodes of the lab have limits for these two users. */
 	@Test
+	@Tag("release-load")
 	void twoGreedyUsersLeaveTheThirdAtWork() throws IOException {
 		List<Person> greedy = List.of(Person.of(node1, this.folder, "greedy", "user"),
 				Person.of(node1, this.folder, "hungry", "user"));

@@ -138,6 +138,7 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void folderThatBothHostsShareStays() throws IOException {
 		Path data = runWithFolder();
 		JsonNode order = MoveLab.order("container", "web", "node2");

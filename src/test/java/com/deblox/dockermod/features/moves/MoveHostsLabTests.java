@@ -97,6 +97,7 @@ class MoveHostsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void moveWhenTheDiskFillsAfterTheStopIsUndone() {
 		smallDisk();
 		MoveLab.run("node1", "web", "-v files:/data --restart always " + MoveLab.HEALTHY,
@@ -112,7 +113,7 @@ class MoveHostsLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void moveWhenTheTargetsDaemonLosesAStartedProcessKeepsOneWriter() throws IOException {
 		// the file "hold" keeps the health check, and so the move, from its end
 		MoveLab.run("node1", "web",
@@ -142,7 +143,7 @@ class MoveHostsLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void moveWhenUndoneEndsTheRestartLoopOfALostProcess() throws IOException {
 		MoveLab.run("node2", "web", "-v files:/data --restart always", "while usleep 20000; do echo >>/data/log; done");
 		killDaemonDuringStart(MoveLab.inspect("node2", "web").path("Id").asString());

@@ -18,6 +18,7 @@ import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -207,6 +208,7 @@ class MoveLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void restoreBringsBackAWholeBackupOrNothing() throws IOException {
 		List<String> files = oddVolume("node2");
 		Path tar = this.folder.resolve("files.tar");
@@ -245,6 +247,7 @@ class MoveLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void projectOfAUserMovesOnlyForAnAdministratorAndKeepsItsOwner() throws IOException {
 		Person anna = Person.of(node1, this.folder, "anna", "user");
 		Person ben = Person.of(node1, this.folder, "ben", "user");
@@ -282,6 +285,7 @@ class MoveLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void moveThatWaitsForHealthHoldsNoPruneOfAnotherUserAndCanBeCancelled() {
 		Person anna = Person.of(node1, this.folder, "anna", "user");
 		Person ben = Person.of(node1, this.folder, "ben", "user");

@@ -51,6 +51,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void packetsAndNamesGoOnWithoutTheNodeAndTheSettingSpreadsProjects(@TempDir Path folder) throws IOException {
 		await(30).until(() -> resolve("node2", "on-node2", "web").size() == 3);
 		awaitPage("node2", "on-node2", "on-node3", "on-node3");
@@ -79,7 +80,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void namesGoOnWithoutTheNodeAndItsRelay() {
 		ProcessHandle node = awaitRelay();
 		// a query from a port that the kernel remembers would miss the substitute
@@ -108,7 +109,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void networkComesBackAfterARebootAndARestartOfTheDaemon() throws IOException {
 		breaks("kill-host", "node3");
 		// without live-restore, a daemon takes its containers along
@@ -149,6 +150,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void hostThatGotTheSliceOfAnotherStaysOutside() {
 		docker("network create --label " + LABEL + " copied");
 		// as an older node does
@@ -164,6 +166,7 @@ class OverlayFailureLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void doctorFindsAClosedPortAndARouteAndTheNodeRepairsItsRules() {
 		await(30).untilAsserted(() -> assertThat(findings()).doesNotContain("overlay"));
 		String subnet = docker("network inspect -f {{range.IPAM.Config}}{{.Subnet}}{{end}} net");

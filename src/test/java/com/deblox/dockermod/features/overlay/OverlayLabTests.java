@@ -14,6 +14,7 @@ import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -96,6 +97,7 @@ class OverlayLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void anonymousVolumesKeepAServiceAwayFromHomeAndOlderClientsKeepMixedProjectsThere() throws IOException {
 		String project = """
 				services:

@@ -10,6 +10,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -47,6 +48,7 @@ class FailedUpdatesLabTests extends AbstractRecreationLabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void fullDiskStopsNothingAndIsNamed() {
 		Path root = Path.of(MoveLab.onDaemon("node1", "info -f {{.DockerRootDir}}"));
 		String containers = root.resolve("containers").toString();

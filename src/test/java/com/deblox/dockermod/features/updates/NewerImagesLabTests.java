@@ -47,7 +47,7 @@ class NewerImagesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-faults")
+	@Tag("release-variants")
 	void checkKnowsBothImageStores() {
 		runOnEachHost();
 		assertThat(check()).containsExactly("current 3");
@@ -63,7 +63,7 @@ class NewerImagesLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-faults")
+	@Tag("release-variants")
 	void labelOfAUserUpdatesAtTheTimeAndStopsAtTheFirstFailure() {
 		try {
 			for (String node : Lab.NODES) {

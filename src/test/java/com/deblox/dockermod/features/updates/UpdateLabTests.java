@@ -15,6 +15,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ class UpdateLabTests extends LabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "kill", "kill-engine" })
+	@Tag("release-outages")
 	void updateThatACrashInterruptsLeavesOneContainer(String crash) {
 		run("-v", "/data", "--restart", "always", "-e", "constraint:node==node2");
 		CompletableFuture<Answer> update = CompletableFuture

@@ -7,6 +7,7 @@ import java.util.Set;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -36,6 +37,7 @@ class CreateLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-load")
 	void createWhen600InstancesAreAskedForReportsEach() {
 		Answer answer = node2.action("create-container", "image", "busybox", "instances", 600);
 		assertThat(answer.status()).isEqualTo(200);

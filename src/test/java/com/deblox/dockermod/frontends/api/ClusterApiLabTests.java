@@ -50,7 +50,7 @@ class ClusterApiLabTests extends LabTests {
 	}
 
 	@Test
-	@Tag("release-variants")
+	@Tag("release-outages")
 	void drainWhenNetworkSplitsAndNodeRestartsStaysInForce() {
 		breaks("cut", "node3");
 		await(30).until(() -> node1.stateOf("node3").equals("lost"));

@@ -7,6 +7,7 @@ import java.util.List;
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,6 +55,7 @@ class ComposeLabTests extends LabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "docker compose", "docker-compose" })
+	@Tag("release-variants")
 	void composeUpWhenServiceIsBuiltStartsItBesideItsVolume(String command) {
 		this.command = command;
 		// the layers of what is built anew draw the build to node1, the volume is on

@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class DockerImagesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void imageOfOneHostWhenNamedByItsDigestOrMountedRunsOnAllHosts() {
 		docker("node1", "tag", "busybox", this.image);
 		docker("node1", "push", this.image);
@@ -148,6 +150,7 @@ class DockerImagesLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void runWhenImageWasCommittedWorks() {
 		lab.docker("node1", "run", "--name", "worked", "busybox", "sh", "-c", "echo done > /result");
 		docker("node2", "commit", "worked", "team/committed:1");

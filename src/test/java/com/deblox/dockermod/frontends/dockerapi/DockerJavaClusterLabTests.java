@@ -33,6 +33,7 @@ import com.github.dockerjava.api.model.PruneType;
 import com.github.dockerjava.api.model.PushResponseItem;
 import com.github.dockerjava.api.model.Volume;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The cluster's images, networks, volumes and events in docker-java on a node's socket,
  * and what is refused there.
  */
+@Tag("release-variants")
 class DockerJavaClusterLabTests extends LabTests {
 
 	private static final Map<String, String> LABELS = Map.of("day", "docker-java");

@@ -24,6 +24,7 @@ import com.github.dockerjava.api.model.StreamType;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class DockerJavaLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void execWorksOnAllNodes() {
 		for (String id : this.sleepers) {
 			ExecCreateCmd command = exec(id, "sh", "-c", "echo out; echo err >&2; exit 3");
@@ -100,6 +102,7 @@ class DockerJavaLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void copyWorksInBothDirections() throws IOException {
 		Path file = Files.writeString(this.folder.resolve("said"), "x".repeat(300_000));
 		for (String id : this.sleepers) {
@@ -117,6 +120,7 @@ class DockerJavaLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void statsAndTopWork() throws IOException, InterruptedException {
 		for (String id : this.sleepers) {
 			assertThat(this.docker.topContainerCmd(id).exec().getProcesses()[0]).contains("sleep 3600");
@@ -158,6 +162,7 @@ class DockerJavaLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void logsAreFollowedToTheEnd() {
 		for (String node : List.of("node1", "node3")) {
 			String id = container(node, "for i in 1 2 3; do echo $i; sleep 0.2; done; echo bad >&2; exit 4");
@@ -178,6 +183,7 @@ class DockerJavaLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void attachPassesInput() throws IOException, InterruptedException {
 		for (String node : List.of("node1", "node3")) {
 			String id = this.docker.createContainerCmd("busybox")

@@ -1,24 +1,20 @@
 package com.deblox.dockermod.frontends.dockerapi;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.lab.Docker;
-import com.deblox.dockermod.lab.Http;
-import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -167,70 +163,15 @@ class DockerListsLabTests extends LabTests {
 	}
 
 	@Test
-	void eventsWhenNodeIsLostContinueAndCatchUpLater() throws IOException {
-		Path output = this.folder.resolve("events");
-		Process events = Docker.start(lab.socket("node1"), output, "events", "-f", "event=create", "-f",
-				"event=health_status", "--format", "{{.Actor.ID}} {{.Actor.Attributes.node}} {{.Action}}");
-		try {
-			String before = appears(output, "node3", "before");
-			await(30)
-				.until(() -> node1.send("GET", "/cluster/containers?node=node3").json().toString().contains(before));
-			breaks("kill", "node3");
-			await(30).until(() -> node1.stateOf("node3").equals("lost"));
-			String missed = lab.engine("node3").create("missed");
-			String other = appears(output, "node2", "other");
-			await(30).until(() -> contains(output, " node3 health_status: node-lost"));
-			lab.repair();
-			await(60).until(() -> contains(output, missed) && contains(output, " node3 health_status: node-back"));
-			assertThat(Files.readAllLines(output)).containsSubsequence(before + " node3 create",
-					other + " node2 create", missed + " node3 create");
-			assertThat(events.isAlive()).isTrue();
-		}
-		finally {
-			events.destroyForcibly();
-		}
-	}
-
-	/**
-	 * Creates containers until one appears in the output: the subscription may only just
-	 * have started.
-	 */
-	private static String appears(Path output, String engine, String name) {
-		List<String> made = new ArrayList<>();
-		await(30).pollInterval(Duration.ofMillis(500)).until(() -> {
-			made.add(lab.engine(engine).create(name + made.size()));
-			return made.stream().anyMatch((id) -> contains(output, id));
-		});
-		return made.stream().filter((id) -> contains(output, id)).findFirst().orElseThrow();
-	}
-
-	private static boolean contains(Path output, String text) {
-		try {
-			return Files.readString(output).contains(text);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	@Tag("release-outages")
+	void listAndEventsWhenNodeIsKilledNameItAndCatchUpLater() throws Exception {
+		outage("kill", "start", new DockerListsOfLostHost(this.folder));
 	}
 
 	private static List<String> names(String node, String... words) {
 		List<String> command = new ArrayList<>(List.of("ps", "--format", "{{.Names}}"));
 		command.addAll(List.of(words));
 		return lab.docker(node, command.toArray(String[]::new)).output().lines().toList();
-	}
-
-	@Test
-	void listWhenNodeIsLostNamesIt() {
-		String on1 = lab.engine("node1").create("here");
-		breaks("kill", "node3");
-		await(30).until(() -> node1.stateOf("node3").equals("lost"));
-		Answer list = Http.send("GET", node1.uri() + "/containers/json?all=1", null, "Authorization",
-				"Bearer " + lab.token());
-		assertThat(list.status()).isEqualTo(200);
-		assertThat(list.header("X-DockerMod-Incomplete")).contains("node3");
-		assertThat(list.json().findValuesAsString("Id")).containsExactly(on1);
-		JsonNode nodes = list.json().path(0).path("Nodes");
-		assertThat(nodes.path(0).asString()).isEqualTo("node1");
 	}
 
 }

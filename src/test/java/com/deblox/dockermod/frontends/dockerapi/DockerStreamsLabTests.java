@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class DockerStreamsLabTests extends LabTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "node1", "node2" })
+	@Tag("release-load")
 	void streamWhenClientDisconnectsIsClosedAtDaemon(String owner) throws IOException {
 		Docker run = Docker.run(lab.engine(owner).uri().replace("http://", "tcp://"), null, "run", "-d", "--name",
 				"quiet", "busybox", "sh", "-c", "echo begun; exec sleep 1000000");

@@ -5,6 +5,7 @@ import java.util.List;
 
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * npm's dockerode does what it does on one daemon, with containers of several nodes: on a
  * node's socket and, with the token, on another's port.
  */
+@Tag("release-variants")
 class DockerodeLabTests extends LabTests {
 
 	private static final Path DAY = Path.of("src", "test", "resources", "clients", "dockerode", "day.js");

@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * However much goes through a node, it takes no memory for it.
  */
 @Tag("release-variants")
+@Tag("release-load")
 class LargeStreamsLabTests extends LabTests {
 
 	private static final long SIZE = 2L * 1024 * 1024 * 1024;

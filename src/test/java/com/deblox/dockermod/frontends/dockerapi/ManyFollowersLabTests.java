@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests a thousand subscribers at one node: each daemon has only one more stream.
  */
+@Tag("release-load")
 class ManyFollowersLabTests extends LabTests {
 
 	private static final int FOLLOWERS = 1000;

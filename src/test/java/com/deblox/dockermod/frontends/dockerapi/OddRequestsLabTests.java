@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 import com.deblox.dockermod.lab.LabTests;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +80,7 @@ class OddRequestsLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-load")
 	void clientsWhenTheyNeverFinishHeadersDoNotBlockOthers() throws IOException {
 		List<SocketChannel> slow = new ArrayList<>();
 		try {

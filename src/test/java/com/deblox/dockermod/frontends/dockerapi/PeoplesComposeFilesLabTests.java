@@ -16,6 +16,8 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,8 +51,14 @@ class PeoplesComposeFilesLabTests extends LabTests {
 		lab.engines().forEach(LabDaemon::clear);
 	}
 
+	@Test
+	void containersOfAPhotoLibraryHaveTheSameSettingsThroughEachNode() throws IOException {
+		containersHaveTheSameSettingsThroughEachNode("photos");
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "photos", "mail", "monitoring", "forge" })
+	@ValueSource(strings = { "mail", "monitoring", "forge" })
+	@Tag("release-variants")
 	void containersHaveTheSameSettingsThroughEachNode(String file) throws IOException {
 		Files.createDirectory(this.folder.resolve("config"));
 		for (String name : List.of(file + ".yaml", "photos.env")) {

@@ -10,6 +10,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.server.security.TestAuthority;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class RemoteDockerLabTests extends LabTests {
 	private Path folder;
 
 	@Test
+	@Tag("release-variants")
 	void dockerWhenCallerHasCertificateBuildsAndComposes() {
 		Path authority = this.folder.resolve("callers.pem");
 		Path nodes = this.folder.resolve("ca.pem");

@@ -9,6 +9,7 @@ import java.util.List;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -81,6 +82,7 @@ class DoctorLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void doctorWhenEngineIsSharedAndTemplatesDifferFindsBoth() throws IOException {
 		Files.writeString(this.folder.resolve("test.json"), "{\"Image\": \"busybox:other\"}");
 		String engine = lab.engineSocket("node1");

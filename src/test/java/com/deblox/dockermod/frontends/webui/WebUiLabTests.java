@@ -31,17 +31,16 @@ class WebUiLabTests extends LabTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "streams", "create", "compose", "objects", "safety", "everyone", "failures", "updates",
-			"moves" })
+	@ValueSource(strings = { "streams", "create", "compose", "safety", "failures" })
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "crowd", "balancer" })
+	@ValueSource(strings = { "objects", "everyone", "updates", "moves", "crowd", "balancer" })
 	@Tag("release-variants")
-	void pageKeepsItsPromisesInRareSetups(String file) {
+	void pageKeepsItsFurtherPromises(String file) {
 		run(file);
 	}
 

@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,26 +26,9 @@ class MetricsLabTests extends LabTests {
 	private Path folder;
 
 	@Test
+	@Tag("release-outages")
 	void prometheusWhenNodeIsKilledFiresAlert() throws Exception {
-		try (Prometheus prometheus = Prometheus.start(this.folder, lab.metricsToken(), lab.nodes())) {
-			String onAnother = node2.create("dockerInstance", "node3");
-			assertThat(node1.action("inspect-container", "id", onAnother).status()).isEqualTo(200);
-			await(30).ignoreExceptions().until(() -> prometheus.value("sum(up)") == 3);
-			await(20).untilAsserted(() -> {
-				assertThat(prometheus.names()).as(prometheus.log()).containsAll(documented());
-				assertThat(prometheus.value("sum(dockermod_containers)")).isEqualTo(1);
-				assertThat(prometheus.value("min(dockermod_nodes{state=\"up\"})")).isEqualTo(3);
-				assertThat(prometheus.value("sum(dockermod_requests_total{operation=\"inspect-container\","
-						+ "outcome=\"success\",node=\"node3\"})"))
-					.isPositive();
-				assertThat(prometheus.value("sum(dockermod_placements_total{result=\"placed\"})")).isPositive();
-				assertThat(prometheus.value("sum(dockermod_peer_calls_total)")).isPositive();
-				assertThat(prometheus.firing()).doesNotContain("DockerModNodeLost", "DockerModNotScraped");
-			});
-			breaks("kill", "node3");
-			await(30).untilAsserted(
-					() -> assertThat(prometheus.firing()).contains("DockerModNodeLost", "DockerModNotScraped"));
-		}
+		outage("kill", "start", new AlertsForLostHost(this.folder));
 	}
 
 	@Test
@@ -75,19 +57,6 @@ class MetricsLabTests extends LabTests {
 
 	private static String promtool(String... words) {
 		return Lab.execute(List.of("env", "-C", FOLDER.toString(), "promtool", words[0], words[1], words[2]));
-	}
-
-	/** The families of the documentation; histograms have samples of other names. */
-	private static List<String> documented() throws IOException {
-		return Pattern.compile("(?m)^\\| `(dockermod_\\w+)` \\| (\\w+)")
-			.matcher(Files.readString(Path.of("docs", "metrics.md")))
-			.results()
-			.map(MetricsLabTests::sample)
-			.toList();
-	}
-
-	private static String sample(MatchResult row) {
-		return row.group(2).equals("histogram") ? row.group(1) + "_bucket" : row.group(1);
 	}
 
 }

@@ -54,6 +54,7 @@ class LocalCallersLabTests extends LabTests {
 	 * again.
 	 */
 	@Test
+	@Tag("release-load")
 	void manyShortConnectionsOfTwoUsersAreToldApart() {
 		String many = "for i in $(seq 300); do curl -s -o /dev/null -w '%{http_code}\\n' localhost:8080/containers/json; done | sort | uniq -c";
 		List<String> statuses = onHost(

@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class SafetyLabTests extends LabTests {
 	/** Each costs the node some 70 kB, and it has 256 MB. */
 	@ParameterizedTest
 	@CsvSource({ "8080, G, 3500", "5701, H, 1000", "5701, '', 1000", "5700, D, 1000" })
+	@Tag("release-load")
 	void nodeWhenThousandsOfConnectionsAreOpenKeepsServing(int port, String begun, int count) throws IOException {
 		long before = lab.nodePid("node1");
 		List<Socket> strangers = new ArrayList<>();

@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests nodes that serve TLS by Spring's own settings: the docker command verifies them,
  * and they verify each other.
  */
+@Tag("release-variants")
 class TlsLabTests extends LabTests {
 
 	@TempDir
