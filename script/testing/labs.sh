@@ -62,11 +62,9 @@ need_lab_programs() {
   need_restic
 }
 
-prepare_labs() {
-  begin 'programs for the labs' prepare_machine
+prepare_package() {
   phase package build_package
   phase 'AOT cache' quietly aot-cache prepare_caches
-  finish
 }
 
 prepare_caches() {
@@ -75,22 +73,49 @@ prepare_caches() {
   prepare_command "$application"
 }
 
-# A new machine needs minutes for this, which are better spent beside the build than in a test.
+# A new machine needs minutes for this, which are better spent beside the build and the fast tests than in a lab test.
 prepare_machine() {
   need_lab_programs
   need_todays_docker
   debian_base >/dev/null
 }
 
-# test_in_lab LAB OPTION... REPORT names the reports, if the name of the lab does not.
+# UpgradeLabTests starts from that release. It skips itself if the history lacks the commit, which is status 3.
+prepare_machine_and_release() {
+  prepare_machine
+  at_low_priority script/build-commit "$(<src/test/resources/released/latest)" >/dev/null || (($? == 3))
+}
+
+# test_in_lab LAB CLASSES OPTION... REPORT names the reports, if the name of the lab does not. TRIES=1 forbids the second try.
 test_in_lab() {
   local -x DOCKERMOD_LAB=$1
-  local report=${REPORT-$1}
+  local report=${REPORT-$1} failed
   shift
+  if [[ ${CI-} != true || ${TRIES-2} == 1 ]]; then
+    try_in_lab "$report" "$@"
+    return
+  fi
+  # Maven still fails if the tests' process crashes. Then some classes have not run at all, and no second try makes up for them.
+  try_in_lab "$report" "$@" -Dmaven.test.failure.ignore
+  failed=$(failed_classes "$report")
+  [[ -n $failed ]] || return 0
+  print_failures "$report"
+  keep_lab_logs "$report"
+  ! grep -qv 'LabTests$' <<<"$failed" || return 1
+  progress "$report: second try of ${failed//$'\n'/, } on a new lab"
+  quietly "$report-down" script/cluster down
+  try_in_lab "$report-again" "${failed//$'\n'/,}" "${@:2}"
+  print_first_failures "$report" >>"$RESULTS/flaky"
+}
+
+# try_in_lab REPORT CLASSES OPTION...
+try_in_lab() {
+  local report=$1 classes=$2
+  shift 2
   quietly "$report-up" script/cluster up --renew
   script/cluster registry
   # The upgrade comes first: it uses every feature, so it finds most faults early.
-  surefire "$report" -Dsurefire.runOrder=reversealphabetical "$@" || { keep_lab_logs "$report"; return 1; }
+  surefire "$report" -Dsurefire.runOrder=reversealphabetical -Dtest="$classes" "$@" || { keep_lab_logs "$report"; return 1; }
 }
 
 keep_lab_logs() {

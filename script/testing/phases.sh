@@ -34,6 +34,7 @@ end_run() {
   elif (($1 != 2)); then
     say "FAILED after $SECONDS s. The logs are in ${RESULTS#"$CLONE"/}."
   fi
+  [[ ! -e $RESULTS/flaky ]] || { say 'flaky (failed once, and passed on a new lab):' && cat "$RESULTS/flaky"; }
 }
 
 # Shows why a run was slow: it had more work, it waited, or the host of a virtual machine gave the processors to others.

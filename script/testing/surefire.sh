@@ -53,6 +53,21 @@ print_failures() {
   grep -E -m 60 '^\[ERROR\] .|^\[WARNING\] /|^  (symbol|location):' "$RESULTS/$1.log" | sed '/\[Help 1\]/q' | cut -c 1-500 || print_end "$RESULTS/$1.log" 40
 }
 
+# The simple names of the classes that have failed in the run $1.
+failed_classes() {
+  local report
+  for report in "$RESULTS/$1"/TEST-*.xml; do
+    ! grep -qE '^<testsuite .* (errors|failures)="[1-9]' "$report" || basename "$report" .xml | sed 's/.*\.//'
+  done
+}
+
+print_first_failures() {
+  local class
+  for class in $(failed_classes "$1"); do
+    say "  $class: $(print_messages "$RESULTS/$1"/*."$class".txt | sed -n '1s/^\[ERROR\] //p')"
+  done
+}
+
 # Each failure of a report on one line, because a reader that picks lines with errors would lose the rest of a message.
 print_messages() {
   awk '/<<< (FAILURE|ERROR)!$/ { message = "[ERROR] " $1 ":"; next }

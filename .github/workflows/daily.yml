@@ -1,0 +1,45 @@
+# Runs each part of the release tests once a day, each on a machine of its own. script/test all leaves these tests out.
+name: daily
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [image, site, service, bytes, faults, upgrade, variants, outages, load, tour]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    # The labs need Debian and root. Their Docker daemons cannot keep their data on the container's overlay file system.
+    container:
+      image: debian:12
+      options: --privileged --init --cgroupns=host
+      volumes:
+        - /var/tmp
+        - /var/cache
+    steps:
+      - run: apt-get update && apt-get install --yes ca-certificates curl git procps unzip
+      # the upgrade tests build earlier commits
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: script/test release ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: ${{ matrix.part }}
+          path: target/test-results
