@@ -50,6 +50,14 @@ public final class TarHeaders {
 		return entry(name, TarConstants.LF_DIR, mode, user, group, modified);
 	}
 
+	/** Describes another name of a file. A daemon sets its owner, mode and time again. */
+	public static TarArchiveEntry hardLink(String name, String target, TarArchiveEntry file) {
+		TarArchiveEntry link = entry(name, TarConstants.LF_LINK, file.getMode(), file.getLongUserId(),
+				file.getLongGroupId(), modified(file));
+		link.setLinkName(target);
+		return link;
+	}
+
 	private static TarArchiveEntry entry(String name, byte type, long mode, long user, long group, long modified) {
 		TarArchiveEntry entry = new TarArchiveEntry(name, type, true);
 		entry.setMode((int) mode);

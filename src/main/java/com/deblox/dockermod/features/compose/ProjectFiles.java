@@ -188,12 +188,7 @@ final class ProjectFiles {
 			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
 			changed.entrySet().removeAll(current.entrySet());
-			// new files come first: if one lacks its folder, the old ones are still as
-			// they were
-			changed.entrySet()
-				.stream()
-				.sorted(Comparator.comparing((file) -> current.containsKey(file.getKey())))
-				.forEach((file) -> folder.write(file.getKey(), file.getValue(), isSecret.test(file.getKey())));
+			folder.write(changed, isSecret);
 			Map<String, String> before = new HashMap<>(current);
 			// a new file stays in the folder, and compose reads .env without being told
 			// to

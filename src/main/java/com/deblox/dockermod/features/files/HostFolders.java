@@ -7,7 +7,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -109,14 +113,25 @@ public final class HostFolders {
 		}
 
 		/**
-		 * Writes a file. One that exists keeps its owner and mode.
-		 * @param name its path in the folder
+		 * Writes files, and replaces none until the disk has all. One that exists keeps
+		 * its owner and mode.
+		 * @param texts the texts by their paths in the folder
 		 * @param isSecret whether only the owner of the folder may read a new file
 		 */
-		public void write(String name, String text, boolean isSecret) {
-			byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-			HostFolders.this.uploads.write(this.tree, FileTree.clean(name), true, new ByteArrayInputStream(bytes),
-					bytes.length, isSecret ? PRIVATE : Uploads.NEW_MODE);
+		public void write(Map<String, String> texts, Predicate<String> isSecret) {
+			List<StagedFile> files = new ArrayList<>();
+			try {
+				texts.forEach((name, text) -> {
+					byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+					files.add(HostFolders.this.uploads.stage(this.tree, FileTree.clean(name), true,
+							() -> new ByteArrayInputStream(bytes), bytes.length,
+							isSecret.test(name) ? PRIVATE : Uploads.NEW_MODE));
+				});
+				files.forEach(StagedFile::commit);
+			}
+			finally {
+				files.forEach(StagedFile::close);
+			}
 		}
 
 		/**

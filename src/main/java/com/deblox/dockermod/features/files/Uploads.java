@@ -4,28 +4,28 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.docker.IdMapping;
 import com.deblox.dockermod.base.docker.TarHeaders;
-import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.PermitPool;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.springframework.util.StreamUtils;
 
 /**
- * Writes uploaded files. A daemon removes the old file before it has the new one, so it
- * gets an upload only when this host has all of it. Thread-safe.
+ * Writes uploaded files. A daemon locks the container while it unpacks, so it gets an
+ * upload only when this host has all of it. Thread-safe.
  */
 final class Uploads {
 
@@ -33,8 +33,6 @@ final class Uploads {
 	static final long LARGEST = 100L * 1024 * 1024;
 
 	static final long NEW_MODE = 0b110_100_100;
-
-	private static final Duration WRITE_TIME = Duration.ofMinutes(2);
 
 	private final PermitPool permits = new PermitPool(null, "This host receives too many uploads", 8, 2);
 
@@ -56,8 +54,9 @@ final class Uploads {
 		try (FileChannel spool = FileChannel.open(Files.createTempFile("dockermod-upload", null),
 				StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
 			receive(request, size, Channels.newOutputStream(spool));
-			try (FileTree tree = opener.get()) {
-				write(tree, path, request.flag("replace"), Channels.newInputStream(spool.position(0)), size, NEW_MODE);
+			try (FileTree tree = opener.get();
+					StagedFile file = stage(tree, path, request.flag("replace"), () -> rewind(spool), size, NEW_MODE)) {
+				file.commit();
 			}
 		}
 		catch (IOException ex) {
@@ -83,8 +82,19 @@ final class Uploads {
 		}
 	}
 
+	/** The stream of a request gets closed, and the spool must stay open. */
+	private static InputStream rewind(FileChannel spool) {
+		try {
+			return StreamUtils.nonClosing(Channels.newInputStream(spool.position(0)));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
 	/** A replaced file keeps its owner and mode. A new one gets the folder's owner. */
-	void write(FileTree tree, String path, boolean mayReplace, InputStream content, long size, long newMode) {
+	StagedFile stage(FileTree tree, String path, boolean mayReplace, Supplier<InputStream> content, long size,
+			long newMode) {
 		FileTree.Stat old = tree.find(path);
 		if (old != null && !(old.isFile() && mayReplace)) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -106,7 +116,7 @@ final class Uploads {
 		TarArchiveEntry file = TarHeaders.file(real.substring(real.lastIndexOf('/') + 1), size,
 				(old != null) ? model.getMode() : newMode, model.getLongUserId(), model.getLongGroupId(),
 				this.clock.instant().getEpochSecond());
-		tree.write(folder, TarHeaders.archive(file, content), Deadline.in(WRITE_TIME));
+		return new StagedFile(tree, folder, file, content);
 	}
 
 }

@@ -4,8 +4,7 @@
  * <p>
  * The operations of {@code docker cp} need no program in the container, and no access to
  * Docker's folders. A listing stops after three seconds, because the daemon locks the
- * container meanwhile. Only a crash during the last, local copy of an upload can leave a
- * part of a file.
+ * container meanwhile. A write that fails leaves the old file as it was.
  */
 @ApplicationModule(id = "files",
 		allowedDependencies = { "routing", "membership", "observability", "rest", "security", "web", "client", "docker",

@@ -17,6 +17,7 @@ import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.Person;
+import com.deblox.dockermod.lab.SmallDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +161,28 @@ class WebUiComposeLabTests extends LabTests {
 		assertThat(open().at("/files/web.env").asString()).isEqualTo("A=3\n");
 		// the helper that read the folder goes by itself
 		await(30).until(() -> idsOfEngines().equals(applied));
+	}
+
+	@Test
+	void upWhenTheFolderIsFullKeepsAllItsFiles() throws IOException {
+		try (SmallDisk disk = SmallDisk.at(this.folder)) {
+			String services = "name: paged\nservices: {web: {%s, env_file: web.env}}\n".formatted(SLEEPER);
+			Path compose = Files.writeString(this.folder.resolve("compose.yaml"), services);
+			Path variables = Files.writeString(this.folder.resolve("web.env"), "A=1\n");
+			command("up", "-d");
+			// either file fits, but not both
+			Path filler = disk.fill(8192);
+			ObjectNode draft = open();
+			String comment = "#".repeat(5000) + "\n";
+			draft.withObjectProperty("files").put("compose.yaml", services + comment).put("web.env", "A=2\n" + comment);
+			assertThat(send("up", draft).text()).contains("no space left", "has not changed");
+			assertThat(compose).hasContent(services);
+			assertThat(variables).hasContent("A=1");
+			Files.delete(filler);
+			up(draft);
+			assertThat(variables).hasContent("A=2\n" + comment);
+			assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("compose.yaml", "web.env");
+		}
 	}
 
 	@Test

@@ -3,23 +3,29 @@ package com.deblox.dockermod.features.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Http.Answer;
+import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
+import com.deblox.dockermod.lab.SmallDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The lists of folders whose entries a user has chosen.
+ * The files of containers on real daemons.
  */
-@Tag("release-load")
 class FilesLabTests extends LabTests {
 
 	private static final int MEBIBYTE = 1024 * 1024;
@@ -27,8 +33,39 @@ class FilesLabTests extends LabTests {
 	@TempDir
 	private Path folder;
 
+	@ParameterizedTest
+	@ValueSource(strings = { "node1", "node3" })
+	void uploadReplacesAFileOrLeavesItWhole(String host) throws IOException {
+		try (SmallDisk disk = SmallDisk.at(this.folder)) {
+			Path file = Files.writeString(this.folder.resolve("site.conf"), "old");
+			Files.setAttribute(file, "unix:uid", 1234);
+			Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+			OverlayLab.docker("run -d --name web -e constraint:node==" + host + " --stop-signal KILL -v " + this.folder
+					+ ":/conf busybox sleep 1000");
+			String upload = "/cluster/files/content?container=web&replace=true&path=";
+			String text = "x".repeat(20_000);
+			Path filler = disk.fill(4096);
+			for (String name : List.of("site.conf", "new.conf")) {
+				assertThat(node2.send("PUT", upload + "/conf/" + name, text).text()).contains("no space left",
+						name + " has not changed");
+			}
+			assertThat(file).hasContent("old");
+			Files.delete(filler);
+			for (String path : List.of("/conf/site.conf", "/etc/group")) {
+				Answer answer = node2.send("PUT", upload + path, text);
+				assertThat(answer.status()).as(answer.toString()).isEqualTo(204);
+				assertThat(node2.send("GET", "/cluster/files/content?container=web&path=" + path).text())
+					.isEqualTo(text);
+			}
+			assertThat(Lab.execute(List.of("stat", "-c", "%u %a %h", file.toString())).strip()).isEqualTo("1234 640 1");
+			assertThat(this.folder.toFile().list()).containsExactly("site.conf");
+			assertThat(MoveLab.onDaemon(host, "diff web")).doesNotContain(".dockermod");
+		}
+	}
+
 	/** JSON needs six bytes for a control character, so the whole list has 120 MB. */
 	@Test
+	@Tag("release-load")
 	void listWhenTwentyAskForHugeEntriesEndsAtItsSizeAndNodesGoOn() throws IOException {
 		Person ada = Person.of(node1, this.folder, "ada", "user");
 		Path links = Files.createDirectory(this.folder.resolve("links"));
