@@ -49,10 +49,10 @@ class StoredFilesTests {
 		Pattern ownPath = Pattern.compile("new CacheFile\\(|\"(STATE|CACHE)_DIRECTORY\"|\\.remembered\\(\\)");
 		assertThat(sources.entrySet()).filteredOn((source) -> ownPath.matcher(source.getValue()).find())
 			.extracting(Map.Entry::getKey)
-			.as("use CacheFile.named or ofState, so that this test finds the name of the file")
+			.as("use StateFiles.inCache or inState, so that this test finds the name of the file")
 			.isSubsetOf("features/audit/AuditConfiguration.java", "cluster/discovery/CacheFile.java",
-					"cluster/discovery/DiscoveryConfiguration.java", "cluster/discovery/KnownMembers.java",
-					"features/leases/Guard.java");
+					"cluster/discovery/StateFiles.java", "cluster/discovery/DiscoveryConfiguration.java",
+					"cluster/discovery/KnownMembers.java", "features/leases/Guard.java");
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class StoredFilesTests {
 		if (file.endsWith("/ClusterFolder.java")) {
 			return find("\\.resolve\\(\"([^\"]+)\"", source).toList();
 		}
-		Stream<String> plain = firstArguments("CacheFile\\s*\\.(?:named|ofState)", source);
+		Stream<String> plain = firstArguments("\\.(?:inCache|inState)", source);
 		Stream<String> sealed = find("DurableMaps (\\w+)", source)
 			.flatMap((maps) -> firstArguments(maps + "\\s*\\.open", source))
 			.flatMap((name) -> Stream.of(name, name + ".key"));
@@ -86,7 +86,7 @@ class StoredFilesTests {
 
 	/** Resolves literals and constants. Anything else stays, so the page lacks it. */
 	private static Stream<String> firstArguments(String method, String source) {
-		return find(method + "\\(\\s*([^,]+),", source).map((argument) -> {
+		return find(method + "\\(\\s*([^,)]+)", source).map((argument) -> {
 			String constant = "String " + Pattern.quote(argument) + " = ([^;]+);";
 			return find(constant, source).findFirst().orElse(argument).replace("\"", "");
 		});

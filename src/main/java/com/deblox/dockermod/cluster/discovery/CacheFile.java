@@ -3,51 +3,58 @@ package com.deblox.dockermod.cluster.discovery;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * A small local file for state that would be lost once all nodes have stopped, with one
- * line for each entry. docs/operate.md lists all such files. Thread-safe.
+ * line for each entry. docs/operate.md lists all such files. A file from
+ * {@link StateFiles} gets the content of a failed write later. Thread-safe.
  */
 public final class CacheFile {
 
 	private final @Nullable Path path;
 
-	/** With a {@code null} path, this node stores nothing. */
+	/** The folder of which this is one of many files, if any. */
+	private final @Nullable Path folder;
+
+	private final OwedWrites owed;
+
+	private final boolean mayBeOutdated;
+
+	/** Nobody repeats its failed writes. With a {@code null} path, it stores nothing. */
 	public CacheFile(@Nullable Path path) {
+		this(path, new OwedWrites());
+	}
+
+	CacheFile(@Nullable Path path, OwedWrites owed) {
+		this(path, null, owed, true);
+	}
+
+	private CacheFile(@Nullable Path path, @Nullable Path folder, OwedWrites owed, boolean mayBeOutdated) {
 		this.path = path;
+		this.folder = folder;
+		this.owed = owed;
+		this.mayBeOutdated = mayBeOutdated;
 	}
 
-	/**
-	 * Locates a cache file: beside the file of known members, or else in systemd's cache
-	 * directory.
-	 */
-	public static CacheFile named(String name, MemberProperties members) {
-		if (members.remembered() != null) {
-			return new CacheFile(members.remembered().resolveSibling(name));
-		}
-		String cache = System.getenv("CACHE_DIRECTORY");
-		return new CacheFile((cache != null) ? Path.of(cache, name) : null);
-	}
-
-	/**
-	 * Locates a file that must survive a cleanup of caches: in systemd's state directory,
-	 * or else beside the cache files.
-	 */
-	public static CacheFile ofState(String name, MemberProperties members) {
-		String state = System.getenv("STATE_DIRECTORY");
-		return (state != null) ? new CacheFile(Path.of(state, name)) : named(name, members);
-	}
-
-	/** Locates a file inside this one, which must be a folder. */
+	/** Locates a file inside this one, which becomes a folder with the first write. */
 	public CacheFile resolve(String name) {
-		return new CacheFile((this.path != null) ? this.path.resolve(name) : null);
+		return new CacheFile((this.path != null) ? this.path.resolve(name) : null, this.path, this.owed,
+				this.mayBeOutdated);
+	}
+
+	/**
+	 * Returns the same file for content that misleads when it is outdated: a failed write
+	 * deletes the former content.
+	 */
+	public CacheFile neverOutdated() {
+		return new CacheFile(this.path, this.folder, this.owed, false);
 	}
 
 	/** Returns {@code null} if this node stores nothing. */
@@ -59,9 +66,13 @@ public final class CacheFile {
 		return this.path != null;
 	}
 
-	/** Returns the lines, or none if there is no file. */
+	/** Returns the lines of the last write, also of a failed one, or else none. */
 	public List<String> read() throws IOException {
-		return (this.path != null && Files.exists(this.path)) ? Files.readAllLines(this.path) : List.of();
+		if (this.path == null) {
+			return List.of();
+		}
+		List<String> lines = this.owed.linesOf(this.path);
+		return (lines != null) ? lines : Files.exists(this.path) ? Files.readAllLines(this.path) : List.of();
 	}
 
 	/**
@@ -69,7 +80,7 @@ public final class CacheFile {
 	 * @throws IOException if the file cannot be written: it then has its former content
 	 */
 	public void write(List<String> lines) throws IOException {
-		write(lines, StandardOpenOption.WRITE);
+		write(lines, false);
 	}
 
 	/**
@@ -77,18 +88,12 @@ public final class CacheFile {
 	 * @throws IOException if the file cannot be written: it then has its former content
 	 */
 	public void writeToDisk(List<String> lines) throws IOException {
-		write(lines, StandardOpenOption.SYNC);
-		if (this.path != null) {
-			// unless the folder is synced too, a power failure can bring the former
-			// content back
-			try (FileChannel folder = FileChannel.open(this.path.toAbsolutePath().getParent())) {
-				folder.force(true);
-			}
-		}
+		write(lines, true);
 	}
 
 	/**
-	 * Adds lines to the file. They are on the disk when this returns.
+	 * Adds lines to a file whose last write has succeeded. They are on the disk when this
+	 * returns.
 	 * @throws IOException if the file is missing, or cannot be written: it can then end
 	 * with a part of a line
 	 */
@@ -98,9 +103,11 @@ public final class CacheFile {
 		}
 	}
 
-	/** Deletes the file, and the temporary file that a failed write has left. */
+	/** Deletes the file, and the temporary file that a crash has left. */
 	public synchronized void delete() throws IOException {
 		if (this.path != null) {
+			this.owed.cancel(this.path);
+			this.owed.remove(this.path);
 			Files.deleteIfExists(this.path);
 			Files.deleteIfExists(fresh(this.path));
 		}
@@ -110,12 +117,58 @@ public final class CacheFile {
 		return path.resolveSibling(path.getFileName() + ".new");
 	}
 
-	private synchronized void write(List<String> lines, OpenOption option) throws IOException {
-		if (this.path != null) {
-			Path fresh = fresh(this.path);
+	private synchronized void write(List<String> lines, boolean isSynced) throws IOException {
+		Path path = this.path;
+		if (path == null) {
+			return;
+		}
+		this.owed.cancel(path);
+		try {
+			replace(path, lines, isSynced);
+			this.owed.remove(path);
+		}
+		catch (IOException ex) {
+			if (!this.mayBeOutdated) {
+				deleteAfter(ex, path);
+			}
+			List<String> kept = List.copyOf(lines);
+			this.owed.add(path, Objects.requireNonNullElse(this.folder, path), kept, () -> replace(path, kept, true));
+			throw ex;
+		}
+	}
+
+	private void replace(Path path, List<String> lines, boolean isSynced) throws IOException {
+		if (this.folder != null && !Files.isDirectory(this.folder)) {
+			Files.createDirectories(this.folder);
+		}
+		Path fresh = fresh(path);
+		try {
 			Files.write(fresh, lines, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-					StandardOpenOption.WRITE, option);
-			Files.move(fresh, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+					StandardOpenOption.WRITE, isSynced ? StandardOpenOption.SYNC : StandardOpenOption.WRITE);
+		}
+		catch (IOException ex) {
+			// on a full disk, the part would take the room that smaller files need
+			if (Files.isRegularFile(fresh)) {
+				deleteAfter(ex, fresh);
+			}
+			throw ex;
+		}
+		Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+		if (isSynced) {
+			// unless the folder is synced too, a power failure can bring the former
+			// content back
+			try (FileChannel parent = FileChannel.open(path.toAbsolutePath().getParent())) {
+				parent.force(true);
+			}
+		}
+	}
+
+	private static void deleteAfter(IOException failure, Path file) {
+		try {
+			Files.deleteIfExists(file);
+		}
+		catch (IOException ex) {
+			failure.addSuppressed(ex);
 		}
 	}
 

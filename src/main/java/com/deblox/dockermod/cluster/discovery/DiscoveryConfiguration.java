@@ -18,11 +18,13 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomize
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ ClusterProperties.class, HazelcastProperties.class, MemberProperties.class })
+@Import(StateFiles.class)
 class DiscoveryConfiguration {
 
 	@Bean

@@ -29,6 +29,9 @@ public record HostNotice(Kind kind, NodeName node, UUID member, String address, 
 		/** Another host has the name or the engine of the node. */
 		NOT_SERVING,
 
+		/** The node cannot write some of its files. */
+		STATE_UNSAVED,
+
 		/** The host has copies of the containers of another one. */
 		CLONED,
 

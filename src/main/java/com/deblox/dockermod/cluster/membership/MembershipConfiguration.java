@@ -7,11 +7,11 @@ import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.ProgramVersion;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.discovery.KnownMembers;
 import com.deblox.dockermod.cluster.discovery.MemberNetwork;
 import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spring.context.SpringManagedContext;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(NodeProperties.class)
-@Import({ NodePool.class, LostNodes.class, HostNotices.class })
+@Import({ NodePool.class, LostNodes.class, HostNotices.class, StateWatch.class })
 class MembershipConfiguration {
 
 	@Bean
@@ -77,9 +77,8 @@ class MembershipConfiguration {
 	}
 
 	@Bean(initMethod = "start")
-	IdentityGuard identity(Nodes nodes, DaemonMonitor engine, MemberProperties members, HostNotices notices,
-			Clock clock) {
-		return new IdentityGuard(nodes, engine, new HostFile(CacheFile.ofState("host", members), clock), notices);
+	IdentityGuard identity(Nodes nodes, DaemonMonitor engine, StateFiles files, HostNotices notices, Clock clock) {
+		return new IdentityGuard(nodes, engine, new HostFile(files.inState("host"), clock), notices);
 	}
 
 	@Bean

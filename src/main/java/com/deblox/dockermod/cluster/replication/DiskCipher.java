@@ -97,7 +97,13 @@ public final class DiskCipher {
 			new SecureRandom().nextBytes(key);
 			// only its owner can read a temporary file
 			Path fresh = Files.createTempFile(this.ownKey.toAbsolutePath().getParent(), "key", null);
-			Files.move(Files.write(fresh, key, StandardOpenOption.SYNC), this.ownKey, StandardCopyOption.ATOMIC_MOVE);
+			try {
+				Files.move(Files.write(fresh, key, StandardOpenOption.SYNC), this.ownKey,
+						StandardCopyOption.ATOMIC_MOVE);
+			}
+			finally {
+				Files.deleteIfExists(fresh);
+			}
 		}
 		return Files.readAllBytes(this.ownKey);
 	}

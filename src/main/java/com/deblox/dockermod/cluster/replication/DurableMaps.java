@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.deblox.dockermod.base.tasks.BackgroundTask;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
 import com.deblox.dockermod.server.security.ClusterSecret;
@@ -28,7 +27,7 @@ public final class DurableMaps implements AutoCloseable {
 
 	private final Membership membership;
 
-	private final MemberProperties members;
+	private final StateFiles files;
 
 	private final ClusterSecret secret;
 
@@ -40,12 +39,12 @@ public final class DurableMaps implements AutoCloseable {
 		.onFailure((ex) -> logger.debug("Expired entries stay a minute longer: {}", ex.toString()))
 		.startIdle();
 
-	DurableMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Membership membership, MemberProperties members,
+	DurableMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Membership membership, StateFiles files,
 			ClusterSecret secret) {
 		this.hazelcast = hazelcast;
 		this.handlers = handlers;
 		this.membership = membership;
-		this.members = members;
+		this.files = files;
 		this.secret = secret;
 	}
 
@@ -55,7 +54,7 @@ public final class DurableMaps implements AutoCloseable {
 	 */
 	public <V extends DurableMap.Value> DurableMap<V> open(String name, Class<V> type) {
 		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name,
-				new SealedFile(CacheFile.ofState(name, this.members), this.secret), type);
+				new SealedFile(this.files.inState(name), this.secret), type);
 		this.opened.add(map);
 		this.membership.maintain(map.mirror(), (value) -> false, map::restore);
 		map.restore();

@@ -9,8 +9,7 @@ import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -72,8 +71,8 @@ class ImagesConfiguration {
 	}
 
 	@Bean
-	OwnTags ownTags(NodeName self, ShardedMap<ImageTag> imageTags, MemberProperties members) {
-		return new OwnTags(self, imageTags, CacheFile.named("image-tags", members));
+	OwnTags ownTags(NodeName self, ShardedMap<ImageTag> imageTags, StateFiles files) {
+		return new OwnTags(self, imageTags, files.inCache("image-tags"));
 	}
 
 	@Bean

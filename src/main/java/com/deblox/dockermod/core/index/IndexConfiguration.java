@@ -7,8 +7,7 @@ import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.TaskClock;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Membership;
@@ -72,11 +71,10 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, MemberProperties members) {
+			ShardedMap<ContainerEntry> containers, StateFiles files) {
 		return new HostChanges(nodes,
-				new ClonedContainers(nodes, identity, notices, containers,
-						CacheFile.ofState("cloned-containers", members)),
-				new SnapshotCheck(nodes.self(), identity, notices, CacheFile.ofState("newest-container", members)));
+				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
+				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")));
 	}
 
 	@Bean("indexHealthIndicator")

@@ -43,7 +43,8 @@ final class SnapshotCheck {
 		this.self = self;
 		this.identity = identity;
 		this.notices = notices;
-		this.file = file;
+		// an outdated file would look like a snapshot
+		this.file = file.neverOutdated();
 		try {
 			this.newest = file.read().stream().findFirst().map(Long::parseLong).orElse(UNKNOWN);
 		}
@@ -97,17 +98,6 @@ final class SnapshotCheck {
 		}
 		catch (IOException ex) {
 			logger.debug("This node cannot write {}: {}", this.file, ex.toString());
-			forget();
-		}
-	}
-
-	/** An outdated file would look like a snapshot. */
-	private void forget() {
-		try {
-			this.file.delete();
-		}
-		catch (IOException ex) {
-			logger.warn("This node cannot write {} ({}): make its folder writable", this.file, ex.toString());
 		}
 	}
 

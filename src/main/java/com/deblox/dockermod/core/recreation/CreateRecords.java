@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -28,8 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The {@link CreateRecord}s of this host: a folder with an encrypted file for each
- * container, named by its id. A failure of the disk fails no request: the container then
- * has no record, and {@link RecordInference} infers one. Thread-safe.
+ * container, named by its id. A failure of the disk fails no request: the record then
+ * waits in memory. If it gets lost, {@link RecordInference} infers one. Thread-safe.
  */
 final class CreateRecords implements RecordedImages {
 
@@ -51,7 +50,8 @@ final class CreateRecords implements RecordedImages {
 
 	/** Reads the folder. Blocks. */
 	CreateRecords(CacheFile folder, ClusterSecret secret) {
-		this.files = folder;
+		// an outdated record would be worse than a guess
+		this.files = folder.neverOutdated();
 		this.folder = folder.path();
 		this.seal = new DiskCipher(folder, secret);
 		for (String id : ids()) {
@@ -150,26 +150,31 @@ final class CreateRecords implements RecordedImages {
 		if (!file.isStored() || !DockerFormat.isId(id)) {
 			return false;
 		}
+		List<String> lines;
 		try {
-			if (!Files.isDirectory(Objects.requireNonNull(this.folder))) {
-				Files.createDirectories(this.folder);
-			}
-			List<String> lines = List
-				.of(DiskCipher.seal(JsonMapper.shared().writeValueAsString(record), this.seal.key()));
+			lines = List.of(DiskCipher.seal(JsonMapper.shared().writeValueAsString(record), this.seal.key()));
+		}
+		catch (IOException ex) {
+			logger.warn(
+					"This node cannot write the key for {} ({}), so an update of that container must guess its settings: {}",
+					file, ex.toString(), FullDisk.remedy(ex));
+			remove(id);
+			return false;
+		}
+		remember(id, record);
+		try {
 			if (isAwaited) {
 				file.writeToDisk(lines);
 			}
 			else {
 				file.write(lines);
 			}
-			remember(id, record);
 			return true;
 		}
 		catch (IOException ex) {
-			logger.warn("This node cannot write {} ({}), so an update of that container must guess its settings: {}",
+			logger.warn(
+					"This node cannot write {} ({}). If it stops first, an update of that container must guess its settings: {}",
 					file, ex.toString(), FullDisk.remedy(ex));
-			// an outdated record would be worse than a guess
-			remove(id);
 			return false;
 		}
 	}

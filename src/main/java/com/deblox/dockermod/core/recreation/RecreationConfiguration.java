@@ -3,8 +3,7 @@ package com.deblox.dockermod.core.recreation;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,8 +12,8 @@ import org.springframework.context.annotation.Configuration;
 class RecreationConfiguration {
 
 	@Bean
-	CreateRecords createRecords(MemberProperties members, ClusterSecret secret) {
-		return new CreateRecords(CacheFile.ofState("containers", members), secret);
+	CreateRecords createRecords(StateFiles files, ClusterSecret secret) {
+		return new CreateRecords(files.inState("containers"), secret);
 	}
 
 	@Bean

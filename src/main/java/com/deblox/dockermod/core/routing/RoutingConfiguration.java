@@ -4,8 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.deblox.dockermod.base.engine.DeadlineWatch;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -59,8 +58,8 @@ class RoutingConfiguration {
 
 	/** Prefers the cache folder, because {@code /tmp} is often in memory. */
 	@Bean
-	ListFanOut listFanOut(FanOut fanOut, ContainerIndex index, MemberProperties members, DeadlineWatch watch) {
-		Path cache = CacheFile.named("lists", members).path();
+	ListFanOut listFanOut(FanOut fanOut, ContainerIndex index, StateFiles files, DeadlineWatch watch) {
+		Path cache = files.inCache("lists").path();
 		Path folder = (cache != null) ? cache.toAbsolutePath().getParent() : null;
 		return new ListFanOut(fanOut, index::estimate,
 				(folder != null && Files.isWritable(folder)) ? folder : Path.of(System.getProperty("java.io.tmpdir")),

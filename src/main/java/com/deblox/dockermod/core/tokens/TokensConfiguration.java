@@ -2,8 +2,7 @@ package com.deblox.dockermod.core.tokens;
 
 import java.time.Clock;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
@@ -37,9 +36,9 @@ class TokensConfiguration {
 	/** Writes the revoked tokens of the file into the shared map at the start. */
 	@Bean(initMethod = "restore")
 	IssuedTokens issuedTokens(SignedTokens signer, MirroredMap<TokenRecord> tokenRecords, HazelcastInstance hazelcast,
-			TaskHandlers handlers, Membership membership, MemberProperties members, Clock clock) {
+			TaskHandlers handlers, Membership membership, StateFiles files, Clock clock) {
 		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords,
-				new WriteBarrier(hazelcast, handlers, tokenRecords), new RevocationFile(CacheFile.named(FILE, members)),
+				new WriteBarrier(hazelcast, handlers, tokenRecords), new RevocationFile(files.inCache(FILE)),
 				() -> Members.of(hazelcast).older().stream().map(Members::nameOf).toList(), clock);
 		membership.maintain(tokenRecords, (token) -> true, tokens::restore);
 		return tokens;

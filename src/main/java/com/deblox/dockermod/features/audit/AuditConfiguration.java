@@ -4,8 +4,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.server.observability.AuditProperties;
 import com.deblox.dockermod.server.observability.AuditSink;
 import com.deblox.dockermod.server.observability.SubjectIndex;
@@ -28,19 +27,19 @@ class AuditConfiguration {
 	 * does not exist yet. A node without a folder has no such bean.
 	 */
 	@Bean(initMethod = "start")
-	@Nullable AuditWriter auditWriter(AuditProperties settings, MemberProperties members, ObjectProvider<SubjectIndex> index,
+	@Nullable AuditWriter auditWriter(AuditProperties settings, StateFiles files, ObjectProvider<SubjectIndex> index,
 			Clock clock) {
-		Path folder = folder(settings, members);
+		Path folder = folder(settings, files);
 		return (folder == null || !AuditSink.isSwitchedOn()) ? null : new AuditWriter(
 				new AuditFolder(folder, settings.maxSize().toBytes(), clock), SingletonSupplier.of(index::getObject));
 	}
 
-	private static @Nullable Path folder(AuditProperties settings, MemberProperties members) {
+	private static @Nullable Path folder(AuditProperties settings, StateFiles files) {
 		if (settings.folder() != null) {
 			return settings.folder();
 		}
 		String state = System.getenv("STATE_DIRECTORY");
-		return (state != null) ? Path.of(state, FOLDER) : CacheFile.named(FOLDER, members).path();
+		return (state != null) ? Path.of(state, FOLDER) : files.inCache(FOLDER).path();
 	}
 
 	@Bean

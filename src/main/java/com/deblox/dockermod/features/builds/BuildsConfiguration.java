@@ -2,8 +2,7 @@ package com.deblox.dockermod.features.builds;
 
 import java.nio.file.Path;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.rights.ImageResolver;
@@ -25,8 +24,8 @@ class BuildsConfiguration {
 	/** The cluster depends on the filters of this host, so it is looked up lazily. */
 	@Bean
 	Builders builders(BuildersProperties settings, UserImageNames names, ImageResolver resolver, ImageIndex images,
-			ObjectProvider<Cluster> cluster, MemberProperties members) {
-		Path cache = CacheFile.named("base-images", members).path();
+			ObjectProvider<Cluster> cluster, StateFiles files) {
+		Path cache = files.inCache("base-images").path();
 		if (cache != null) {
 			// left over if the node was killed during a build
 			FileSystemUtils.deleteRecursively(cache.toFile());

@@ -3,8 +3,7 @@ package com.deblox.dockermod.features.leases;
 import java.lang.management.ManagementFactory;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,8 +16,8 @@ import org.springframework.context.annotation.Import;
 class LeasesConfiguration {
 
 	@Bean
-	Witness witness(MemberProperties members, LeaseProperties properties) {
-		return new Witness(new WitnessFile(CacheFile.ofState("leases", members), properties.lease()),
+	Witness witness(StateFiles files, LeaseProperties properties) {
+		return new Witness(new WitnessFile(files.inState("leases"), properties.lease()),
 				ManagementFactory.getRuntimeMXBean()::getUptime, Thread.ofVirtual().name("store-leases")::start);
 	}
 

@@ -4,8 +4,7 @@ import java.nio.file.Path;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
+import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -40,9 +39,8 @@ class OverlayConfiguration {
 	}
 
 	@Bean
-	Neighbours neighbours(OverlayDirectory directory, NeighbourClient wire, ChangeSignal signal,
-			MemberProperties members) {
-		return new Neighbours(directory, wire, signal, CacheFile.named("neighbours", members));
+	Neighbours neighbours(OverlayDirectory directory, NeighbourClient wire, ChangeSignal signal, StateFiles files) {
+		return new Neighbours(directory, wire, signal, files.inCache("neighbours"));
 	}
 
 	@Bean(initMethod = "start")

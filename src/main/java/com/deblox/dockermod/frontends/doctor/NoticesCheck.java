@@ -21,6 +21,9 @@ record NoticesCheck(HostNotices notices) implements Check {
 
 	private static Stream<Finding> describe(HostNotice notice) {
 		return switch (notice.kind()) {
+			case STATE_UNSAVED -> Stream.of(Finding.error("state", notice.node().value(), notice.what(),
+					"If the node stops now, it loses the changes to them, such as revoked tokens and the settings of new containers.",
+					notice.fix()));
 			case CLONED -> warning("clone", notice,
 					"They can run beside their originals, and a request with such a name or id gets 409.");
 			case ROLLED_BACK -> warning("snapshot", notice, "Everything since the snapshot is lost on that host.");

@@ -19,17 +19,17 @@ class SealedFileTests {
 	@Test
 	@EnabledOnOs(OS.LINUX)
 	void writeWhenTheDiskIsFullKeepsTheOldTextsAndSaysSo(@TempDir Path folder) throws IOException {
-		CacheFile path = new CacheFile(folder.resolve("state"));
-		SealedFile file = new SealedFile(path, TestMembers.SECRET);
+		Path path = folder.resolve("state");
+		SealedFile file = new SealedFile(new CacheFile(path), TestMembers.SECRET);
 		assertThat(file.write(Map.of("a", "old"))).isTrue();
 		Path full = Files.createSymbolicLink(folder.resolve("state.new"), Path.of("/dev/full"));
 		assertThat(file.write(Map.of("a", "new"))).isFalse();
 		assertThat(file.failure()).contains(folder.toString()).endsWith("free space on its disk");
-		assertThat(new SealedFile(path, TestMembers.SECRET).read()).containsExactly("old");
+		assertThat(new SealedFile(new CacheFile(path), TestMembers.SECRET).read()).containsExactly("old");
 		assertThat(file.isCurrent()).as("the next round writes it again").isFalse();
 		Files.delete(full);
 		assertThat(file.write(Map.of("a", "new"))).isTrue();
-		assertThat(new SealedFile(path, TestMembers.SECRET).read()).containsExactly("new");
+		assertThat(new SealedFile(new CacheFile(path), TestMembers.SECRET).read()).containsExactly("new");
 	}
 
 }

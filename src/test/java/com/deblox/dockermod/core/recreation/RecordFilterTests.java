@@ -66,10 +66,12 @@ class RecordFilterTests {
 	}
 
 	@Test
-	void createWhenTheDiskFailsSucceeds() throws IOException {
+	void createWhenTheDiskFailsSucceedsAndKeepsTheRecordInMemory() throws IOException {
 		Files.writeString(folder(), "no folder");
 		CreateRecords records = open(OLD_SECRET);
-		assertThat(containers(records).find(create(records, "A=1"))).isNotNull();
+		String id = create(records, "A=1");
+		assertThat(containers(records).find(id)).isNotNull();
+		assertThat(records.read(id)).extracting((record) -> record.spec().at("/Env/0").asString()).isEqualTo("A=1");
 	}
 
 	@Test
