@@ -29,6 +29,7 @@ build_if_changed() {
   else
     return 0
   fi
+  need_jdk
   need_node
   # The compiler leaves a processor for the web UI. Maven's own call waits for this one, and reports the errors.
   "$CLONE/script/build-page" --prepare >/dev/null 2>&1 9>&- &

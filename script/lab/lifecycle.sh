@@ -27,8 +27,8 @@ cluster_up() {
     print_first_steps
     return
   fi
-  # it says at once what to install
-  [[ $upto == engine ]] || jdk >/dev/null
+  # Before any host starts, so that a machine without a JDK fails at once.
+  [[ $upto == engine ]] || need_jdk
   [[ $upto == engine ]] || need_node
   trap 'interrupted' INT TERM
   # The build needs the processors, while the downloads and the engines mostly wait.

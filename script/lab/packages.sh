@@ -14,9 +14,19 @@ need_engine_packages() {
   has docker || install_packages docker-cli
 }
 
+# Debian 13 has a package of this JDK, and Debian 12 has none. If the JDK is still missing, script/jdk says what to install.
+need_jdk() {
+  local package=openjdk-25-jdk-headless
+  ! "$CLONE/script/jdk" >/dev/null 2>&1 || return 0
+  if can_install && is_available "$package"; then
+    install_packages "$package"
+  fi
+  "$CLONE/script/jdk" >/dev/null || exit 1
+}
+
 # For the web UI. Without it, the build says how to leave out the page.
 need_node() {
-  { has node && has npm; } || ((EUID != 0)) || ! has apt-get || install_packages nodejs npm
+  { has node && has npm; } || ! can_install || install_packages nodejs npm
 }
 
 need_registry_package() {
@@ -137,6 +147,20 @@ has() {
 
 has_static_busybox() {
   has busybox && ! ldd "$(command -v busybox)" >/dev/null 2>&1
+}
+
+can_install() {
+  ((EUID == 0)) && has apt-get
+}
+
+# A new machine may have no package lists, or old ones.
+is_available() {
+  is_listed "$1" || { apt-get -qq update; is_listed "$1"; }
+}
+
+# apt-cache also succeeds for a name that other packages only mention.
+is_listed() {
+  [[ $(apt-cache show "$1" 2>/dev/null) == *"Package: $1"* ]]
 }
 
 install_packages() {
