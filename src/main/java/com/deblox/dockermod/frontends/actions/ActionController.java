@@ -14,15 +14,16 @@ import com.deblox.dockermod.server.web.BodyReader;
 import com.deblox.dockermod.server.web.RequestIds;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Serves the JSON API, {@code POST /}.
+ * Serves the JSON API, {@code POST /}. It is not an {@code ApiController}, because its
+ * errors have the format of the actions, and not that of {@code /cluster}.
  */
-@Controller
+@RestController
 class ActionController {
 
 	private final ActionService actions;

@@ -9,6 +9,7 @@ import com.deblox.dockermod.server.observability.EntryPoint;
 import com.deblox.dockermod.server.observability.RecordedRequests;
 import com.deblox.dockermod.server.observability.RequestObservation;
 import com.deblox.dockermod.server.observability.RequestObservation.Outcome;
+import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.web.RequestIds;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.bind.annotation.RestController;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +33,13 @@ class ActionControllerTests {
 	private final RecordedRequests observed = new RecordedRequests();
 
 	private final MockHttpServletResponse response = new MockHttpServletResponse();
+
+	/** The errors of an {@link ApiController} would have another format. */
+	@Test
+	void controllerIsRestControllerOutsideClusterApi() {
+		assertThat(ActionController.class).hasAnnotation(RestController.class);
+		assertThat(ActionController.class.isAnnotationPresent(ApiController.class)).isFalse();
+	}
 
 	@Test
 	void actPassesCallerIdAndCredentialsOn() throws IOException {
