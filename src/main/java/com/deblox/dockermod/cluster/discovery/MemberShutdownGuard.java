@@ -1,5 +1,7 @@
 package com.deblox.dockermod.cluster.discovery;
 
+import java.util.concurrent.Executor;
+
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
@@ -21,11 +23,19 @@ final class MemberShutdownGuard implements LifecycleListener, ApplicationListene
 
 	private final Runnable exit;
 
+	private final Executor executor;
+
 	/** True from the end of the startup until the shutdown begins. */
 	private volatile boolean serving;
 
 	MemberShutdownGuard(HazelcastInstance hazelcast, Runnable exit) {
+		// the exit waits for Hazelcast's thread, so it needs another one
+		this(hazelcast, exit, (task) -> Thread.ofPlatform().daemon().name("member-end").start(task));
+	}
+
+	MemberShutdownGuard(HazelcastInstance hazelcast, Runnable exit, Executor executor) {
 		this.exit = exit;
+		this.executor = executor;
 		hazelcast.getLifecycleService().addLifecycleListener(this);
 	}
 
@@ -46,8 +56,7 @@ final class MemberShutdownGuard implements LifecycleListener, ApplicationListene
 			}
 			else {
 				logger.error("Hazelcast has shut down, so this node ends. The lines above contain the reason");
-				// the exit waits for Hazelcast's thread, so it needs another one
-				Thread.ofPlatform().daemon().name("member-end").start(this.exit);
+				this.executor.execute(this.exit);
 			}
 		}
 	}

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.cluster.discovery;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.deblox.dockermod.cluster.membership.TestMembers;
@@ -11,7 +13,6 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.StaticApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 class MemberShutdownGuardTests {
 
@@ -19,7 +20,9 @@ class MemberShutdownGuardTests {
 
 	private final AtomicInteger exits = new AtomicInteger();
 
-	private final MemberShutdownGuard guard = new MemberShutdownGuard(this.hazelcast, this.exits::incrementAndGet);
+	/** Exits on Hazelcast's thread, so the count is final when the shutdown returns. */
+	private final MemberShutdownGuard guard = new MemberShutdownGuard(this.hazelcast, this.exits::incrementAndGet,
+			Runnable::run);
 
 	@AfterEach
 	void terminate() {
@@ -30,7 +33,16 @@ class MemberShutdownGuardTests {
 	void shutdownWhenNodeServesExits() {
 		this.guard.onApplicationEvent(new ContextRefreshedEvent(new StaticApplicationContext()));
 		this.hazelcast.shutdown();
-		await().until(() -> this.exits.get() == 1);
+		assertThat(this.exits).hasValue(1);
+	}
+
+	@Test
+	void shutdownWhenNodeServesExitsOnAnotherThread() {
+		CompletableFuture<Thread> exiting = new CompletableFuture<>();
+		new MemberShutdownGuard(this.hazelcast, () -> exiting.complete(Thread.currentThread()))
+			.onApplicationEvent(new ContextRefreshedEvent(new StaticApplicationContext()));
+		this.hazelcast.shutdown();
+		assertThat(exiting).succeedsWithin(Duration.ofSeconds(10)).isNotSameAs(Thread.currentThread());
 	}
 
 	@Test
