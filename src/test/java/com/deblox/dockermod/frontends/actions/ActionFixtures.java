@@ -76,7 +76,8 @@ public final class ActionFixtures {
 	/** The registered nodes with a plus, and the unregistered ones with a minus. */
 	final List<String> registrations = new ArrayList<>();
 
-	final Moves moves = mock(Moves.class);
+	/** What the actions of moves call. */
+	Moves moves = mock(Moves.class);
 
 	private final FakeCluster cluster;
 

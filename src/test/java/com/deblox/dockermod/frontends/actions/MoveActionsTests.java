@@ -1,59 +1,70 @@
 package com.deblox.dockermod.frontends.actions;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.features.moves.MoveFixtures;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import static com.deblox.dockermod.frontends.actions.ActionFixtures.CONTEXT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.then;
 
+/**
+ * Tests the actions of moves by the requests that reach the hosts.
+ */
 class MoveActionsTests {
 
-	private static final JsonNode ANSWER = JsonMapper.shared().readTree("{\"name\": \"shop\"}");
+	private static final List<String> NODES = List.of("node1", "node2");
+
+	private final FakeCluster cluster = new FakeCluster("node1", "node2");
 
 	private final ActionFixtures actions = new ActionFixtures();
 
+	@BeforeEach
+	void startHosts() {
+		this.actions.moves = MoveFixtures.moves(this.cluster);
+		NODES.forEach((node) -> this.cluster.engine(node).answers((request) -> answer(node, request)));
+	}
+
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			"project": "shop", "dockerInstance": "node2"     | {"project": "shop", "to": "node2"}
-			"id": "web", "from": "node1", "leave": ["/srv"]  | {"container": "web", "from": "node1", "leave": ["/srv"]}
-			"volume": "data", "preview": false               | {"volume": "data"}
-			""")
-	void moveBeginsTheMove(String fields, String order) {
-		given(this.actions.moves.start(order(order), CONTEXT)).willReturn(ANSWER);
-		ActionResult result = this.actions.execute("{\"action\": \"move\", " + fields + "}");
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					"id": "4c8b", "dockerInstance": "node2"               | node1 | {"container": "web", "to": "node2", "leave": []}
+					"id": "4c8b", "leave": ["/srv"]                       | node1 | {"container": "web", "to": null, "leave": ["/srv"]}
+					"volume": "data", "from": "node2", "preview": false   | node2 | {"volume": "data", "to": null, "leave": []}
+					"project": "shop", "from": "node2", "owner": "alice"  | node2 | {"project": "shop", "to": null, "leave": [], "owner": "alice"}
+					"id": "4c8b", "acceptDifferences": true               | node1 | {"container": "web", "to": null, "leave": [], "acceptDifferences": true}
+					""")
+	void moveStartsAtTheSource(String fields, String source, String order) {
+		ActionResult result = move(fields);
+		assertThat(orders()).containsExactly(new Order(source, "/host/move/start", json(order)));
 		assertThat(result.status()).isEqualTo(200);
-		assertThat(ActionFixtures.json(result)).isEqualTo(ANSWER);
+		assertThat(ActionFixtures.json(result).path("from").asString()).isEqualTo(source);
 	}
 
 	@Test
-	void moveWithPreviewBeginsNothing() {
-		MoveOrder order = order("{\"project\": \"shop\"}");
-		given(this.actions.moves.preview(order, CONTEXT)).willReturn(ANSWER);
-		assertThat(ActionFixtures
-			.json(this.actions.execute("{\"action\": \"move\", \"project\": \"shop\", \"preview\": true}")))
-			.isEqualTo(ANSWER);
-		then(this.actions.moves).should().preview(order, CONTEXT);
-		then(this.actions.moves).shouldHaveNoMoreInteractions();
+	void moveWithPreviewStartsNothing() {
+		assertThat(move("\"project\": \"shop\", \"from\": \"node2\", \"preview\": true").status()).isEqualTo(200);
+		assertThat(orders()).containsExactly(
+				new Order("node2", "/host/move/preview", json("{\"project\": \"shop\", \"to\": null, \"leave\": []}")));
 	}
 
 	@Test
 	void moveOnTheBusTakesTheContainerOrTheTargetFromTheAddress() {
-		given(this.actions.moves.start(any(), any())).willReturn(ANSWER);
-		send(ActionAddress.ofContainer("/web", "web"), "{\"action\": \"move\"}");
-		send(ActionAddress.ofNode("/deblox.docker.node2", "node2"), "{\"action\": \"move\", \"project\": \"shop\"}");
-		then(this.actions.moves).should().start(order("{\"container\": \"web\"}"), CONTEXT);
-		then(this.actions.moves).should().start(order("{\"project\": \"shop\", \"to\": \"node2\"}"), CONTEXT);
+		send(ActionAddress.ofContainer("/4c8b", "4c8b"), "{\"action\": \"move\"}");
+		send(ActionAddress.ofNode("/deblox.docker.node2", "node2"), "{\"action\": \"move\", \"id\": \"4c8b\"}");
+		assertThat(orders()).extracting(Order::body)
+			.containsExactly(json("{\"container\": \"web\", \"to\": null, \"leave\": []}"),
+					json("{\"container\": \"web\", \"to\": \"node2\", \"leave\": []}"));
 	}
 
 	@ParameterizedTest
@@ -65,32 +76,70 @@ class MoveActionsTests {
 			"project": "shop", "to": "node2"  | move knows project, id, volume, dockerInstance
 			""")
 	void moveWhenFieldsAreWrongRefuses(String fields, String sentence) {
-		ActionResult result = this.actions.execute("{\"action\": \"move\", " + fields + "}");
+		ActionResult result = move(fields);
 		assertThat(result.status()).isEqualTo(400);
 		assertThat(result.error()).contains(sentence);
-		then(this.actions.moves).shouldHaveNoInteractions();
+		assertThat(NODES).allSatisfy((node) -> assertThat(this.cluster.engine(node).asked).isEmpty());
 	}
 
 	@Test
-	void moveWhenRefusedHasTheStatusOfTheRefusal() {
-		given(this.actions.moves.start(any(), any())).willThrow(new EngineException(ErrorCode.FORBIDDEN, null, "No"));
-		assertThat(this.actions.answerOverHttp("{\"action\": \"move\", \"id\": \"web\"}"))
-			.isEqualTo("{\"error\":\"No\",\"statusCode\":403}");
+	void moveWhenNoHostHasTheProjectAnswersNotFound() {
+		JsonNode answer = ActionFixtures.json(move("\"project\": \"shop\""));
+		assertThat(answer.path("statusCode").asInt()).isEqualTo(404);
+		assertThat(answer.path("error").asString()).startsWith("No such project: shop");
+		assertThat(orders()).isEmpty();
 	}
 
 	@Test
-	void listAsksForTheMovesOfTheSource() {
-		given(this.actions.moves.list("node1", CONTEXT)).willReturn(ANSWER);
-		assertThat(ActionFixtures.json(this.actions.execute("{\"action\": \"list-moves\", \"from\": \"node1\"}")))
-			.isEqualTo(ANSWER);
+	void listHasTheMovesOfAllNodesWithTheNewestFirst() {
+		assertThat(sourcesIn("{\"action\": \"list-moves\"}")).containsExactly("node2", "node1");
+	}
+
+	@Test
+	void listWithSourceHasOnlyItsMoves() {
+		assertThat(sourcesIn("{\"action\": \"list-moves\", \"from\": \"node1\"}")).containsExactly("node1");
+	}
+
+	/** Each host has one move, and that of node2 is newer. The id of web is 4c8b. */
+	private EngineResponse answer(String node, EngineRequest request) {
+		String move = "{\"from\": \"%s\", \"began\": \"2026-01-0%dT00:00:00Z\"}".formatted(node,
+				NODES.indexOf(node) + 1);
+		String body = switch (request.path().toString()) {
+			case "/containers/4c8b/json" -> "{\"Name\": \"/web\"}";
+			case "/host/move/list" -> "[" + move + "]";
+			default -> move;
+		};
+		return this.cluster.engine(node).answer(200, body);
+	}
+
+	private ActionResult move(String fields) {
+		return this.actions.execute("{\"action\": \"move\", " + fields + "}");
 	}
 
 	private void send(ActionAddress address, String message) {
 		assertThat(this.actions.execute(message.getBytes(StandardCharsets.UTF_8), address).status()).isEqualTo(200);
 	}
 
-	private static MoveOrder order(String json) {
-		return MoveOrder.read(JsonMapper.shared().readTree(json));
+	private List<String> sourcesIn(String message) {
+		return ActionFixtures.json(this.actions.execute(message)).path("moves").findValuesAsString("from");
+	}
+
+	private List<Order> orders() {
+		return NODES.stream().flatMap(this::ordersAt).toList();
+	}
+
+	private Stream<Order> ordersAt(String node) {
+		return this.cluster.engine(node).asked.stream()
+			.filter((request) -> request.body() != null)
+			.map((request) -> new Order(node, request.path().toString(),
+					JsonMapper.shared().readTree(Objects.requireNonNull(request.body()))));
+	}
+
+	private static JsonNode json(String text) {
+		return JsonMapper.shared().readTree(text);
+	}
+
+	private record Order(String node, String path, JsonNode body) {
 	}
 
 }
