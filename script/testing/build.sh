@@ -10,7 +10,7 @@ lint() {
 }
 
 begin_linters() {
-  has shellcheck || ((EUID != 0)) || ! has apt-get || install_packages shellcheck
+  has shellcheck || ! can_install || install_packages shellcheck
   need_node
   begin 'Error Prone and null checks' at_low_priority check_java
   begin 'format, Checkstyle, shellcheck, and the web UI' at_low_priority check_others
