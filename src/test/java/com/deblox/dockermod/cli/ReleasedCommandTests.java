@@ -44,8 +44,9 @@ class ReleasedCommandTests {
 		for (Sample sample : Released.samples("cluster-yaml")) {
 			ClusterSettings settings = sample
 				.read((text) -> ClusterSettings.read(Files.writeString(folder.resolve("cluster.yaml"), text)));
-			assertThat(settings.yaml(Path.of("/secret"), Path.of("/token"), Path.of("/members")).lines())
-				.as(sample.origin())
+			String today = settings.yaml(Path.of("/secret"), Path.of("/token"), Path.of("/members"));
+			sample.pin("written", () -> today);
+			assertThat(today.lines()).as(sample.origin())
 				.containsSubsequence(sample.written().lines().filter((line) -> !line.startsWith("#")).toList());
 		}
 	}

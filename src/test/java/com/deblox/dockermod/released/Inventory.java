@@ -182,7 +182,7 @@ public final class Inventory {
 		return reached.stream()
 			.filter(Path.class::isInstance)
 			.map(Path.class::cast)
-			.filter((path) -> path.startsWith(folder))
+			.filter((path) -> path.startsWith(folder) && !path.equals(folder))
 			.map((path) -> folder.relativize(path).toString());
 	}
 

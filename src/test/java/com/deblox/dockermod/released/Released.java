@@ -9,8 +9,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +40,8 @@ public final class Released {
 
 	private static final Path FOLDER = Path.of("src/test/resources/released");
 
+	private static final Path NEXT = FOLDER.resolve("next");
+
 	private Released() {
 	}
 
@@ -62,20 +66,41 @@ public final class Released {
 		for (Path file : files(format + ".jsonl")) {
 			List<String> lines = Files.readAllLines(file);
 			for (int i = 0; i < lines.size(); i++) {
-				samples.add(new Sample(file + ":" + (i + 1), JsonMapper.shared().readTree(lines.get(i))));
+				samples.add(new Sample(file + ":" + (i + 1),
+						JsonMapper.shared().readValue(lines.get(i), ObjectNode.class), file.startsWith(NEXT), null));
 			}
 		}
-		return samples;
+		return Recording.of(format, samples);
+	}
+
+	/** Writes a whole file of a release, only while it is being recorded. */
+	public static void pin(String name, ThrowingConsumer<Path> writer) {
+		Path file = Recording.file(name);
+		if (file != null) {
+			writer.accept(file);
+		}
 	}
 
 	/** Asserts that today's list has each entry of the released ones. */
 	public static void assertListed(String list, Stream<String> today) throws IOException {
+		assertListed(list, today, (entry) -> true);
+	}
+
+	/**
+	 * Like {@link #assertListed(String, Stream)}, for a list with entries that nobody
+	 * relies on.
+	 * @param isPromised selects the entries that a release adds to the earlier ones
+	 */
+	static void assertListed(String list, Stream<String> today, Predicate<String> isPromised) throws IOException {
 		Set<String> entries = today.collect(Collectors.toSet());
+		Set<String> promised = new TreeSet<>(entries.stream().filter(isPromised).toList());
 		for (Path file : files(list + ".txt")) {
+			promised.addAll(Files.readAllLines(file));
 			assertThat(Files.readAllLines(file).stream().filter((entry) -> !entries.contains(entry)))
 				.as("These entries of %s are gone: keep them beside their successors", file)
 				.isEmpty();
 		}
+		pin(list + ".txt", (file) -> Files.write(file, promised));
 	}
 
 	/** Asserts that today's code computes the same names or digests as the releases. */

@@ -45,12 +45,13 @@ class ReleasedNamesTests {
 
 	@Test
 	void labelsHeadersAndPrefixesAreInTheCode() throws Exception {
-		Released.assertListed("constants", Inventory.constants(classes()));
+		Released.assertListed("constants", Inventory.constants(classes()),
+				(text) -> text.matches("X-DockerMod(-\\w+)+"));
 	}
 
 	@Test
 	void settingsKeepTheirDefaults() throws Exception {
-		Released.assertListed("defaults", Inventory.defaults(classes()));
+		Released.assertListed("defaults", Inventory.defaults(classes()), (setting) -> setting.startsWith("dockermod."));
 	}
 
 	private static Path classes() throws Exception {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.released;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -12,17 +13,8 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Requests;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.serialization.InternalSerializationService;
-import com.hazelcast.internal.serialization.impl.HeapData;
-import com.hazelcast.internal.serialization.impl.compact.FieldDescriptor;
-import com.hazelcast.internal.serialization.impl.compact.Schema;
-import com.hazelcast.nio.serialization.FieldKind;
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The comparisons with the releases that need a whole node. A start takes many seconds,
@@ -48,7 +40,9 @@ public interface ReleasedNodeContract {
 
 	@Test
 	default void releasedMapsTopicsExecutorsAndAttributesExist() throws IOException {
-		Released.assertListed("hazelcast", Inventory.hazelcast(node().getBean(HazelcastInstance.class)));
+		// Hazelcast adds this executor itself.
+		Released.assertListed("hazelcast", Inventory.hazelcast(node().getBean(HazelcastInstance.class)),
+				(entry) -> !entry.equals("executor default"));
 	}
 
 	@Test
@@ -58,34 +52,16 @@ public interface ReleasedNodeContract {
 
 	@Test
 	default void releasedCompactTypesKeepTheirFieldsKindsAndBytes() throws IOException {
-		HazelcastInstanceProxy member = (HazelcastInstanceProxy) node().getBean(HazelcastInstance.class);
-		for (Sample type : Released.samples("compact-types")) {
-			List<FieldDescriptor> fields = new ArrayList<>();
-			type.json()
-				.required("fields")
-				.forEachEntry(
-						(name, kind) -> fields.add(new FieldDescriptor(name, FieldKind.valueOf(kind.asString()))));
-			// A released member sends its schemas before its first values.
-			member.getOriginal().node.getSchemaService().putLocal(new Schema(type.text("name"), fields));
-		}
-		InternalSerializationService service = member.getSerializationService();
-		for (Sample sample : Released.samples("compact")) {
-			Data bytes = new HeapData(sample.bytes("written"));
-			Object value = sample.read((text) -> service.<Object>toObject(bytes));
-			GenericRecord released = service.readAsInternalGenericRecord(bytes);
-			GenericRecord today = service.readAsInternalGenericRecord(service.toData(value));
-			sample.assertKept("fields", today.toString());
-			for (String field : today.getFieldNames()) {
-				assertThat(released.getFieldKind(field)).as("%s, %s", sample.origin(), field)
-					.isIn(today.getFieldKind(field), FieldKind.NOT_AVAILABLE);
-			}
-		}
+		new CompactSamples((HazelcastInstanceProxy) node().getBean(HazelcastInstance.class)).assertKept();
 	}
 
 	@Test
 	default void releasedCallsOfOtherNodesReachTheirHandlers() throws IOException {
 		Engine host = node().getBean("hostEngine", Engine.class);
-		for (Sample call : Released.samples("host-calls")) {
+		List<Sample> calls = new ArrayList<>(Released.samples("host-calls"));
+		// A renewal would change the answers to the calls of the next release.
+		calls.sort(Comparator.comparing((call) -> call.text("path").equals("/host/lease/renew")));
+		for (Sample call : calls) {
 			EngineRequest request = Requests.request(call.text("method"), DockerPath.parse(call.text("path")))
 				.withBody(Requests.bytes(call.text("body")));
 			// An unknown verb gets an error response, and no exception.

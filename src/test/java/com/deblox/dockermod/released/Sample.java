@@ -4,7 +4,9 @@ import java.util.Base64;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.ThrowingFunction;
+import org.springframework.util.function.ThrowingSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,8 +19,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  *
  * @param origin the file and line of the sample
  * @param json the content of that line
+ * @param isInput whether it is an input for the next release, which can lack its outputs
+ * @param recording the receiver of its outputs, or {@code null} if they are compared
  */
-public record Sample(String origin, JsonNode json) {
+public record Sample(String origin, ObjectNode json, boolean isInput, @Nullable Recording recording) {
 
 	/**
 	 * The fields that are gone without harm. 8654da69 writes {@code bridge} and never
@@ -39,6 +43,28 @@ public record Sample(String origin, JsonNode json) {
 		return Base64.getDecoder().decode(text(field));
 	}
 
+	/**
+	 * Records an output that {@link #assertKept} cannot compare, as a random one. It does
+	 * nothing to a released sample.
+	 * @param today supplies a text, JSON or bytes
+	 */
+	public void pin(String field, ThrowingSupplier<Object> today) {
+		if (!isOpen(field)) {
+			return;
+		}
+		Object value = today.get();
+		String text = (value instanceof byte[] bytes) ? Base64.getEncoder().encodeToString(bytes) : value.toString();
+		boolean isJson = this.json.has(field) ? !this.json.path(field).isString() : text.matches("[{\\[].*");
+		this.json.set(field, isJson ? JsonMapper.shared().readTree(text) : StringNode.valueOf(text));
+		if (this.recording != null) {
+			this.recording.save(this, field);
+		}
+	}
+
+	private boolean isOpen(String field) {
+		return this.recording != null || (this.isInput && !this.json.has(field));
+	}
+
 	/** Reads the sample, and asserts that the result has the released values. */
 	public <T> T read(ThrowingFunction<String, T> reader) {
 		T value = reader.apply(written(),
@@ -56,6 +82,7 @@ public record Sample(String origin, JsonNode json) {
 	 * fields, because released readers ignore them.
 	 */
 	public void assertKept(String field, String today) {
+		pin(field, () -> today);
 		JsonNode released = this.json.required(field);
 		assertKept(field, released,
 				released.isString() ? StringNode.valueOf(today) : JsonMapper.shared().readTree(today));
@@ -83,6 +110,7 @@ public record Sample(String origin, JsonNode json) {
 	 * values. Of these, only the type counts.
 	 */
 	public void assertSimilar(String field, String today, String... varying) {
+		pin(field, () -> today);
 		JsonNode released = this.json.required(field);
 		ObjectNode object = JsonMapper.shared().readValue(today, ObjectNode.class);
 		for (String name : varying) {

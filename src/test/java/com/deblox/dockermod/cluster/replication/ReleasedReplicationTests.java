@@ -40,6 +40,7 @@ class ReleasedReplicationTests {
 		for (Sample sample : Released.samples("shard-changes")) {
 			List<EntryChange<String>> changes = sample.read((text) -> codec.decode(sample.bytes("written")));
 			byte[] today = codec.encode(changes);
+			sample.pin("written", () -> today);
 			assertThat(inflated(today)).as(sample.origin()).isEqualTo(inflated(sample.bytes("written")));
 		}
 	}
@@ -62,6 +63,7 @@ class ReleasedReplicationTests {
 					hasSecret ? Released.SECRET : new ClusterSecret(null));
 			String entry = sample.read((text) -> file.read()).getFirst();
 			assertThat(file.write(Map.of(sample.text("name"), entry))).isTrue();
+			sample.pin("written", () -> Files.readString(path));
 			String[] line = Files.readString(path).strip().split(" ", 2);
 			assertThat(sample.written()).startsWith(line[0] + " ");
 			JWEObject today = JWEObject.parse(line[1]);

@@ -3,6 +3,7 @@ package com.deblox.dockermod.cluster.transport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -11,6 +12,7 @@ import java.security.KeyPair;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Requests;
@@ -31,8 +33,7 @@ class ReleasedTransportTests {
 	@Test
 	void acceptAnswersAReleasedHello() throws Exception {
 		for (Sample sample : Released.samples("handshake")) {
-			NodeHandshake.Session accepted = NodeHandshake.accept(Released.SECRET.connectionKeys(), purpose(sample),
-					sample.bytes("hello"));
+			NodeHandshake.Session accepted = accept(sample);
 			assertThat(accepted.answer()).hasSameSizeAs(sample.bytes("answer"))
 				.startsWith(Arrays.copyOf(sample.bytes("answer"), NodeHandshake.PREFIX));
 			assertThatNoException().isThrownBy(() -> connect(sample).finish(accepted.answer()));
@@ -42,22 +43,36 @@ class ReleasedTransportTests {
 	@Test
 	void streamSendsAndReadsTheReleasedRecords() throws Exception {
 		for (Sample sample : Released.samples("handshake")) {
-			ByteArrayOutputStream sent = new ByteArrayOutputStream();
-			Socket socket = mock();
-			when(socket.getInputStream()).thenReturn(new ByteArrayInputStream(sample.bytes("pong")));
-			when(socket.getOutputStream()).thenReturn(sent);
-			Runnable proven = () -> {
-			};
-			try (SecureConnection connection = ReflectionUtils
-				.accessibleConstructor(SecureConnection.class, Socket.class, NodeHandshake.Session.class,
-						Runnable.class)
-				.newInstance(socket, connect(sample).finish(sample.bytes("answer")), proven)) {
-				connection.out().write(Requests.bytes("ping"));
-				connection.shutdownOutput();
-				assertThat(sent.toByteArray()).as(sample.origin()).isEqualTo(sample.bytes("ping"));
-				assertThat(connection.in().readAllBytes()).isEqualTo(Requests.bytes("pong"));
+			NodeHandshake.Session accepted = accept(sample);
+			sample.pin("answer", accepted::answer);
+			sample.pin("pong", () -> send(accepted, "pong"));
+			NodeHandshake.Session session = connect(sample).finish(sample.bytes("answer"));
+			sample.assertKept("ping", Base64.getEncoder().encodeToString(send(session, "ping")));
+			try (SecureConnection connection = open(session, sample.bytes("pong"), OutputStream.nullOutputStream())) {
+				assertThat(connection.in().readAllBytes()).as(sample.origin()).isEqualTo(Requests.bytes("pong"));
 			}
 		}
+	}
+
+	private static byte[] send(NodeHandshake.Session session, String text) throws Exception {
+		ByteArrayOutputStream sent = new ByteArrayOutputStream();
+		try (SecureConnection connection = open(session, new byte[0], sent)) {
+			connection.out().write(Requests.bytes(text));
+			connection.shutdownOutput();
+			return sent.toByteArray();
+		}
+	}
+
+	private static SecureConnection open(NodeHandshake.Session session, byte[] received, OutputStream sent)
+			throws Exception {
+		Socket socket = mock();
+		when(socket.getInputStream()).thenReturn(new ByteArrayInputStream(received));
+		when(socket.getOutputStream()).thenReturn(sent);
+		Runnable proven = () -> {
+		};
+		return ReflectionUtils
+			.accessibleConstructor(SecureConnection.class, Socket.class, NodeHandshake.Session.class, Runnable.class)
+			.newInstance(socket, session, proven);
 	}
 
 	@Test
@@ -78,11 +93,16 @@ class ReleasedTransportTests {
 		MulticastCipher cipher = new MulticastCipher(Released.SECRET::multicastKeys, Released.CLOCK);
 		for (Sample sample : Released.samples("multicast")) {
 			byte[] today = cipher.encryptor().process(Requests.bytes("ping"));
+			sample.pin("written", () -> today);
 			assertThat(today).hasSameSizeAs(sample.bytes("written"));
 			assertThat(cipher.decryptor().process(sample.bytes("written"))).as(sample.origin())
 				.isEqualTo(Requests.bytes("ping"))
 				.isEqualTo(cipher.decryptor().process(today));
 		}
+	}
+
+	private static NodeHandshake.Session accept(Sample sample) throws Exception {
+		return NodeHandshake.accept(Released.SECRET.connectionKeys(), purpose(sample), sample.bytes("hello"));
 	}
 
 	/** Starts a handshake with the recorded key, so that the recorded answer fits. */

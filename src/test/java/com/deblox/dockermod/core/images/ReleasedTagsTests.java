@@ -28,6 +28,7 @@ class ReleasedTagsTests {
 			ImageTag tag = sample.read((text) -> Objects.requireNonNull(tags.former(sample.text("tag"))));
 			Files.delete(file);
 			tags.write(List.of(tag));
+			sample.pin("written", () -> Files.readString(file));
 			// Released readers ignore further columns.
 			assertThat(Files.readString(file).strip() + " ").as(sample.origin())
 				.startsWith(sample.written().strip() + " ");

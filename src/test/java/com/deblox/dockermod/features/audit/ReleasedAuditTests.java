@@ -31,16 +31,19 @@ class ReleasedAuditTests {
 	@Test
 	void searchByUserAndProjectFindsTheRecord(@TempDir Path root) throws IOException {
 		for (Sample sample : Released.samples("audit")) {
-			Path folder = Files.createTempDirectory(root, "audit");
-			for (Map.Entry<String, JsonNode> file : sample.json().required("written").properties()) {
-				Files.writeString(folder.resolve(file.getKey()), file.getValue().asString());
-			}
-			AuditQuery query = AuditQuery.of(DockerPath.parse(sample.text("query")));
-			sample.assertKept("answer",
-					new AuditFileSearch(new NodeName("node1"), query, 100_000)
-						.run(folder, Deadline.in(Duration.ofMinutes(9)))
-						.toString());
+			sample.assertKept("answer", search(sample, root));
 		}
+	}
+
+	private static String search(Sample sample, Path root) throws IOException {
+		Path folder = Files.createTempDirectory(root, "audit");
+		for (Map.Entry<String, JsonNode> file : sample.json().required("written").properties()) {
+			Files.writeString(folder.resolve(file.getKey()), file.getValue().asString());
+		}
+		AuditQuery query = AuditQuery.of(DockerPath.parse(sample.text("query")));
+		return new AuditFileSearch(new NodeName("node1"), query, 100_000)
+			.run(folder, Deadline.in(Duration.ofMinutes(9)))
+			.toString();
 	}
 
 	@Test
@@ -71,8 +74,9 @@ class ReleasedAuditTests {
 	}
 
 	@Test
-	void mergeReadsTheAnswerOfAReleasedNode() throws IOException {
+	void mergeReadsTheAnswerOfAReleasedNode(@TempDir Path root) throws IOException {
 		for (Sample sample : Released.samples("audit-answer")) {
+			sample.pin("written", () -> search(Released.samples("audit").getFirst(), root));
 			NodeResponse answer = NodeResponse.Answered.of(new FakeEngine("node1").answer(200, sample.written()));
 			sample.assertKept("shown", new String(ClusterAudit.merge(List.of(answer), 10), StandardCharsets.UTF_8));
 		}

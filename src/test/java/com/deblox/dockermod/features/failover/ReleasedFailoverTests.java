@@ -20,6 +20,7 @@ class ReleasedFailoverTests {
 	void recordsKeepTheirFields() throws IOException {
 		Released.assertRecord("failover-copy", CopyRecord.class);
 		Released.assertRecord("failover-order", Rescheduler.Order.class);
+		Released.assertRecord("leftover", Leftover.class);
 	}
 
 	@Test
@@ -45,6 +46,8 @@ class ReleasedFailoverTests {
 
 	private static <T> void assertPacked(String format, Class<T> type) throws IOException {
 		for (Sample sample : Released.samples(format)) {
+			sample.pin("written",
+					() -> RecordCompression.pack(JsonMapper.shared().readValue(sample.text("unpacked"), type)));
 			T value = sample.read((text) -> RecordCompression.unpack(text, type));
 			try (InputStream today = new InflaterInputStream(
 					new ByteArrayInputStream(Base64.getDecoder().decode(RecordCompression.pack(value))))) {

@@ -52,12 +52,14 @@ class ReleasedMovesTests {
 	void messagesKeepTheirFields() throws IOException {
 		Released.assertRecord("move-question", DiskSurvey.Question.class);
 		Released.assertRecord("move-survey", DiskSurvey.class);
+		Released.assertRecord("backup-summary", BackupPlan.Summary.class);
 	}
 
 	@Test
 	void orderHasExactlyTheReleasedFields() throws IOException {
 		for (Sample sample : Released.samples("move-order")) {
 			MoveOrder order = sample.read((text) -> MoveOrder.read(JsonMapper.shared().readTree(text)));
+			sample.pin("written", order::toJson);
 			// Released nodes refuse an order with an unknown field.
 			assertThat(order.toJson()).as(sample.origin()).isEqualTo(sample.json().required("written"));
 		}
@@ -86,6 +88,8 @@ class ReleasedMovesTests {
 			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), HostVolumes.tree("shop_data"),
 					bound.tree()))
 				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
+			Released.pin("backup.tar.gz", (file) -> run(folder, "copy backup final \"${@:2}\" | gzip >\"$1\"",
+					file.toString(), today.toString(), HostVolumes.tree("shop_data"), bound.tree()));
 		}
 	}
 

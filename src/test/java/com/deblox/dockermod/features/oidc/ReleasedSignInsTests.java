@@ -80,6 +80,7 @@ class ReleasedSignInsTests {
 	void flowInABrowserKeepsItsClaims() throws IOException {
 		for (Sample sample : Released.samples("oidc-browser")) {
 			String today = this.signIns.beginInBrowser("https://node1.example/signed-in", true).flow();
+			sample.pin("written", () -> today);
 			sample.assertSimilar("claims", claims("sign-in", today), "state", "nonce", "code_verifier");
 
 			this.signIns.finishInBrowser(this.request, List.of(sample.written()),
@@ -93,6 +94,7 @@ class ReleasedSignInsTests {
 	void flowOnADeviceKeepsItsClaims() throws IOException {
 		for (Sample sample : Released.samples("oidc-device")) {
 			String today = beginOnDevice();
+			sample.pin("written", () -> today);
 			sample.assertSimilar("claims", claims("device", today), "code_verifier");
 
 			this.signIns.pollDevice(this.request, sample.written());
@@ -105,6 +107,7 @@ class ReleasedSignInsTests {
 		for (Sample sample : Released.samples("oidc-renewal")) {
 			SignIns.Poll poll = this.signIns.pollDevice(this.request, beginOnDevice());
 			String today = Objects.requireNonNull(poll.signedIn()).renewal();
+			sample.pin("written", () -> today);
 			sample.assertKept("claims", claims("renewal", today));
 
 			this.signIns.renew(this.request, sample.written());

@@ -33,6 +33,12 @@ class ReleasedStatsTests {
 	@Timeout(120)
 	void statsKeepTheirParametersAndLines() throws IOException {
 		for (Sample sample : Released.samples("host-stats")) {
+			try (EngineResponse response = answer(sample)) {
+				BufferedReader lines = new BufferedReader(
+						new InputStreamReader(response.body(), StandardCharsets.UTF_8));
+				sample.assertSimilar("written", Objects.requireNonNull(lines.readLine()),
+						sample.text("varying").split(" ", -1));
+			}
 			FakeEngine released = new FakeEngine("node1");
 			List<String> shown = new ArrayList<>();
 			boolean isLoad = sample.json().required("load").asBoolean();
@@ -43,12 +49,6 @@ class ReleasedStatsTests {
 			sample.assertKept("path", released.asked.getFirst().path().toString());
 			sample.assertKept("shown", String.join("", shown));
 
-			try (EngineResponse response = answer(sample)) {
-				BufferedReader lines = new BufferedReader(
-						new InputStreamReader(response.body(), StandardCharsets.UTF_8));
-				sample.assertSimilar("written", Objects.requireNonNull(lines.readLine()),
-						sample.text("varying").split(" ", -1));
-			}
 		}
 	}
 

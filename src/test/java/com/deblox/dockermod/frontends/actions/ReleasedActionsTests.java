@@ -1,15 +1,19 @@
 package com.deblox.dockermod.frontends.actions;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import com.deblox.dockermod.server.rest.MessageField;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +32,13 @@ class ReleasedActionsTests {
 			assertThat(fields).as(sample.origin())
 				.allMatch((field) -> !field.required() || required.path(field.name()).asBoolean(false));
 		}
+		Released.pin("actions.jsonl",
+				(file) -> Files.write(file, new TreeMap<>(actions).entrySet().stream().map((action) -> {
+					ObjectNode line = JsonMapper.shared().createObjectNode().put("name", action.getKey());
+					ObjectNode required = line.putObject("required");
+					action.getValue().fields().forEach((field) -> required.put(field.name(), field.required()));
+					return line.toString();
+				}).toList()));
 	}
 
 }

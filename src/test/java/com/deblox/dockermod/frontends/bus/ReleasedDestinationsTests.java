@@ -17,6 +17,8 @@ class ReleasedDestinationsTests {
 				BusAddresses.Destination.Container.class, "container", BusAddresses.Destination.Events.class, "events",
 				BusAddresses.Destination.Replies.class, "replies");
 		for (Sample sample : Released.samples("bus-destinations")) {
+			// Clients write the destinations, so each release has the same ones.
+			sample.pin("written", sample::written);
 			sample.assertKept("kind", kinds.getOrDefault(sample.read(addresses::find).getClass(), "unknown"));
 		}
 	}

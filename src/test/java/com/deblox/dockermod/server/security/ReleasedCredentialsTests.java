@@ -28,6 +28,7 @@ class ReleasedCredentialsTests {
 		for (Sample sample : Released.samples("token")) {
 			SignedToken token = sample.read((text) -> Objects.requireNonNull(tokens.verify(Requests.bytes(text))));
 			SignedJWT today = SignedJWT.parse(tokens.sign(token));
+			sample.pin("written", today::serialize);
 			assertThat(today.verify(new MACVerifier(sample.bytes("key")))).as(sample.origin()).isTrue();
 			sample.assertKept("header", today.getHeader().toString());
 			sample.assertKept("claims", today.getPayload().toString());
@@ -40,6 +41,7 @@ class ReleasedCredentialsTests {
 		for (Sample sample : Released.samples("session")) {
 			WebUiSession session = sample.read((text) -> Objects.requireNonNull(seal.openSession(text)));
 			JWEObject today = JWEObject.parse(seal.seal(WebUiSessions.USE, session.claims()));
+			sample.pin("written", today::serialize);
 			today.decrypt(new DirectDecrypter(sample.bytes("key")));
 			assertThat(sample.written()).startsWith(today.getHeader().toBase64URL() + ".");
 			sample.assertKept("claims", today.getPayload().toString());
@@ -54,6 +56,8 @@ class ReleasedCredentialsTests {
 			assertThat(Released.SECRET.authorityOf(released)).as(sample.origin()).isSameAs(authority);
 			SignedToken token = sample.read((text) -> Objects.requireNonNull(PersonalCertificates.read(released)));
 			X509Certificate today = PersonalCertificates.issue(token, released.getPublicKey(), authority);
+			sample.pin("written", today::getEncoded);
+			sample.pin("authority", () -> authority.certificate().getEncoded());
 			X509Certificate trusted = certificate(sample.bytes("authority"));
 			today.verify(trusted.getPublicKey());
 			assertThat(today.getIssuerX500Principal()).isEqualTo(trusted.getSubjectX500Principal());

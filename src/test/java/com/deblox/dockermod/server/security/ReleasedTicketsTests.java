@@ -41,6 +41,7 @@ class ReleasedTicketsTests {
 			request.addHeader("Origin", ORIGIN);
 			CurrentCaller.set(request, CurrentCaller.authentication(Caller.TOKEN, session));
 			String today = tickets.issue(request);
+			sample.pin("written", () -> today);
 			sample.assertSimilar("claims", Objects.requireNonNull(seal.open("ticket", today)).toString(), "ticket");
 
 			List<String> used = new ArrayList<>();
