@@ -12,8 +12,13 @@ import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A node can repair an update that a release has started. */
+/** A node can repair an update that a release has started, and knows its failed ones. */
 class ReleasedUpdatesTests {
+
+	@Test
+	void failedUpdateKeepsItsFieldsAndKey() throws IOException {
+		Released.assertRecord("failed-update", FailedUpdate.class);
+	}
 
 	@Test
 	void labelOfTheNewContainerKeepsItsFormat() throws IOException {

@@ -1,0 +1,23 @@
+package com.deblox.dockermod.cluster.membership;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+
+import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A host keeps the identity that a release has stored. */
+class ReleasedHostTests {
+
+	@Test
+	void fileKeepsItsFields(@TempDir Path folder) throws IOException {
+		Path path = folder.resolve("host");
+		CacheFile file = new CacheFile(path);
+		Released.assertFile("host", path, () -> Objects.requireNonNull(new HostFile(file, Released.CLOCK).last()),
+				(identity) -> new HostFile(file, Released.CLOCK).write(identity));
+	}
+
+}
