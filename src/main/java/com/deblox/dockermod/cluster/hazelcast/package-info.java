@@ -1,6 +1,6 @@
 /**
- * Changes Hazelcast's internals where it has no setting. Only this package opens private
- * members, and a node works without them, only slower.
+ * Changes and repairs Hazelcast's internals where it has no setting. Only this package
+ * opens private members, and a node works without them, only slower.
  * <p>
  * Small clusters keep the faster heartbeats, because they would save little, and a pause
  * of a node could count as a loss sooner. The interval of Hazelcast's list of running

@@ -1,0 +1,45 @@
+package com.deblox.dockermod.cluster.hazelcast;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Puts real members into the states that a pause leaves behind.
+ */
+public final class TestFaults {
+
+	private TestFaults() {
+	}
+
+	/** Hazelcast then neither merges by itself, nor loses a member on a busy machine. */
+	public static void onlyForcedChanges(Config config) {
+		config.setProperty("hazelcast.merge.first.run.delay.seconds", "3600");
+		config.setProperty("hazelcast.max.no.heartbeat.seconds", "300");
+	}
+
+	/** Lets the oldest member remove another one, as after its silence. */
+	public static void throwOut(HazelcastInstance oldest, HazelcastInstance other) {
+		Node node = LocalMember.nodeOf(oldest);
+		node.getClusterService()
+			.suspectMember(node.getClusterService().getMember(other.getCluster().getLocalMember().getAddress()),
+					"the test", true);
+	}
+
+	public static void takePromotionPermit(HazelcastInstance member) {
+		await().until(partitions(member).getMigrationManager()::acquirePromotionPermit);
+	}
+
+	/** No merge of the member proceeds while this runs. */
+	public static void withMergesBlocked(HazelcastInstance member, Runnable work) {
+		LocalMember.nodeOf(member).hazelcastInstance.getLifecycleService().runUnderLifecycleLock(work);
+	}
+
+	static InternalPartitionServiceImpl partitions(HazelcastInstance member) {
+		return (InternalPartitionServiceImpl) LocalMember.nodeOf(member).getPartitionService();
+	}
+
+}
