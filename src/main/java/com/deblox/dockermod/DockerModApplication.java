@@ -1,11 +1,13 @@
 package com.deblox.dockermod;
 
 import com.deblox.dockermod.base.settings.StartFailureReporter;
+import com.deblox.dockermod.base.shutdown.Restart;
 import com.deblox.dockermod.cli.DockerModCommand;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.TypeExcludeFilter;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.FilterType;
@@ -36,9 +38,17 @@ public class DockerModApplication {
 			System.exit(DockerModCommand.execute(args));
 		}
 		completeCallsInPool();
+		startNode(args);
+		HeapTrimmer.start();
+	}
+
+	private static void startNode(String[] args) {
 		try {
-			SpringApplication.run(DockerModApplication.class, args);
-			HeapTrimmer.start();
+			ConfigurableApplicationContext node = SpringApplication.run(DockerModApplication.class, args);
+			node.getBean(Restart.class).allow(() -> {
+				node.close();
+				startNode(args);
+			});
 		}
 		catch (RuntimeException ex) {
 			// Spring has closed the context, and reported the reason

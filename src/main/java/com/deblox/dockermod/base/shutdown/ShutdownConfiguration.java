@@ -8,6 +8,11 @@ import org.springframework.context.annotation.Configuration;
 class ShutdownConfiguration {
 
 	@Bean
+	Restart restart() {
+		return new Restart();
+	}
+
+	@Bean
 	GracefulShutdown gracefulShutdown(ObjectProvider<ShutdownParticipant> participants) {
 		return new GracefulShutdown(participants.orderedStream().toList(), GracefulShutdown.Times.USUAL);
 	}

@@ -1,5 +1,5 @@
 /**
- * Shuts a node down gracefully, within a limited time.
+ * Shuts a node down gracefully, within a limited time, and restarts it.
  * <p>
  * Tomcat's own graceful shutdown is not used, because it closes the port first, and
  * clients would get no explanation.

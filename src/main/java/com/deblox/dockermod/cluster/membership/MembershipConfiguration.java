@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.shutdown.Restart;
 import com.deblox.dockermod.cluster.discovery.CacheFile;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.discovery.KnownMembers;
@@ -110,17 +111,12 @@ class MembershipConfiguration {
 		};
 	}
 
-	/**
-	 * systemd restarts a node that exits with an error, and so does Docker, where the
-	 * node has PID 1.
-	 */
 	@Bean
 	AddressWatch addressWatch(NodeName self, HazelcastInstance hazelcast, MemberProperties members, HostNotices notices,
 			Membership membership) {
-		boolean isSupervised = System.getenv("NOTIFY_SOCKET") != null || ProcessHandle.current().pid() == 1;
 		AddressWatch watch = new AddressWatch(self, MemberNetwork.boundAddress(hazelcast.getConfig()),
 				members.networkInterface(), HostAddress::ofThisHost, notices,
-				isSupervised ? () -> Thread.ofPlatform().name("restart").start(() -> System.exit(1)) : null);
+				Restart.isSupervised() ? () -> Thread.ofPlatform().name("restart").start(() -> System.exit(1)) : null);
 		membership.onMembers((present) -> watch.run());
 		return watch;
 	}
