@@ -49,6 +49,20 @@ tests:
           - exp_labels: {severity: critical, instance: node2}
             exp_annotations: {summary: 'node2 does not serve: another node has its name or its engine'}
   - interval: 15s
+    name: a node that does not rejoin
+    input_series:
+      - series: 'dockermod_apart_seconds{instance="node3"}'
+        values: '0+15x8'
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: DockerModNodeApart
+        exp_alerts: []
+      - eval_time: 60s
+        alertname: DockerModNodeApart
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: node3}
+            exp_annotations: {summary: 'node3 reaches a larger part of the cluster, and has not joined it'}
+  - interval: 15s
     name: a split, and two builds for long
     input_series:
       - series: 'dockermod_nodes{instance="node1", state="up"}'

@@ -26,6 +26,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.instance }} does not serve: another node has its name or its engine'
+      - alert: DockerModNodeApart
+        expr: dockermod_apart_seconds > 30
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} reaches a larger part of the cluster, and has not joined it'
       - alert: DockerModNodesDisagree
         expr: max(dockermod_nodes{state="up"}) - min(dockermod_nodes{state="up"}) > 0
         for: 1m

@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
+import com.deblox.dockermod.cluster.rejoin.MemberViews;
 import com.deblox.dockermod.core.images.ImageIdFilter;
 import com.deblox.dockermod.core.images.ImageTagFilter;
 import com.deblox.dockermod.core.index.HomeFilter;
@@ -36,13 +37,14 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code records},
  * {@code overlays}, {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first two need no daemon, and the next four turn one
+ * The reasons for the order: the first three need no daemon, and the next four turn one
  * request into several, which must all pass {@code rights}. {@code rights} comes before
  * the filters that ask the daemon or change a request, so that none of them works for a
  * user who lacks the permission. The ids come late, because all filters before them work
  * with the ids of the cluster, and only the daemon with its own.
  *
  * @param leases answers the lease requests of other nodes
+ * @param members tells other nodes in which part of a split cluster this one is
  * @param audit searches in the audit records of this node, for administrators
  * @param moves runs moves and backups for administrators, and freezes the containers that
  * move
@@ -73,7 +75,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if {@code
  * subnets} or the daemon chose it
  */
-record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
+record HostFilters(LeaseFilter leases, MemberViews members, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
 		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
 		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports,
@@ -81,10 +83,10 @@ record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, Comp
 		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
-				this.index, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
-				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
-				this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.members, this.audit, this.moves, this.compose, this.recreation, this.files,
+				this.builds, this.index, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply,
+				this.records, this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags,
+				this.imageIds, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

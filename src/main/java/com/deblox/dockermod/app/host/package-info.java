@@ -4,7 +4,7 @@
 @ApplicationModule(id = "host",
 		allowedDependencies = { "audit", "builds", "compose", "failover", "files", "leases", "limits", "logs", "moves",
 				"overlay", "problems", "stats", "updates", "images", "index", "networks", "recreation", "rights",
-				"membership", "docker", "engine" })
+				"membership", "rejoin", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.app.host;
 

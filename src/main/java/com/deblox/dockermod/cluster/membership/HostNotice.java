@@ -44,6 +44,9 @@ public record HostNotice(Kind kind, NodeName node, UUID member, String address, 
 		/** The host no longer has the address at which the node listens. */
 		ADDRESS_LOST,
 
+		/** The node reaches a larger part of the cluster, and has not joined it. */
+		APART,
+
 		/** A kind of a later version. */
 		OTHER;
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.HostNotice.Kind;
@@ -84,17 +85,25 @@ public final class HostNotices {
 
 	/**
 	 * Returns the notices of all members, without those of kinds that this version does
-	 * not know.
+	 * not know. This node's own do not wait for the shared map, which can hang.
 	 */
 	public List<HostNotice> all() {
-		if (this.shared.all().isEmpty()) {
+		if (this.own.isEmpty() && this.shared.all().isEmpty()) {
 			return List.of();
 		}
 		Members members = Members.of(this.hazelcast);
-		return this.shared.values()
+		Stream<HostNotice> others = this.shared.values()
 			.stream()
-			.filter((notice) -> notice.kind() != Kind.OTHER && members.nameOf(notice.member()) != null)
-			.toList();
+			.filter((notice) -> notice.kind() != Kind.OTHER && members.nameOf(notice.member()) != null
+					&& !notice.member().equals(members.self().getUuid()));
+		return Stream.concat(ownOf(members.self()), others).toList();
+	}
+
+	private Stream<HostNotice> ownOf(Member member) {
+		return this.own.entrySet()
+			.stream()
+			.map((one) -> new HostNotice(one.getKey(), this.self, member.getUuid(), member.getAddress().getHost(),
+					one.getValue().since(), one.getValue().what(), one.getValue().fix()));
 	}
 
 	/**
@@ -123,11 +132,7 @@ public final class HostNotices {
 		}
 		Members members = Members.of(this.hazelcast);
 		Member member = members.self();
-		Map<String, HostNotice> actual = this.own.entrySet()
-			.stream()
-			.map((one) -> new HostNotice(one.getKey(), this.self, member.getUuid(), member.getAddress().getHost(),
-					one.getValue().since(), one.getValue().what(), one.getValue().fix()))
-			.collect(Collectors.toMap(HostNotice::key, (notice) -> notice));
+		Map<String, HostNotice> actual = ownOf(member).collect(Collectors.toMap(HostNotice::key, (notice) -> notice));
 		this.shared.replace(actual,
 				this.shared.all()
 					.entrySet()

@@ -247,6 +247,14 @@ public final class Nodes {
 		return (node != null) ? new InetSocketAddress(node.host(), ownStreamAddress().getPort()) : null;
 	}
 
+	/**
+	 * Returns the last member of each node that has been in one cluster with this
+	 * process, and is not forgotten. This node is one of them.
+	 */
+	public List<Member> metMembers() {
+		return this.lastMembers.values().stream().filter((member) -> !isForgotten(Members.nameOf(member))).toList();
+	}
+
 	synchronized void setMembers(Set<Member> current) {
 		if (current.equals(this.lastSet) && this.departures.isEmpty()) {
 			return;

@@ -41,7 +41,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	private static final int MAX_TEXT = 1000;
 
 	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK,
-			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST);
+			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -128,11 +128,12 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	enum Kind {
 
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
-		ADDRESS_LOST("has lost its address"), ENGINE_DOWN("has no Docker engine that answers"),
-		INDEX_STALE("cannot list its containers"), DISK_FULL("has a nearly full disk"),
-		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
-		ADDRESS_CHANGED("has another address"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
-		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
+		ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
+		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
+		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
+		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
+		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
 
 		private final String words;
 

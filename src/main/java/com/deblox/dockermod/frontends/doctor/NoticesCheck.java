@@ -10,7 +10,7 @@ import com.deblox.dockermod.cluster.membership.HostNotices;
 
 /**
  * Reports what has happened to hosts: a clone, a rollback to a snapshot, an address
- * change.
+ * change, a failed return to the cluster.
  */
 record NoticesCheck(HostNotices notices) implements Check {
 
@@ -28,6 +28,8 @@ record NoticesCheck(HostNotices notices) implements Check {
 			case ADDRESS_CHANGED -> warning("address", notice, "Clients that use the former address do not reach it.");
 			case ADDRESS_LOST -> Stream.of(Finding.error("address", notice.node().value(), notice.what(),
 					"No other host reaches this node, and it reaches none.", notice.fix()));
+			case APART -> Stream.of(Finding.error("cluster", notice.node().value(), notice.what(),
+					"The larger part counts this node as lost, and cannot control its containers.", notice.fix()));
 			// NOT_SERVING is already in the node's own report, also with an older version
 			case NOT_SERVING, OTHER -> Stream.empty();
 		};

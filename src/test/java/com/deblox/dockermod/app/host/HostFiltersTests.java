@@ -36,7 +36,7 @@ class HostFiltersTests {
 			"POST, images/create, RightsFilter ImageTagFilter ImageIdFilter",
 			"POST, grpc, BuildsFilter RightsFilter ImageTagFilter", "GET, host/stats, RightsFilter StatsFilter",
 			"GET, host/search, RightsFilter LogSearchFilter", "GET, host/invented, RightsFilter",
-			"POST, host/lease/renew, LeaseFilter RightsFilter",
+			"POST, host/lease/renew, LeaseFilter RightsFilter", "GET, host/members, MemberViews RightsFilter",
 			"POST, host/restarts/adopt, RightsFilter FailoverFilter", "GET, invented, RightsFilter",
 			"GET, audit/records, AuditFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
