@@ -99,6 +99,10 @@ final class Fleet implements AutoCloseable {
 		return Objects.requireNonNull(this.daemons.get(container.node()));
 	}
 
+	SeparateNode firstSeparate() {
+		return this.separate.getFirst();
+	}
+
 	Crowd firstCrowd() {
 		return this.crowds.getFirst();
 	}

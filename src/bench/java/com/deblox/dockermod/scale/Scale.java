@@ -57,7 +57,7 @@ final class Scale {
 		int size = fewNodes();
 		int containers = number("DOCKERMOD_CONTAINERS", 200, 20);
 		int seconds = number("DOCKERMOD_SECONDS", 600, 1);
-		long seed = numbers("DOCKERMOD_SEED", Long.toString(System.currentTimeMillis()), 0, Long.MAX_VALUE).getFirst();
+		long seed = seed();
 		return () -> {
 			try (Fleet fleet = Fleet.apart(running(), containers, size)) {
 				return new Faults(fleet, seed).run(size, seconds);
@@ -91,11 +91,13 @@ final class Scale {
 			throw new IllegalArgumentException("These parts need two stand-ins: add 5 or more to DOCKERMOD_SIZES.");
 		}
 		int containers = number("DOCKERMOD_CONTAINERS", CONTAINERS, 20);
+		int rounds = number("DOCKERMOD_ROUNDS", 4, 1);
+		long seed = seed();
 		return () -> {
 			try (Fleet fleet = Fleet.withLabHosts(running(), containers)) {
 				boolean complete = true;
 				for (String part : parts) {
-					complete &= run(part, fleet, sizes);
+					complete &= run(part, fleet, sizes, rounds, seed);
 				}
 				return complete;
 			}
@@ -103,7 +105,7 @@ final class Scale {
 	}
 
 	/** After a failure, the next parts still run. */
-	private static boolean run(String part, Fleet fleet, List<Integer> sizes) {
+	private static boolean run(String part, Fleet fleet, List<Integer> sizes, int rounds, long seed) {
 		try {
 			if (!part.equals(TABLE)) {
 				fleet.grow(sizes.getLast());
@@ -116,7 +118,7 @@ final class Scale {
 				case "scale.upgrade" -> new Upgrade(fleet).run();
 				case "scale.lists" -> ListRush.run(fleet);
 				case "scale.burst" -> Burst.run(fleet);
-				case "scale.split" -> Split.run(fleet);
+				case "scale.split" -> new Split(fleet, seed).run(rounds);
 				default -> new Hang(fleet).run();
 			}
 			Out.progress(part + " has ended");
@@ -132,6 +134,10 @@ final class Scale {
 		ScaleLab lab = ScaleLab.running();
 		Out.progress("The logs of the additional nodes are in " + lab.folder());
 		return lab;
+	}
+
+	private static long seed() {
+		return numbers("DOCKERMOD_SEED", Long.toString(System.currentTimeMillis()), 0, Long.MAX_VALUE).getFirst();
 	}
 
 	private static int fewNodes() {

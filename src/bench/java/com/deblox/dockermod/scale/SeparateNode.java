@@ -19,6 +19,9 @@ final class SeparateNode extends ScaleNode {
 	/** Hazelcast logs this at each change of its list of members. */
 	private static final Pattern MEMBERS = Pattern.compile("Members \\{size:(\\d+),");
 
+	/** The lines of the members follow, with the oldest one first. */
+	private static final Pattern MEMBER = Pattern.compile("\\bMember \\[([0-9.]+)]:\\d+ - ");
+
 	private static final String HAS_READ = "This node has read the index";
 
 	private final List<String> settings;
@@ -30,6 +33,8 @@ final class SeparateNode extends ScaleNode {
 	private volatile Members members = new Members(0, 0);
 
 	private volatile double hasRead;
+
+	private volatile String oldestMember = "";
 
 	SeparateNode(String name, String address, Namespace namespace, List<String> settings) {
 		super(name, address, namespace);
@@ -57,6 +62,11 @@ final class SeparateNode extends ScaleNode {
 			Matcher matcher = MEMBERS.matcher(line);
 			if (matcher.find()) {
 				this.members = new Members(Integer.parseInt(matcher.group(1)), Time.now());
+				this.oldestMember = "";
+			}
+			Matcher member = MEMBER.matcher(line);
+			if (this.oldestMember.isEmpty() && member.find()) {
+				this.oldestMember = member.group(1);
 			}
 			if (line.contains(HAS_READ)) {
 				this.hasRead = Time.now();
@@ -96,6 +106,11 @@ final class SeparateNode extends ScaleNode {
 	double awaitMembers(int size) throws IOException {
 		Time.await(() -> (this.members.size() == size) ? null : name() + " has no whole list of members");
 		return this.members.since();
+	}
+
+	/** Returns the address of the first member in the last list. */
+	String oldestMember() {
+		return this.oldestMember;
 	}
 
 	Members members() {

@@ -2,45 +2,130 @@ package com.deblox.dockermod.scale;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
 
 /**
- * Freezes the nodes of one process until the others have lost them, and measures their
- * return. They wake up with an old list of members, and several take the lead.
+ * Pauses nodes for random times, and measures their return. The rounds take turns with
+ * the nodes of one process, the oldest member, and both. Half of them pause a second
+ * time, while the nodes are returning.
  */
 final class Split {
 
-	/** Beyond the silence after which a member is lost. */
-	private static final Duration PAUSE = Duration.ofSeconds(15);
+	private static final Duration LIMIT = Duration.ofMinutes(2);
 
-	private Split() {
+	private static final Duration INTERVAL = Duration.ofMillis(250);
+
+	private final Fleet fleet;
+
+	private final long seed;
+
+	private final Random random;
+
+	Split(Fleet fleet, long seed) {
+		this.fleet = fleet;
+		this.seed = seed;
+		this.random = new Random(seed);
 	}
 
-	static void run(Fleet fleet) throws IOException {
-		ScaleNode first = fleet.nodes().getFirst();
-		long pid = fleet.firstCrowd().pid();
-		ScaleLab.run("kill -s STOP " + pid);
+	void run(int rounds) throws IOException {
+		Out.line("DOCKERMOD_SEED=" + this.seed + " repeats these pauses.");
+		Out.row("paused", List.of("whole, s", "lists, s"));
+		for (int round = 0; round < rounds; round++) {
+			Set<Long> pids = new TreeSet<>();
+			if (round % 3 != 1) {
+				pids.add(this.fleet.firstCrowd().pid());
+			}
+			if (round % 3 != 0) {
+				pids.add(oldest().pid());
+			}
+			String name = List.of("one process", "the oldest", "both").get(round % 3) + " for " + pause(pids) + " s";
+			if (round % 4 >= 2) {
+				int gap = this.random.nextInt(1, 11);
+				Time.pause(Duration.ofSeconds(gap));
+				name += ", after " + gap + " s for " + pause(pids) + " s";
+			}
+			measureReturn(name);
+		}
+	}
+
+	/** Returns the seconds of the pause. */
+	private int pause(Set<Long> pids) throws IOException {
+		int seconds = this.random.nextInt(5, 41);
+		String all = pids.stream().map(String::valueOf).collect(Collectors.joining(" "));
 		try {
-			Time.pause(PAUSE);
-			Out.figures("lost nodes", (double) lost(first));
+			ScaleLab.run("kill -s STOP " + all);
+			// the paused nodes miss these changes, of their own daemons and of the others
+			this.fleet.daemons().forEach(Split::startContainer);
+			Time.pause(Duration.ofSeconds(seconds));
 		}
 		finally {
-			ScaleLab.run("kill -s CONT " + pid);
+			ScaleLab.run("kill -s CONT " + all);
 		}
-		double resumed = Time.now();
-		Time.await(() -> (lost(first) == 0) ? null : first + " still misses nodes");
-		double whole = Time.now();
-		Out.figures("until the first node has all of them again, s", whole - resumed);
-		Out.figures("from there until all indexes are right, s", new Indexes(fleet).await() - whole);
+		return seconds;
 	}
 
-	/** Returns -1 without an answer. */
-	private static long lost(ScaleNode node) {
-		Answer answer = node.get("/cluster/nodes");
-		return answer.isOk() ? answer.json()
-			.path("nodes")
-			.valueStream()
-			.filter((one) -> one.path("state").asString().equals("lost"))
-			.count() : -1;
+	private static void startContainer(StandIn daemon) {
+		daemon.setRunning(Objects.requireNonNull(daemon.create("", Map.of())).id(), true);
+	}
+
+	/** After a short pause, a node can be lost only when it has woken up. */
+	private void measureReturn(String name) throws IOException {
+		double resumed = Time.now();
+		double whole;
+		double right;
+		do {
+			for (String obstacle = obstacle(); obstacle != null; obstacle = obstacle()) {
+				if (Time.now() - resumed > LIMIT.toSeconds()) {
+					throw new IOException("Two minutes after the pause of " + name + ", " + obstacle);
+				}
+				Time.pause(INTERVAL);
+			}
+			whole = Time.now();
+			right = new Indexes(this.fleet).await();
+		}
+		while (obstacle() != null);
+		Out.figures(name, whole - resumed, right - resumed);
+		if (whole - resumed > LIMIT.toSeconds()) {
+			throw new IOException("The cluster was whole only after more than two minutes");
+		}
+	}
+
+	/** Returns {@code null} if each node has all nodes. */
+	private @Nullable String obstacle() {
+		List<ScaleNode> nodes = this.fleet.nodes();
+		for (ScaleNode node : nodes) {
+			Answer answer = node.get("/cluster/nodes");
+			if (!answer.isOk()) {
+				return node + " answers " + answer;
+			}
+			long up = answer.json()
+				.path("nodes")
+				.valueStream()
+				.filter((one) -> one.path("state").asString().equals("up"))
+				.count();
+			if (up < nodes.size()) {
+				return node + " has only " + up + " nodes";
+			}
+		}
+		return null;
+	}
+
+	/** Only the log of a node tells the order of the members. */
+	private ScaleNode oldest() throws IOException {
+		String address = this.fleet.firstSeparate().oldestMember();
+		return this.fleet.nodes()
+			.stream()
+			.filter((node) -> node.address().equals(address))
+			.findAny()
+			.orElseThrow(() -> new IOException("No node has the address of the oldest member, '" + address + "'"));
 	}
 
 }
