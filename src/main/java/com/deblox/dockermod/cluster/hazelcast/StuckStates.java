@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cluster.hazelcast;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -9,18 +8,19 @@ import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.internal.partition.impl.MigrationManager;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.transaction.TransactionOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends two states in which Hazelcast stays for ever if a pause interrupts it. This class
+ * Ends the states in which Hazelcast stays for ever if a pause interrupts it. This class
  * counts its checks and not the time, so that a pause of this member makes nothing look
  * stuck. One thread calls it each second.
  */
 public final class StuckStates {
 
-	/** Both states normally last less than a second. */
+	/** These states normally last less than a second. */
 	static final int CHECKS = 10;
 
 	private static final Logger logger = LoggerFactory.getLogger(StuckStates.class);
@@ -29,8 +29,8 @@ public final class StuckStates {
 
 	private final InternalPartitionServiceImpl partitions;
 
-	/** The partitions that were locked at each check since the permit was taken. */
-	private final BitSet locked = new BitSet();
+	/** The number of checks in a row at which each partition was locked. */
+	private final int[] locked;
 
 	private long stamp;
 
@@ -41,18 +41,37 @@ public final class StuckStates {
 	public StuckStates(HazelcastInstance hazelcast) {
 		this.cluster = hazelcast.getCluster();
 		this.partitions = (InternalPartitionServiceImpl) LocalMember.nodeOf(hazelcast).getPartitionService();
+		this.locked = new int[this.partitions.getPartitionCount()];
 	}
 
 	/** Can block for some seconds. */
 	public void check() {
+		unlockPartitions();
 		freePermit();
 		thaw();
 	}
 
 	/**
-	 * A promotion of backups takes a permit and locks its partitions, and releases them
-	 * only if all its steps run. Until then, writes hang and the member cannot merge. The
-	 * oldest member repeats the promotion, which would fail on a lock that is left.
+	 * A promotion of backups locks its partitions, and unlocks them only if all its steps
+	 * run. A repeated promotion would fail on such a lock, so the locks go before the
+	 * permit.
+	 */
+	private void unlockPartitions() {
+		PartitionStateManager states = this.partitions.getPartitionStateManager();
+		for (int id = 0; id < this.locked.length; id++) {
+			boolean isLocked = states.isMigrating(id)
+					&& this.partitions.getMigrationManager().getActiveMigration(id) == null;
+			this.locked[id] = isLocked ? this.locked[id] + 1 : 0;
+			if (this.locked[id] == CHECKS - 1) {
+				states.clearMigratingFlag(id);
+				this.locked[id] = 0;
+			}
+		}
+	}
+
+	/**
+	 * Without the permit, no promotion runs, so writes hang and the member cannot merge.
+	 * A change of the partitions shows that promotions still proceed.
 	 */
 	private void freePermit() {
 		MigrationManager migrations = this.partitions.getMigrationManager();
@@ -63,20 +82,10 @@ public final class StuckStates {
 			return;
 		}
 		long stamp = this.partitions.getPartitionStateStamp();
-		if (this.taken == 0 || stamp != this.stamp) {
-			this.taken = 0;
-			this.stamp = stamp;
-			this.locked.set(0, this.partitions.getPartitionCount());
-		}
-		for (int id = 0; id < this.partitions.getPartitionCount(); id++) {
-			if (!this.partitions.getPartitionStateManager().isMigrating(id)
-					|| migrations.getActiveMigration(id) != null) {
-				this.locked.clear(id);
-			}
-		}
-		if (++this.taken == CHECKS) {
+		this.taken = (stamp == this.stamp) ? this.taken + 1 : 1;
+		this.stamp = stamp;
+		if (this.taken == CHECKS) {
 			logger.warn("Hazelcast has not finished a promotion of backups, so this node lets it start again");
-			this.locked.stream().forEach(this.partitions.getPartitionStateManager()::clearMigratingFlag);
 			migrations.releasePromotionPermit();
 			this.taken = 0;
 		}
