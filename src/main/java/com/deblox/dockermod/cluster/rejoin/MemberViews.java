@@ -3,11 +3,16 @@ package com.deblox.dockermod.cluster.rejoin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -36,10 +41,10 @@ public final class MemberViews implements EngineFilter {
 
 	private static final Logger logger = LoggerFactory.getLogger(MemberViews.class);
 
-	/** The time for which a dead host delays the other answers. */
+	/** A dead host costs only this time. */
 	private static final Duration CONNECT = Duration.ofSeconds(1);
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(4);
+	private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
 	private final Supplier<MemberView> own;
 
@@ -71,30 +76,36 @@ public final class MemberViews implements EngineFilter {
 
 	/**
 	 * Asks some members, and then those that have joined them meanwhile.
+	 * @param isEnough ends the wait for further answers
 	 * @return the own view, and those of the members with which this one can merge
 	 */
-	Collection<MemberView> collect(MemberView own, List<Peer> known) throws InterruptedException {
+	List<MemberView> collect(MemberView own, List<Peer> known, Predicate<List<MemberView>> isEnough)
+			throws InterruptedException {
 		Map<String, MemberView> views = new ConcurrentHashMap<>(Map.of(own.self().address(), own));
-		askAll(own, known, views);
-		List<Peer> answered = views.values().stream().map(MemberView::self).toList();
-		askAll(own,
-				views.values()
-					.stream()
-					.flatMap((view) -> view.members().stream())
-					.filter((peer) -> !known.contains(peer) && !answered.contains(peer))
-					.toList(),
-				views);
-		return List.copyOf(views.values());
-	}
-
-	private void askAll(MemberView own, List<Peer> peers, Map<String, MemberView> views) throws InterruptedException {
-		List<Thread> threads = peers.stream()
-			.filter((peer) -> !peer.address().equals(own.self().address()))
-			.map((peer) -> Thread.ofVirtual().name("member-view").start(() -> ask(own, peer, views)))
-			.toList();
+		Set<Peer> asked = new HashSet<>();
+		Semaphore ended = new Semaphore(0);
 		long end = System.nanoTime() + TIMEOUT.toNanos();
-		for (Thread thread : threads) {
-			thread.join(Duration.ofNanos(end - System.nanoTime()));
+		int running = 0;
+		while (true) {
+			List<MemberView> answers = List.copyOf(views.values());
+			if (isEnough.test(answers)) {
+				return answers;
+			}
+			List<Peer> answered = answers.stream().map(MemberView::self).toList();
+			for (Peer peer : Stream.concat(known.stream(), answers.stream().flatMap((view) -> view.members().stream()))
+				.toList()) {
+				if (!peer.address().equals(own.self().address()) && !answered.contains(peer) && asked.add(peer)) {
+					running++;
+					// after a pause, Hazelcast's busy threads would starve virtual ones
+					Thread.ofPlatform().daemon().name("member-view").start(() -> {
+						ask(own, peer, views);
+						ended.release();
+					});
+				}
+			}
+			if (running-- == 0 || !ended.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+				return answers;
+			}
 		}
 	}
 

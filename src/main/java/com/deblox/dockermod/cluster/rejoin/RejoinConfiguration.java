@@ -39,7 +39,7 @@ class RejoinConfiguration {
 
 	@Bean(defaultCandidate = false)
 	BackgroundTask rejoinChecks(RejoinWatch watch) {
-		return BackgroundTask.of("rejoin", watch::check).every(INTERVAL).startIdle();
+		return BackgroundTask.of("rejoin", watch::check).every(INTERVAL).onPlatformThread().startIdle();
 	}
 
 	/** A thaw can block, so it must not share the thread of the last resort. */

@@ -110,7 +110,12 @@ final class RejoinWatch implements MeterBinder, AutoCloseable {
 	private void search(List<Peer> known, long before) throws InterruptedException {
 		long start = this.clock.now();
 		MemberView own = this.views.own();
-		MemberView larger = ClusterPart.findLarger(own, this.trusted, this.views.collect(own, known));
+		// no further answer can show a part that is larger than a majority
+		List<MemberView> answers = this.views.collect(own, known, (some) -> {
+			MemberView found = ClusterPart.findLarger(own, this.trusted, some);
+			return found != null && 2 * found.members().size() > known.size();
+		});
+		MemberView larger = ClusterPart.findLarger(own, this.trusted, answers);
 		if (since(start).compareTo(STALE) > 0) {
 			this.doubts = SEARCHES;
 		}
