@@ -40,8 +40,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	private static final int MAX_TEXT = 1000;
 
-	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.STATE_UNSAVED, Kind.CLONED, Kind.ROLLED_BACK,
-			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST);
+	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK,
+			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -128,8 +128,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	enum Kind {
 
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
-		ADDRESS_LOST("has lost its address"), ENGINE_DOWN("has no Docker engine that answers"),
-		INDEX_STALE("cannot list its containers"), STATE_UNSAVED("cannot write its state"),
+		ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
+		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"), STATE_UNSAVED("cannot write its state"),
 		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
 		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
 		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
