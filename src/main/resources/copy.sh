@@ -194,27 +194,61 @@ retire() {
   sync -f .
 }
 
-# backup live|final MANIFEST TREE... -PATTERN... prints one archive, without the paths that match a pattern. The manifest comes last.
+# backup live|final MANIFEST OUTPUT TREE... -PATH... prints one archive, whose last file is the manifest. It leaves out each PATH, and
+# the file into which the client writes the archive. OUTPUT is the identity of that file as "probe" prints it, or empty.
 backup() {
-  local MODE=$1 argument volumes=() folders=() left=()
+  local MODE=$1 argument trees=() left=() pruned=(-false) own=none status=0
   printf '%s\n' "$2" >manifest.json
-  for argument in "${@:3}"; do
+  [[ ${3%%:*} != "$(</proc/sys/kernel/random/boot_id)" ]] || own=${3#*:}
+  for argument in "${@:4}"; do
     case $argument in
-      -*) left+=(-o -path "${argument#-}") ;;
-      folders/*) folders+=("$argument") ;;
-      *) volumes+=("$argument") ;;
+      -*) left+=("--exclude=${argument#-}") pruned+=(-o -path "$(literal "${argument#-}")") ;;
+      *) trees+=("$argument") ;;
     esac
   done
-  # The caller can write this archive into one of its folders. That file is new and still empty now, or comes later. So the lists
-  # are made before the first byte. They leave out such a file with the name of an archive, and others go first, while they are empty.
-  : >"$LISTS/first"
-  : >"$LISTS/files"
-  ((${#folders[@]} == 0)) || find "${folders[@]}" -ignore_readdir_race -regextype posix-extended \( -false "${left[@]}" \) -prune -o \
-    -type f -mmin -60 \( -empty -o -size -3 -regex '.*\.(age|gpg)' \) \
-    \( -regex '.*\.(tar|tgz|gz|zst|xz|bz2|age|gpg|part)' -o -fprint0 "$LISTS/first" \) -o -fprint0 "$LISTS/files" || live
-  "${CREATE[@]}" --null --verbatim-files-from --no-recursion --files-from="$LISTS/first" --recursion "${volumes[@]}" \
-    --no-recursion --files-from="$LISTS/files" manifest.json 2>"$LISTS/errors" ||
-    tolerate 'Read error|Input/output error|Permission denied|Stale file handle|Cannot write|Error is not recoverable'
+  states >"$LISTS/before"
+  while IFS= read -rd '' argument; do left+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
+  # tar reads only as many bytes as a file had when it was opened, so it also ends if a pipe leads into one of the trees.
+  "${CREATE[@]}" --no-unquote --anchored --no-wildcards "${left[@]}" -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
+  # The status 1 means that files have changed. Running containers can also cause errors, which "faults" then reports.
+  ((status < 2)) || live || fail "$(<"$LISTS/errors")"
+  ((status > 1)) || { ((status == 1)) && ! live; } || : >"$LISTS/errors"
+  : >"$LISTS/changed"
+  live || states | comm -z -3 - "$LISTS/before" | sed -z "s/^\t//; /^$own f /d" | cut -z -d ' ' -f 4- | sort -zu >"$LISTS/changed"
+}
+
+# Prints a pattern that matches only this text.
+literal() {
+  local text=${1//\\/\\\\}
+  text=${text//\*/\\*}
+  text=${text//\?/\\?}
+  printf %s "${text//\[/\\[}"
+}
+
+# Prints a record for each file of a backup: identity, type, size with the time of the last change, and path.
+states() {
+  { find "${trees[@]}" -ignore_readdir_race \( "${pruned[@]}" \) -prune -o ! -type s -printf '%D:%i %y ' \
+    \( -type d -printf - -o -printf %s,%C@ \) -printf ' %p\0' || live; } | sort -z
+}
+
+# faults prints sentences about the files of which the last backup has no sound copy.
+faults() {
+  if [[ -s $LISTS/changed ]]; then
+    echo "These files changed during the backup, so their copies can be incomplete: $(some "$LISTS/changed")." \
+      "Stop the program that writes to them, or leave them out (--leave). A pipe must not lead into a folder of the backup."
+  elif [[ -s $LISTS/errors ]]; then
+    echo "The backup can lack some data: $(sed 10q "$LISTS/errors")"
+  fi
+}
+
+# Prints the first names of a list, as the host knows them.
+some() {
+  local names text more
+  mapfile -d '' -n 10 names <"$1"
+  printf -v text '%s, ' "${names[@]#folders}"
+  more=$(($(sed -z 's/.*//' "$1" | wc -c) - ${#names[@]}))
+  printf %s "${text%, }"
+  ((more == 0)) || printf ' and %s more' "$more"
 }
 
 # pack TREE... prints an archive for "receive".

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -133,7 +134,7 @@ final class BackupCommand implements Callable<Integer> {
 		}
 		Path path = path();
 		try (NewFile file = new NewFile(path)) {
-			long size = copyTo(file.out());
+			long size = copyTo(file.out(), file.identity());
 			file.publish();
 			this.parent.out()
 				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(size) + ").");
@@ -150,7 +151,7 @@ final class BackupCommand implements Callable<Integer> {
 
 	private void writeToStandardOutput() {
 		try {
-			copyTo(this.parent.environment().out());
+			copyTo(this.parent.environment().out(), this.parent.environment().outputIdentity());
 		}
 		catch (IOException ex) {
 			if (TextFormat.reason(ex).equals("Broken pipe")) {
@@ -170,9 +171,12 @@ final class BackupCommand implements Callable<Integer> {
 				+ TIME.format(this.parent.environment().clock().instant()) + ".tar");
 	}
 
-	/** Returns the size of the archive. An {@link IOException} is about the output. */
-	private long copyTo(OutputStream out) throws IOException {
-		DockerPath path = withMode(DockerPath.of("cluster", "backups"));
+	/**
+	 * Returns the size of the archive. An {@link IOException} is about the output.
+	 * @param identity names the output to the nodes, because it can lie among the data
+	 */
+	private long copyTo(OutputStream out, @Nullable String identity) throws IOException {
+		DockerPath path = withMode(DockerPath.of("cluster", "backups")).with("output", identity);
 		BackupTrailer end = new BackupTrailer();
 		long size = 0;
 		try (InputStream archive = this.parent.node()

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 
+import com.deblox.dockermod.base.docker.FileIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,13 @@ record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out,
 	char @Nullable [] readPassword(String prompt) {
 		Console console = System.console();
 		return (this.terminal && console != null && console.isTerminal()) ? console.readPassword("%s", prompt) : null;
+	}
+
+	/**
+	 * Returns the identity of the file to which standard output is redirected, if any.
+	 */
+	@Nullable String outputIdentity() {
+		return (this.out instanceof FileOutputStream) ? FileIdentity.of(Path.of("/proc/self/fd/1")) : null;
 	}
 
 	/** The value of a variable. An empty value counts as none. */

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
+import com.deblox.dockermod.base.docker.FileIdentity;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A file that gets its name only when it is complete and on the disk. It never replaces
  * another file, and only its owner can read it.
@@ -43,6 +46,10 @@ final class NewFile implements Closeable {
 
 	OutputStream out() {
 		return Channels.newOutputStream(this.channel);
+	}
+
+	@Nullable String identity() {
+		return FileIdentity.of(this.temporary);
 	}
 
 	/** Gives the file its name. */

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.base.docker.FileIdentity;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,9 @@ class BackupCommandTests {
 		assertThat(this.folder.toFile().list()).hasSize(1);
 		assertThat(Files.readString(file)).isEqualTo(ARCHIVE);
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+		assertThat(this.node.requests).singleElement()
+			.satisfies((request) -> assertThat(URLDecoder.decode(request, StandardCharsets.UTF_8))
+				.isEqualTo("POST /cluster/backups?output=" + FileIdentity.of(file)));
 	}
 
 	@Test

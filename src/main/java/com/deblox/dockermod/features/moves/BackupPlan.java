@@ -23,8 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The data that one host adds to a backup.
  * <p>
  * A folder that the containers only read comes from one of their hosts. For a symbolic
- * link in a folder, the archive has the link and its mounted target. It never contains
- * itself.
+ * link in a folder, the archive has the link and its mounted target.
  *
  * @param written the paths of the folders to which its containers can write
  * @param survey the disk state of the folders
@@ -34,6 +33,9 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 		List<String> errors) {
 
 	static final int FORMAT = 1;
+
+	/** The field of a manifest whose host has left out no file on its own. */
+	static final String ALL_FILES = "allFiles";
 
 	/**
 	 * The suffix for the name of a volume whose data is stored elsewhere. A restore
@@ -74,8 +76,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	}
 
 	/**
-	 * Returns the trees for {@code copy.sh}, and the patterns of the paths that it
-	 * excludes.
+	 * Returns the trees for {@code copy.sh}, and the paths that it excludes.
 	 */
 	List<String> arguments() {
 		return Stream
@@ -84,7 +85,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 						.leave()
 						.stream()
 						.filter((path) -> path.startsWith("/"))
-						.map((path) -> "-" + new MovedFolder(path, false).tree().replaceAll("[*?\\[\\\\]", "\\\\$0")))
+						.map((path) -> "-" + new MovedFolder(path, false).tree()))
 			.toList();
 	}
 
@@ -105,7 +106,8 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.put("kind", this.selection.order().kind())
 			.put("name", this.selection.order().name())
 			.put("dockerInstance", node.value())
-			.put("time", Instant.now().toString());
+			.put("time", Instant.now().toString())
+			.put(ALL_FILES, true);
 		ArrayNode volumes = manifest.putArray("volumes");
 		volumes().forEach((volume) -> {
 			ObjectNode entry = volumes.addObject().put("Name", nameInArchive(volume));

@@ -56,10 +56,11 @@ public final class Backups {
 	/**
 	 * Streams the volumes and folders of a project, a container or a volume, from each
 	 * host that has some.
+	 * @param output the identity of the file into which the client writes the archive
 	 * @param onFailure learns of a failure in the middle of the archive
 	 * @return a tar archive. The caller closes it
 	 */
-	EngineResponse backup(MoveOrder order, BackupMode mode, RequestContext context,
+	EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, RequestContext context,
 			Consumer<EngineException> onFailure) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
@@ -71,7 +72,8 @@ public final class Backups {
 		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
 			.<Supplier<EngineResponse>>map((part) -> () -> execute(part.getKey(),
-					request(mode.addTo(DockerPath.of("host", "backup")), part.getValue(), context)
+					request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
+							context)
 						.withStreaming(StreamOptions.ANSWER)))
 			.toList(), errors, onFailure);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));

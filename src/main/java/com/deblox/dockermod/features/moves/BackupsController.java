@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
@@ -45,14 +46,15 @@ class BackupsController {
 
 	@PostMapping("/cluster/backups")
 	void backup(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+			@RequestParam(required = false) @Nullable String output, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
 		MoveOrder order = MovesController.order(request, (live ? " live=true" : "") + (stop ? " stop=true" : ""),
 				MoveOrder::readBackup);
 		RequestContext context = ObservedRequests.context(request);
 		String from = CurrentCaller.from(request);
 		EngineResponse archive;
 		try {
-			archive = this.backups.backup(order, BackupMode.of(live, stop), context,
+			archive = this.backups.backup(order, BackupMode.of(live, stop), FileIdentity.check(output), context,
 					(failure) -> audit(order, failure, context, from));
 		}
 		catch (EngineException ex) {

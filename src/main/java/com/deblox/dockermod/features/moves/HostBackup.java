@@ -1,8 +1,10 @@
 package com.deblox.dockermod.features.moves;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -10,6 +12,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ProducedStream;
@@ -47,8 +50,12 @@ final class HostBackup extends ProducedStream {
 		this.copy.thenAccept((copy) -> copy.tar().onAbort(this::release));
 	}
 
-	/** Starts a backup, or refuses it. The caller closes it. */
-	static HostBackup begin(MoveHost self, ToolContainers toolContainers, BackupPlan plan, BackupMode mode) {
+	/**
+	 * Starts a backup, or refuses it. The caller closes it.
+	 * @param output the identity of the file into which the client writes the archive
+	 */
+	static HostBackup begin(MoveHost self, ToolContainers toolContainers, BackupPlan plan, BackupMode mode,
+			@Nullable String output) {
 		String subject = plan.selection().order().name();
 		if (plan.mounts().isEmpty()) {
 			throw isEmpty(subject, plan.errors());
@@ -63,10 +70,12 @@ final class HostBackup extends ProducedStream {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();
 				return new Copy(helper.open(plan.arguments(), "backup", (mode == BackupMode.LIVE) ? "live" : "final",
-						plan.manifest(self.name()).toPrettyString()), () -> {
+						plan.manifest(self.name()).toPrettyString(),
+						Objects.requireNonNullElse(FileIdentity.check(output), "")), () -> {
 							if (mode != BackupMode.LIVE) {
 								writers.checkIdleSince(before);
 							}
+							return helper.open(List.of(), "faults").text().lines().toList();
 						});
 			}, () -> toolContainers.end(work));
 		}
@@ -97,9 +106,9 @@ final class HostBackup extends ProducedStream {
 			if (piece != null) {
 				return piece;
 			}
-			copy.check().run();
+			List<String> errors = new ArrayList<>(copy.check().get());
 			this.isOver = true;
-			List<String> errors = this.end.get();
+			errors.addAll(this.end.get());
 			return errors.isEmpty() ? null : BackupTrailer.note(String.join(" ", errors));
 		}
 		catch (IOException | EngineException | DaemonError ex) {
@@ -142,9 +151,10 @@ final class HostBackup extends ProducedStream {
 	 * A copy in progress.
 	 *
 	 * @param tar the archive
-	 * @param check fails if the data may have changed during the copy
+	 * @param check returns the faults of single files, and fails if a container has run
+	 * during the copy
 	 */
-	private record Copy(HelperCommand tar, Runnable check) {
+	private record Copy(HelperCommand tar, Supplier<List<String>> check) {
 	}
 
 }

@@ -99,6 +99,12 @@ final class MergedBackup extends ProducedStream {
 		if (note != null) {
 			this.errors.add(note);
 		}
+		// the one released version that guesses is the first whose manifest has
+		// "complete"
+		if (own.has("complete") && !own.has(BackupPlan.ALL_FILES) && !own.path("folders").isEmpty()) {
+			this.errors.add(this.part.node() + " has an older version of DockerMod, which leaves small new files with "
+					+ "names such as *.gpg, *.age and *.gz out of folders: upgrade that node, and repeat the backup.");
+		}
 		rest.writeBytes(parts.data());
 		ObjectNode merged = merge(own);
 		if (this.hosts.hasNext()) {

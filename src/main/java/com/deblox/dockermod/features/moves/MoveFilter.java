@@ -133,7 +133,7 @@ public final class MoveFilter implements EngineFilter {
 	private EngineResponse backup(EngineRequest request, JsonNode order, Services services) {
 		MoveHost host = services.self();
 		HostBackup archive = HostBackup.begin(host, services.toolContainers(),
-				BackupPlan.of(host, MoveOrder.readBackup(order)), modeOf(request));
+				BackupPlan.of(host, MoveOrder.readBackup(order)), modeOf(request), request.path().parameter("output"));
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}

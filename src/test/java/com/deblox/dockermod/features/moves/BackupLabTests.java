@@ -79,6 +79,40 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	void backupLeavesOutOnlyItsOutputAndNamesAFileThatGrows() throws Exception {
+		Path shop = startShop();
+		Files.write(shop.resolve("bank.gpg"), new byte[580]);
+		Files.createFile(shop.resolve("new.tar.gz"));
+		String saved = "folders" + shop + "/";
+		assertThat(backupInShell(shop, ">own.tar").status()).isZero();
+		assertThat(list(shop.resolve("own.tar"))).contains(saved + "bank.gpg", saved + "new.tar.gz")
+			.doesNotContain(saved + "own.tar");
+
+		// larger than all buffers, so the file grows before the host is done
+		OverlayLab.docker("exec shop-db-1 dd if=/dev/zero of=/data/large bs=1M count=100");
+		Dockermod piped = backupInShell(shop, "| cat >piped.tar");
+		assertThat(piped.status()).as(piped.toString()).isEqualTo(4);
+		assertThat(piped.err()).contains("changed during the backup", shop + "/piped.tar");
+		assertThat(list(shop.resolve("piped.tar"))).contains(saved + "bank.gpg", saved + "own.tar");
+	}
+
+	private Dockermod backupInShell(Path shop, String redirection) throws Exception {
+		Path err = this.folder.resolve("err");
+		ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c",
+				"\"$0\" backup shop --stop " + redirection, Path.of("script/dockermod").toAbsolutePath().toString());
+		bash.environment().put("DOCKERMOD_NODE", node2.uri());
+		bash.environment().put("DOCKERMOD_TOKEN", node2.token());
+		Process process = bash.directory(shop.toFile()).redirectError(err.toFile()).start();
+		try {
+			assertThat(process.waitFor(Duration.ofMinutes(2))).isTrue();
+			return new Dockermod(process.exitValue(), "", Files.readString(err));
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
+	@Test
 	void backupOfOneVolumeOrAfterDownSaysWhatItHas() throws IOException {
 		Path shop = startShop();
 		Path one = this.folder.resolve("one.tar");

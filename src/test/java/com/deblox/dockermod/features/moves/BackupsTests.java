@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -105,6 +106,21 @@ class BackupsTests {
 			assertThat(sent.toByteArray()).endsWith(BackupTrailer.note("The disk failed"));
 		}
 		assertThat(this.failures).hasSize(20).allMatch((failure) -> "The disk failed".equals(failure.getMessage()));
+	}
+
+	@Test
+	void mergedArchiveNamesAnOlderNodeThatLeavesFilesOutOfFolders() throws IOException {
+		assertThat(mergedManifest("{'complete': true, 'folders': ['/srv']}")).contains("a has an older version");
+		assertThat(List.of(mergedManifest("{'complete': true, 'folders': []}"), mergedManifest("{'folders': ['/srv']}"),
+				mergedManifest("{'complete': true, 'allFiles': true, 'folders': ['/srv']}")))
+			.allMatch((manifest) -> manifest.contains("\"complete\" : true"));
+	}
+
+	private String mergedManifest(String ofHost) throws IOException {
+		try (InputStream merged = merge(
+				join(entry("manifest.json", Requests.bytes(ofHost.replace('\'', '"'))), new byte[TarHeaders.END]))) {
+			return new String(next(new TarReader(merged), "manifest.json"), StandardCharsets.UTF_8);
+		}
 	}
 
 	/** A volume can hold zeros, and a backup of its own. */

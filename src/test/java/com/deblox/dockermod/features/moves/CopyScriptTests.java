@@ -8,9 +8,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.FileIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -43,6 +45,16 @@ class CopyScriptTests {
 			target() { (cd target && TMPDIR=../errors bash "$SCRIPT" "$@"); }
 			trees=(volumes/one volumes/two)
 			""";
+
+	private static final String BACKUP = """
+			cd source
+			copy() { TMPDIR=../lists bash "$SCRIPT" "$@"; }
+			backup() { copy backup "$1" {} "$2" volumes/one folders/shop '-folders/shop/cache[1]'; }
+			files() { tar -t <"$1" | sed '/[/]$/d' | LC_ALL=C sort; }
+			""";
+
+	private static final List<String> SHOP = List.of("folders/shop/.dockermod-1.part", "folders/shop/bank.gpg",
+			"folders/shop/cache1/file", "folders/shop/new.tar.gz", "manifest.json", "volumes/one/large");
 
 	@TempDir
 	Path folder;
@@ -135,18 +147,45 @@ class CopyScriptTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "shop.tar", "deep/shop.tar.gz", "any name" })
-	void backupNeverContainsItself(String name) throws Exception {
-		String listed = run(
-				"""
-						cd source; mkdir -p folders/shop/{deep,cache}; touch folders/shop/{.env,cache/file}
-						head -c 3000000 /dev/urandom >volumes/one/large
-						TMPDIR=../lists bash "$SCRIPT" backup final {} volumes/one folders/shop -folders/shop/cache >'folders/shop/NAME'
-						tar -tvf 'folders/shop/NAME' | awk '/^-/ { print $3, $6 }'
-						"""
-					.replace("NAME", name));
-		assertThat(listed.lines().filter((line) -> !line.equals("0 folders/shop/any")))
-			.containsExactly("0 folders/shop/.env", "3000000 volumes/one/large", "3 manifest.json");
+	@ValueSource(strings = { "folders/shop/shop.tar", "folders/shop/a\\b*\n[c]", "volumes/one/any name" })
+	void backupLeavesOutOnlyItsOwnOutput(String name) throws Exception {
+		Path output = Files.createFile(createShop().resolve(name));
+		assertThat(run(
+				BACKUP + "backup final '%s' >'%s'; copy faults; files '%2$s'".formatted(FileIdentity.of(output), name))
+			.lines()).containsExactlyElementsOf(SHOP);
+	}
+
+	@Test
+	void backupKeepsAFileWithTheInodeOfAnOutputOnAnotherMachine() throws Exception {
+		String identity = String.valueOf(FileIdentity.of(createShop().resolve("folders/shop/bank.gpg")));
+		assertThat(run(BACKUP + "backup final %s >../tar; copy faults; files ../tar"
+			.formatted(new UUID(0, 0) + identity.substring(identity.indexOf(':')))).lines())
+			.containsExactlyElementsOf(SHOP);
+	}
+
+	@Test
+	void backupThroughAPipeIntoItsFolderEndsAndNamesTheFile() throws Exception {
+		Files.createFile(createShop().resolve("folders/shop/shop.tar"));
+		assertThat(run(BACKUP + "backup final '' | cat >folders/shop/shop.tar; copy faults"))
+			.startsWith("These files changed during the backup, so their copies can be incomplete: /shop/shop.tar. ");
+		assertThat(run(BACKUP + "files folders/shop/shop.tar").lines()).containsAll(SHOP)
+			.contains("folders/shop/shop.tar");
+	}
+
+	@Test
+	void liveBackupAcceptsAFileThatGrows() throws Exception {
+		Files.createFile(createShop().resolve("folders/shop/log"));
+		assertThat(run(BACKUP + "backup live '' | cat >folders/shop/log; copy faults")).isEmpty();
+	}
+
+	private Path createShop() throws Exception {
+		run("""
+				cd source; mkdir -p folders/shop/{'cache[1]',cache1}
+				touch folders/shop/{.dockermod-1.part,new.tar.gz,'cache[1]'/file,cache1/file}
+				head -c 580 /dev/urandom >folders/shop/bank.gpg
+				head -c 3000000 /dev/urandom >volumes/one/large
+				""");
+		return this.folder.resolve("source");
 	}
 
 	@Test

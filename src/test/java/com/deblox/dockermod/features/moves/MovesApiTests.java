@@ -140,6 +140,7 @@ class MovesApiTests extends ServedApi {
 			/cluster/moves/clean                             | ''
 			/cluster/moves/clean?name=                       | ''
 			/cluster/backups                                 | []
+			/cluster/backups?output=shop.tar                 | {"project": "shop"}
 			/cluster/backups/restore?to=node2                | ''
 			/cluster/nodes/node1/drain?move=true&stop=true   | ''
 			/cluster/nodes/node1/drain?move=true&timeout=3   | ''
@@ -154,7 +155,7 @@ class MovesApiTests extends ServedApi {
 
 	@Test
 	void backupStreamsTheArchive() {
-		given(this.backups.backup(any(), eq(BackupMode.LIVE), any(), any()))
+		given(this.backups.backup(any(), eq(BackupMode.LIVE), any(), any(), any()))
 			.willReturn(archive(new ByteArrayInputStream("a tar".getBytes(StandardCharsets.UTF_8))));
 		HttpResponse<String> response = postAsForm("/cluster/backups?live=true", SHOP);
 		assertThat(response.body()).isEqualTo("a tar");
@@ -166,7 +167,7 @@ class MovesApiTests extends ServedApi {
 	void backupWhenTheSourceFailsBreaksOff() throws IOException {
 		InputStream failing = InputStream.nullInputStream();
 		failing.close();
-		given(this.backups.backup(any(), eq(BackupMode.IDLE), any(), any())).willReturn(archive(failing));
+		given(this.backups.backup(any(), eq(BackupMode.IDLE), any(), any(), any())).willReturn(archive(failing));
 		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> post("/cluster/backups", SHOP));
 	}
 

@@ -83,8 +83,8 @@ class ReleasedMovesTests {
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
 			Files.createDirectories(folder.resolve(bound.tree()));
-			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), HostVolumes.tree("shop_data"),
-					bound.tree()))
+			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), "",
+					HostVolumes.tree("shop_data"), bound.tree()))
 				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
 		}
 	}
