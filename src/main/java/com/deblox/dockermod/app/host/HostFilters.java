@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.recreation.RecordFilter;
 import com.deblox.dockermod.core.rights.LargeAnswers;
 import com.deblox.dockermod.core.rights.RightsFilter;
 import com.deblox.dockermod.features.audit.AuditFilter;
+import com.deblox.dockermod.features.backups.BackupFilter;
 import com.deblox.dockermod.features.builds.BuildsFilter;
 import com.deblox.dockermod.features.compose.ComposeFilter;
 import com.deblox.dockermod.features.compose.FileSupplyFilter;
@@ -44,8 +45,9 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  *
  * @param leases answers the lease requests of other nodes
  * @param audit searches in the audit records of this node, for administrators
- * @param moves runs moves and backups for administrators, and freezes the containers that
- * move
+ * @param backups runs backups and restores for administrators, and passes the other verbs
+ * on to {@code moves}
+ * @param moves runs moves for administrators, and freezes the containers that move
  * @param compose runs compose, whose requests come back with the rights of its user
  * @param recreation replaces a container. The requests that it sends pass the others
  * @param files lists, reads and writes files. Its requests pass the others, too
@@ -73,7 +75,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if {@code
  * subnets} or the daemon chose it
  */
-record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, ComposeFilter compose,
+record HostFilters(LeaseFilter leases, AuditFilter audit, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
 		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
 		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports,
@@ -81,10 +83,10 @@ record HostFilters(LeaseFilter leases, AuditFilter audit, MoveFilter moves, Comp
 		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.audit, this.moves, this.compose, this.recreation, this.files, this.builds,
-				this.index, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
-				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
-				this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.audit, this.backups, this.moves, this.compose, this.recreation, this.files,
+				this.builds, this.index, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply,
+				this.records, this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags,
+				this.imageIds, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

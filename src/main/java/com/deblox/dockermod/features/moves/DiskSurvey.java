@@ -23,9 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
  * @param freeBytes the free space for new volumes
  * @param entries the volumes by their names, and the paths that exist
  */
-record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
+public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 
-	static final DiskSurvey EMPTY = new DiskSurvey(0, Map.of());
+	public static final DiskSurvey EMPTY = new DiskSurvey(0, Map.of());
 
 	private static final Pattern MISSING = Pattern.compile("does not exist: (/.*)", Pattern.DOTALL);
 
@@ -43,7 +43,7 @@ record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	 * Inspects the disks of this host. The caller removes the helper containers of
 	 * {@code work}.
 	 */
-	static DiskSurvey take(MoveHost self, String work, Question question) {
+	public static DiskSurvey take(MoveHost self, String work, Question question) {
 		List<String> sources = new ArrayList<>(question.sources());
 		HelperContainer helper = null;
 		while (helper == null) {
@@ -106,7 +106,7 @@ record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 		return new HelperContainer.Mount(source, String.valueOf(sources.indexOf(source)), false);
 	}
 
-	Entry get(String source) {
+	public Entry get(String source) {
 		return this.entries.getOrDefault(source, Entry.MISSING);
 	}
 
@@ -116,7 +116,7 @@ record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	 * @param sources the names of volumes that exist, and paths
 	 * @param seconds the time limit for adding up sizes; a larger tree counts in part
 	 */
-	record Question(List<String> sources, int seconds) {
+	public record Question(List<String> sources, int seconds) {
 	}
 
 	/**
@@ -130,12 +130,12 @@ record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	 * @param link the path to which this one resolves if a symbolic link lies between it
 	 * and the nearest folder above it in the survey, or {@code null}
 	 */
-	record Entry(String type, String identity, boolean hasContent, long bytes, long recentBytes,
+	public record Entry(String type, String identity, boolean hasContent, long bytes, long recentBytes,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String link) {
 
 		static final Entry MISSING = new Entry("", "", false, 0, 0, null);
 
-		boolean exists() {
+		public boolean exists() {
 			return !this.type.isEmpty();
 		}
 

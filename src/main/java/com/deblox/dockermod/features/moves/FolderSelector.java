@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which of the {@link UsedPaths} are copied, and which ones stay on the source.
  */
-final class FolderSelector {
+public final class FolderSelector {
 
 	/** These paths describe a running host, or belong to its daemon. */
 	private static final List<String> OF_HOST = List.of("/", "/proc", "/sys", "/dev", "/run", "/var/run",
@@ -52,7 +52,7 @@ final class FolderSelector {
 	}
 
 	/** A backup also takes the folders that hosts share. */
-	static FolderSelector ofBackup(MoveSelection selection) {
+	public static FolderSelector ofBackup(MoveSelection selection) {
 		return new FolderSelector(selection, (path) -> false);
 	}
 
@@ -68,11 +68,11 @@ final class FolderSelector {
 		}
 	}
 
-	static boolean isOfHost(String path) {
+	public static boolean isOfHost(String path) {
 		return UnixPaths.isIn(path, OF_HOST) && !path.startsWith(REMOVABLE_DISKS);
 	}
 
-	static boolean isOfSystem(String path) {
+	public static boolean isOfSystem(String path) {
 		return UnixPaths.isIn(path, OF_SYSTEM);
 	}
 
@@ -84,7 +84,7 @@ final class FolderSelector {
 	}
 
 	/** Inspects some volumes of the source, and at the paths that may be copied. */
-	DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
+	public DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
 		return this.used.survey(source, paths(), volumes, seconds);
 	}
 
@@ -93,7 +93,7 @@ final class FolderSelector {
 	 * @param node the target, or {@code null} for a backup
 	 * @return the folders, none of them inside another one
 	 */
-	List<MovedFolder> choose(DiskSurvey source, DiskSurvey target, @Nullable NodeName node) {
+	public List<MovedFolder> choose(DiskSurvey source, DiskSurvey target, @Nullable NodeName node) {
 		List<MovedFolder> folders = pick(source, target, node);
 		while (followLinks(folders, source)) {
 			folders = pick(source, target, node);
@@ -119,12 +119,12 @@ final class FolderSelector {
 	}
 
 	/** Whether a container can write to a folder, or to a part of it. */
-	boolean isWritten(String folder) {
+	public boolean isWritten(String folder) {
 		return this.used.isWritten(folder);
 	}
 
 	/** Returns the messages about the data that the chosen folders lack. */
-	List<String> missing() {
+	public List<String> missing() {
 		return List.copyOf(this.missing);
 	}
 

@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * One command of {@code copy.sh} that runs in a helper. This stream is its output. At the
  * end of the output, it throws if the command has failed.
  */
-final class HelperCommand extends ProducedStream {
+public final class HelperCommand extends ProducedStream {
 
 	/** A command can list millions of files, or wait for a disk, without any output. */
 	static final Duration SILENCE = Duration.ofMinutes(30);
@@ -128,7 +128,7 @@ final class HelperCommand extends ProducedStream {
 	}
 
 	/** Sets what runs if the command is aborted, as after {@link #SILENCE}. */
-	void onAbort(Runnable action) {
+	public void onAbort(Runnable action) {
 		this.onAbort = action;
 	}
 
@@ -172,7 +172,7 @@ final class HelperCommand extends ProducedStream {
 	}
 
 	/** Waits for the command to exit, and returns its output. */
-	String text() {
+	public String text() {
 		try (this) {
 			String text = new String(readNBytes(LONGEST_TEXT), StandardCharsets.UTF_8);
 			transferTo(OutputStream.nullOutputStream());
@@ -184,7 +184,7 @@ final class HelperCommand extends ProducedStream {
 	}
 
 	@Override
-	protected byte @Nullable [] next() throws IOException {
+	public byte @Nullable [] next() throws IOException {
 		try {
 			return nextPiece();
 		}

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A container through which a node reads and writes the files of a host, which the node's
  * own user may not. It has no network, and runs the commands of {@code copy.sh}.
  */
-record HelperContainer(MoveHost host, String name) implements AutoCloseable {
+public record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 
 	static final String PREFIX = "dockermod-helper-";
 
@@ -33,11 +33,11 @@ record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 	 * @param work the id of its move, or of another operation
 	 * @param role tells the helpers of one operation apart
 	 */
-	static HelperContainer start(MoveHost host, String work, String role, List<Mount> mounts) {
+	public static HelperContainer start(MoveHost host, String work, String role, List<Mount> mounts) {
 		return start(host, work, role, mounts, Map.of());
 	}
 
-	static HelperContainer start(MoveHost host, String work, String role, List<Mount> mounts,
+	public static HelperContainer start(MoveHost host, String work, String role, List<Mount> mounts,
 			Map<String, String> labels) {
 		ObjectNode spec = withMounts(host, mounts);
 		labels.forEach(spec.putObject("Labels")::put);
@@ -108,19 +108,19 @@ record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 	}
 
 	/** Whether a node has created a listed container for its own work. */
-	static boolean isOfNode(ContainerSummary row) {
+	public static boolean isOfNode(ContainerSummary row) {
 		return Provenance.isOfNode(row.name(), MoveHost.owner(row))
 				&& Stream.of(Labels.HELPER, Labels.MOVE, Labels.FILES).anyMatch(row::hasLabel);
 	}
 
 	/** Starts a command. The caller reads or closes its output. */
-	HelperCommand open(List<String> trees, String... command) {
+	public HelperCommand open(List<String> trees, String... command) {
 		return new HelperCommand(this.host, this.name, false,
 				Stream.concat(Stream.of(command), trees.stream()).toList());
 	}
 
 	/** Runs a command that reads a stream, closes the stream, and returns the output. */
-	String feed(InputStream input, List<String> trees, String... command) {
+	public String feed(InputStream input, List<String> trees, String... command) {
 		return feed(input, (bytes) -> {
 		}, trees, command);
 	}
@@ -129,7 +129,7 @@ record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 	 * Runs a command that reads a stream, and reports the length of each piece of the
 	 * stream.
 	 */
-	String feed(InputStream input, LongConsumer progress, List<String> trees, String... command) {
+	public String feed(InputStream input, LongConsumer progress, List<String> trees, String... command) {
 		try (input) {
 			return new HelperCommand(this.host, this.name, true,
 					Stream.concat(Stream.of(command), trees.stream()).toList())
@@ -154,7 +154,7 @@ record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 	 * @param isWritable whether the helper writes to it. The daemon then creates a folder
 	 * that is missing
 	 */
-	record Mount(String source, String tree, boolean isWritable) {
+	public record Mount(String source, String tree, boolean isWritable) {
 
 		private void addTo(ObjectNode hostConfig) {
 			String target = UnixPaths.clean(ROOT + "/" + this.tree);

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param work the id of the move, or of the restore
  */
-record HostVolumes(MoveHost host, String work) {
+public record HostVolumes(MoveHost host, String work) {
 
 	private static final String DATA = "/_data";
 
@@ -33,30 +33,30 @@ record HostVolumes(MoveHost host, String work) {
 
 	private static final String OLD = ".dockermod-old-";
 
-	static String tree(String volume) {
+	public static String tree(String volume) {
 		return "volumes/" + volume;
 	}
 
 	/** Whether a volume keeps its files in the daemon's data root. */
-	static boolean hasOwnData(VolumeDetails volume) {
+	public static boolean hasOwnData(VolumeDetails volume) {
 		return VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.HOST
 				&& volume.json().path("Options").path("type").asString("").isEmpty();
 	}
 
 	/** Whether a volume stands for a folder of the host. */
-	static boolean isFolder(VolumeDetails volume) {
+	public static boolean isFolder(VolumeDetails volume) {
 		return VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.FOLDER
 				&& volume.json().path("Options").path("o").asString("").contains("bind");
 	}
 
 	/** Whether every host finds the same data in a volume. */
-	static boolean isShared(VolumeDetails volume) {
+	public static boolean isShared(VolumeDetails volume) {
 		VolumeStorage.Kind kind = VolumeStorage.of(volume.json()).kind();
 		return kind == VolumeStorage.Kind.NETWORK || kind == VolumeStorage.Kind.DRIVER;
 	}
 
 	/** Whether each host fills a volume itself, with the files of a compose project. */
-	static boolean hasProjectFiles(VolumeDetails volume) {
+	public static boolean hasProjectFiles(VolumeDetails volume) {
 		return isShared(volume) && FileVolume.isName(volume.name());
 	}
 
@@ -101,7 +101,7 @@ record HostVolumes(MoveHost host, String work) {
 	/**
 	 * Creates a volume like one of another host. An older one of the name is an error.
 	 */
-	void createLike(VolumeDetails volume) {
+	public void createLike(VolumeDetails volume) {
 		ObjectNode spec = VolumeSupply.spec(volume.json());
 		String request = this.host.client().context().id().value();
 		spec.putObject("Labels").setAll(volume.labels().asObjectOpt().orElseGet(spec::objectNode));
@@ -114,7 +114,7 @@ record HostVolumes(MoveHost host, String work) {
 		}
 	}
 
-	static EngineException exists(String volume, NodeName node) {
+	public static EngineException exists(String volume, NodeName node) {
 		return MoveHost.refusal(node + " already has a volume " + volume + ": remove it (docker volume rm " + node + "/"
 				+ volume + ") if nobody needs it");
 	}
@@ -122,7 +122,7 @@ record HostVolumes(MoveHost host, String work) {
 	/**
 	 * Starts the helper that {@link #moveDataInto} needs, beside any volume of this host.
 	 */
-	HelperContainer openFolders(VolumeDetails volume) {
+	public HelperContainer openFolders(VolumeDetails volume) {
 		String path = volume.json().path("Mountpoint").asString("");
 		String end = "/" + volume.name() + DATA;
 		if (!path.endsWith(end)) {
@@ -138,13 +138,13 @@ record HostVolumes(MoveHost host, String work) {
 	 * Moves the data into new volumes.
 	 * @param origin finds the folder with the data of a volume
 	 */
-	void moveDataInto(List<String> volumes, UnaryOperator<String> origin) {
+	public void moveDataInto(List<String> volumes, UnaryOperator<String> origin) {
 		HelperContainer.of(this.host, this.work, "volumes")
 			.open(volumes.stream().flatMap((name) -> Stream.of(origin.apply(name), folder(name))).toList(), "adopt")
 			.text();
 	}
 
-	static String folder(String volume) {
+	public static String folder(String volume) {
 		return volume + DATA;
 	}
 

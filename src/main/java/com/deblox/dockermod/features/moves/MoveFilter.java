@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.moves;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -10,7 +9,6 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -18,17 +16,14 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
-import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.RunOnce;
-import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers the requests for the moves and backups of this host, which only nodes send. It
- * also keeps others from starting or changing the old containers of a move.
+ * Answers the requests for the moves of this host, which only nodes send. It also keeps
+ * others from starting or changing the old containers of a move.
  */
 public final class MoveFilter implements EngineFilter {
 
@@ -38,7 +33,7 @@ public final class MoveFilter implements EngineFilter {
 			"POST /containers/{id}/rename", "POST /containers/{id}/update", "POST /containers/{id}/recreate",
 			"POST /containers/{id}/pause", "DELETE /containers/{id}", PRUNE);
 
-	private static final Set<String> OWN = Set.of("POST /host/move/{id}", "POST /host/backup", "POST /host/restore");
+	private static final String OWN = "POST /host/move/{id}";
 
 	private final NodeName self;
 
@@ -55,7 +50,7 @@ public final class MoveFilter implements EngineFilter {
 
 	@Override
 	public boolean concerns(Operation operation) {
-		return OWN.contains(operation.name()) || CHANGES.contains(operation.name());
+		return OWN.equals(operation.name()) || CHANGES.contains(operation.name());
 	}
 
 	@Override
@@ -69,8 +64,7 @@ public final class MoveFilter implements EngineFilter {
 			return answer(request, this.services.get());
 		}
 		catch (DaemonError ex) {
-			throw new EngineException(ErrorCode.CONFLICT, this.self,
-					"A Docker engine refused a step: " + ex.getMessage(), ex);
+			throw MoveHost.refusedStep(this.self, ex);
 		}
 	}
 
@@ -114,44 +108,13 @@ public final class MoveFilter implements EngineFilter {
 			.verb("cancel", () -> moves.cancel(body.path("id").asString(""), request.caller()))
 			.verb("tools", () -> Map.of("Id", tools.tools()))
 			.verb("survey", () -> tools.survey(JsonMapper.shared().treeToValue(body, DiskSurvey.Question.class)))
-			.verb("plan-backup", () -> planBackup(request, body, services))
-			.verb("backup", () -> backup(request, body, services))
-			.verb("plan-restore", Map::of)
-			.verb("restore",
-					() -> new HostRestore(services.self(), tools, services.resources()).run(
-							Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-							new RestoreSelection(request.flag("folders"), request.path().values("leave"))))
 			.answer(request);
-	}
-
-	private static BackupPlan.Summary planBackup(EngineRequest request, JsonNode order, Services services) {
-		MoveHost host = services.self();
-		BackupPlan plan = BackupPlan.of(host, MoveOrder.readBackup(order));
-		return plan.summary(host, services.planner().isShared(), plan.writers(host).toStop(modeOf(request)));
-	}
-
-	private EngineResponse backup(EngineRequest request, JsonNode order, Services services) {
-		MoveHost host = services.self();
-		HostBackup archive = HostBackup.begin(host, services.toolContainers(),
-				BackupPlan.of(host, MoveOrder.readBackup(order)), modeOf(request), request.path().parameter("output"));
-		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
-				new RunOnce(archive::close));
-	}
-
-	private static BackupMode modeOf(EngineRequest request) {
-		return BackupMode.of(request.flag("live"), request.flag("stop"));
 	}
 
 	/**
 	 * The collaborators of the filter, which it resolves lazily.
 	 */
-	record Services(LocalMoves moves, MovePlanner planner, ResourceIndex resources, ToolContainers toolContainers,
-			MoveRecovery recovery) {
-
-		MoveHost self() {
-			return this.planner.hosts().self(RequestContext.ofNode());
-		}
-
+	record Services(LocalMoves moves, ToolContainers toolContainers, MoveRecovery recovery) {
 	}
 
 }

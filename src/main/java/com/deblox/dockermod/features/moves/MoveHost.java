@@ -28,14 +28,14 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param check throws if a long wait for this host must be aborted
  */
-record MoveHost(NodeName name, EngineClient client, Runnable check) {
+public record MoveHost(NodeName name, EngineClient client, Runnable check) {
 
 	JsonNode get(String... path) {
 		return this.client.get(DockerPath.of(path));
 	}
 
 	/** An object that is gone already is no error. */
-	void delete(String... path) {
+	public void delete(String... path) {
 		this.client.executeIfFound("DELETE", DockerPath.of(path));
 	}
 
@@ -45,11 +45,11 @@ record MoveHost(NodeName name, EngineClient client, Runnable check) {
 				(body != null) ? JsonMapper.shared().valueToTree(body) : null);
 	}
 
-	List<ContainerSummary> listContainers() {
+	public List<ContainerSummary> listContainers() {
 		return withVerifiedOwners(this.client.list());
 	}
 
-	List<ContainerSummary> listContainers(String filter, String value) {
+	public List<ContainerSummary> listContainers(String filter, String value) {
 		return withVerifiedOwners(this.client.list(filter, value));
 	}
 
@@ -95,7 +95,12 @@ record MoveHost(NodeName name, EngineClient client, Runnable check) {
 		return (object instanceof ContainerDetails container) ? container.owner() : object.label(Caller.OWNER);
 	}
 
-	static EngineException refusal(String message) {
+	public static EngineException refusedStep(NodeName node, DaemonError cause) {
+		return new EngineException(ErrorCode.CONFLICT, node, "A Docker engine refused a step: " + cause.getMessage(),
+				cause);
+	}
+
+	public static EngineException refusal(String message) {
 		return new EngineException(ErrorCode.CONFLICT, null, message);
 	}
 

@@ -15,9 +15,9 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 /**
  * Creates the {@link MoveHost} of any node in the cluster.
  */
-record MoveHosts(Nodes nodes, Function<NodeName, Engine> engines) {
+public record MoveHosts(Nodes nodes, Function<NodeName, Engine> engines) {
 
-	MoveHost self(RequestContext context) {
+	public MoveHost self(RequestContext context) {
 		return open(this.nodes.self(), context);
 	}
 

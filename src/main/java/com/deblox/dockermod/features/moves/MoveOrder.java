@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record MoveOrder(String kind, String name, @Nullable String owner, @Nullable String to, @Nullable String from,
 		List<String> leave, boolean acceptsDifferences) {
 
-	static final String PROJECT = "project";
+	public static final String PROJECT = "project";
 
 	static final String CONTAINER = "container";
 
@@ -56,7 +56,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 	/**
 	 * Reads the order for a backup, which can also leave out volumes by their names.
 	 */
-	static MoveOrder readBackup(JsonNode json) {
+	public static MoveOrder readBackup(JsonNode json) {
 		return read(json, true);
 	}
 
@@ -123,7 +123,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 		return new MoveOrder(this.kind, this.name, owner, this.to, this.from, this.leave, this.acceptsDifferences);
 	}
 
-	MoveOrder leaving(List<String> more) {
+	public MoveOrder leaving(List<String> more) {
 		return new MoveOrder(this.kind, this.name, this.owner, this.to, this.from,
 				Stream.concat(this.leave.stream(), more.stream()).toList(), this.acceptsDifferences);
 	}
@@ -133,7 +133,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 				this.acceptsDifferences);
 	}
 
-	ObjectNode toJson() {
+	public ObjectNode toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put(this.kind, this.name).put("to", this.to);
 		this.leave.forEach(json.putArray("leave")::add);
 		// an older node refuses these fields

@@ -32,7 +32,7 @@ import com.deblox.dockermod.core.index.VolumeStorage;
  * @param order the order, with the kind that the subject has
  * @param others the containers that stay
  */
-record MoveSelection(MoveOrder order, List<ContainerDetails> containers, List<VolumeDetails> volumes,
+public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, List<VolumeDetails> volumes,
 		List<ContainerSummary> others) {
 
 	/** The journal of a move lists them all in one label. */
@@ -46,7 +46,7 @@ record MoveSelection(MoveOrder order, List<ContainerDetails> containers, List<Vo
 	 * A backup needs no containers that only share a network with its subject, and none
 	 * of other projects.
 	 */
-	static MoveSelection ofBackup(MoveHost source, MoveOrder order) {
+	public static MoveSelection ofBackup(MoveHost source, MoveOrder order) {
 		return of(source, order, new BridgeNetworks(Map.of()), true);
 	}
 
@@ -159,7 +159,7 @@ record MoveSelection(MoveOrder order, List<ContainerDetails> containers, List<Vo
 	 * Returns the warning for a project without containers: only they show its folders
 	 * and external volumes.
 	 */
-	static String withoutContainers(String project) {
+	public static String withoutContainers(String project) {
 		return "The project " + project
 				+ " has no containers, so its folders and external volumes are unknown and left out. "
 				+ "To include them, run 'docker compose create' first.";

@@ -13,17 +13,17 @@ import com.deblox.dockermod.base.engine.UnixPaths;
  * @param isNew whether the move creates it at the target. Otherwise, the target has an
  * empty folder there, perhaps on a disk of its own
  */
-record MovedFolder(String path, boolean isNew) {
+public record MovedFolder(String path, boolean isNew) {
 
-	String tree() {
+	public String tree() {
 		return "folders" + this.path;
 	}
 
-	HelperContainer.Mount atSource() {
+	public HelperContainer.Mount atSource() {
 		return new HelperContainer.Mount(this.path, tree(), false);
 	}
 
-	HelperContainer.Mount atTarget() {
+	public HelperContainer.Mount atTarget() {
 		String mounted = this.isNew ? UnixPaths.parent(this.path) : this.path;
 		return new HelperContainer.Mount(mounted, "folders" + mounted, true);
 	}
@@ -32,7 +32,7 @@ record MovedFolder(String path, boolean isNew) {
 		return container.mounts().filter(MountPoint::isBind);
 	}
 
-	static String pathOf(MountPoint mount) {
+	public static String pathOf(MountPoint mount) {
 		return UnixPaths.clean(mount.source());
 	}
 

@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Moves {
 
 	/** Names the operation in the message that refuses a client. */
-	static final String USE = "move, back up or restore data";
+	public static final String USE = "move, back up or restore data";
 
 	private static final String LACK = "knows no moves and backups";
 
@@ -210,7 +210,7 @@ public final class Moves {
 		return execute(this.cluster, node, request);
 	}
 
-	static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
+	public static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
 		try {
 			return NodeCalls.send(cluster, node, request, LACK);
 		}
@@ -223,7 +223,7 @@ public final class Moves {
 	 * An older node would take the projects of all owners for one. It can move the
 	 * others, so a drain goes on.
 	 */
-	static EngineException explain(EngineException failure, NodeName node) {
+	public static EngineException explain(EngineException failure, NodeName node) {
 		boolean isOlder = failure.errorCode() == ErrorCode.BAD_REQUEST
 				&& String.valueOf(failure.getMessage()).startsWith("The field \"" + MoveOrder.OWNER + "\" is unknown");
 		return !isOlder ? failure : MoveHost.refusal(String

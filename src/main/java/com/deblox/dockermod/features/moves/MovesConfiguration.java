@@ -23,8 +23,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ MovesController.class, BackupsController.class, MoveFilter.Services.class, Evacuation.class,
-		Rebalancer.class })
+@Import({ MovesController.class, MoveFilter.Services.class, Evacuation.class, Rebalancer.class })
 class MovesConfiguration {
 
 	@Bean
@@ -71,11 +70,6 @@ class MovesConfiguration {
 	@Bean
 	Moves moves(Cluster cluster, RoleRights rights, ContainerIndex containers, ResourceIndex resources) {
 		return new Moves(cluster, rights, new SourceFinder(cluster, containers, resources));
-	}
-
-	@Bean
-	Backups backups(Cluster cluster, RoleRights rights, ContainerIndex containers, ResourceIndex resources) {
-		return new Backups(cluster, rights, new SourceFinder(cluster, containers, resources));
 	}
 
 }

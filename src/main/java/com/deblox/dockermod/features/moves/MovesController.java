@@ -116,7 +116,7 @@ public class MovesController {
 	}
 
 	/** Reads the order, and names its subject in the audit log, even if it is refused. */
-	static MoveOrder order(HttpServletRequest request, String options, Function<JsonNode, MoveOrder> reader)
+	public static MoveOrder order(HttpServletRequest request, String options, Function<JsonNode, MoveOrder> reader)
 			throws IOException {
 		JsonNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
 		ObservedRequests.describe(request,
@@ -142,7 +142,7 @@ public class MovesController {
 	}
 
 	/** An order can leave open whether its name is that of a project or a container. */
-	static void name(RequestSubjects subjects, String kind, String name) {
+	public static void name(RequestSubjects subjects, String kind, String name) {
 		switch (kind) {
 			case "project" -> subjects.add(Subject.Kind.PROJECT, name);
 			case "container" -> subjects.add(Subject.Kind.CONTAINER, name);

@@ -12,9 +12,9 @@ import com.deblox.dockermod.base.engine.NodeName;
  * Volumes are copied with the owners that containers see. A folder of the host can have
  * owners that containers do not see, so it needs the same ids on both sides.
  */
-record RemapCheck(NodeName node, IdMapping ids) {
+public record RemapCheck(NodeName node, IdMapping ids) {
 
-	static RemapCheck of(MoveHost host) {
+	public static RemapCheck of(MoveHost host) {
 		return new RemapCheck(host.name(), IdMapping.of(host.client().info()));
 	}
 
@@ -28,7 +28,7 @@ record RemapCheck(NodeName node, IdMapping ids) {
 		}
 	}
 
-	void checkBackup(List<ContainerDetails> containers, List<MovedFolder> folders) {
+	public void checkBackup(List<ContainerDetails> containers, List<MovedFolder> folders) {
 		checkContainers(containers, "save its data with tar on that host");
 		if (this.ids.isRemapped()) {
 			refuseFolders(folders.stream().map(MovedFolder::path).toList(),
@@ -36,7 +36,7 @@ record RemapCheck(NodeName node, IdMapping ids) {
 		}
 	}
 
-	void checkRestore(List<String> folders) {
+	public void checkRestore(List<String> folders) {
 		if (this.ids.isRemapped()) {
 			refuseFolders(folders, this.node + " uses userns-remap, so a restore");
 		}

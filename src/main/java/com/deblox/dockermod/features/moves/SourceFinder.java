@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds the node that has the subject of an order.
  */
-record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources) {
+public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources) {
 
 	private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -57,7 +57,7 @@ record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex re
 	 * Finds each node of a project that spans hosts. Projects that only have the same
 	 * name are refused.
 	 */
-	List<Found> findAll(MoveOrder sent, RequestContext context) {
+	public List<Found> findAll(MoveOrder sent, RequestContext context) {
 		if (sent.from() == null && !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(sent.kind())) {
 			ProjectMeanings all = ProjectMeanings.of(sent, null, this.containers, this.resources);
 			MoveOrder order = all.settle(sent).of(MoveOrder.PROJECT, sent.name());
@@ -125,7 +125,7 @@ record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex re
 	 *
 	 * @param order the order, with the kind and the name that the subject has there
 	 */
-	record Found(NodeName node, MoveOrder order) {
+	public record Found(NodeName node, MoveOrder order) {
 	}
 
 }

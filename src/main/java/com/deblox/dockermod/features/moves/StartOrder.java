@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * The order in which containers start: each one after those that it needs. They stop in
  * the opposite order.
  */
-final class StartOrder {
+public final class StartOrder {
 
 	static final List<String> MODES = List.of("NetworkMode", "PidMode", "IpcMode");
 
@@ -74,7 +74,7 @@ final class StartOrder {
 	}
 
 	/** Whether a container uses a namespace of another one, or has a link to it. */
-	static boolean needs(ContainerView container, ContainerView other) {
+	public static boolean needs(ContainerView container, ContainerView other) {
 		JsonNode hostConfig = container.hostConfig();
 		return MODES.stream().anyMatch((mode) -> means(hostConfig.path(mode).asString(""), other))
 				|| hostConfig.path("Links")

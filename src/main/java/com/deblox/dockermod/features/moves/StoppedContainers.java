@@ -14,10 +14,10 @@ import com.deblox.dockermod.core.recreation.StartupCheck;
  * names them before the first stop, so they also start after a crash of the node or the
  * host.
  */
-final class StoppedContainers {
+public final class StoppedContainers {
 
 	/** Lists the container ids in their start order. Other versions read it. */
-	static final String LABEL = "dockermod.helper.stopped";
+	public static final String LABEL = "dockermod.helper.stopped";
 
 	/** Follows the id of a container that must be healthy before the next one starts. */
 	private static final String AWAITED = ":healthy";
@@ -26,14 +26,14 @@ final class StoppedContainers {
 	}
 
 	/** Returns the label's value for some inspected containers. */
-	static String label(List<ContainerDetails> containers) {
+	public static String label(List<ContainerDetails> containers) {
 		return StartOrder.of(containers)
 			.stream()
 			.map((member) -> member.id() + (member.awaited() ? AWAITED : ""))
 			.collect(Collectors.joining(","));
 	}
 
-	static void stop(MoveHost host, List<ContainerDetails> containers) {
+	public static void stop(MoveHost host, List<ContainerDetails> containers) {
 		for (MoveJournal.Member member : StartOrder.of(containers).reversed()) {
 			containers.stream().filter((container) -> container.id().equals(member.id())).forEach(host.client()::stop);
 		}

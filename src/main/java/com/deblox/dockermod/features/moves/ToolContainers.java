@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Manages the helper containers of this host that belong to no move, and the image of all
  * helpers. It removes them after their use, and after a crash. Thread-safe.
  */
-final class ToolContainers implements DaemonListener, AutoCloseable {
+public final class ToolContainers implements DaemonListener, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ToolContainers.class);
 
@@ -70,7 +70,7 @@ final class ToolContainers implements DaemonListener, AutoCloseable {
 	/**
 	 * Starts an operation, and returns the id for its helpers. {@link #end} must follow.
 	 */
-	synchronized String begin() {
+	public synchronized String begin() {
 		if (this.inUse.size() >= MOST) {
 			throw new EngineException(ErrorCode.BUSY, null,
 					"Too many backups, restores and previews use this host: try again later");
@@ -84,7 +84,7 @@ final class ToolContainers implements DaemonListener, AutoCloseable {
 	 * Removes the helpers of an operation, and starts the containers that it has stopped.
 	 * @return the errors of these containers
 	 */
-	List<String> end(String work) {
+	public List<String> end(String work) {
 		List<String> errors = new ArrayList<>();
 		MoveHost self = this.self.get();
 		boolean isStarted = false;

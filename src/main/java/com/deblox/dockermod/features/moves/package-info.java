@@ -1,7 +1,7 @@
 /**
- * Moves a compose project, a container or a volume to another host, with its data,
- * rebalances and empties nodes with such moves, and backs up and restores data with the
- * same helpers.
+ * Moves a compose project, a container or a volume to another host, with its data, and
+ * rebalances and empties nodes with such moves. Its public types are the selection and
+ * the helpers that backups use, too.
  * <p>
  * {@code MovePlanner} finds what moves together, and {@code Move} writes the journal and
  * copies the data. After the stop, the copies get their real names, and one rename of the
@@ -16,9 +16,8 @@
  * <p>
  * A repair first kills the processes that a crashed daemon has lost, because they would
  * write to a copy that counts as stopped. It looks again after the start, which can lose
- * another one. The labels {@code dockermod.move} and {@code dockermod.helper.stopped} and
- * a backup's {@code manifest.json} are stored formats, which every later version must
- * read.
+ * another one. The labels {@code dockermod.move} and {@code dockermod.helper.stopped} are
+ * stored formats, which every later version must read.
  */
 @ApplicationModule(id = "moves",
 		allowedDependencies = { "compose", "images", "index", "networks", "placement", "provisioning", "recreation",

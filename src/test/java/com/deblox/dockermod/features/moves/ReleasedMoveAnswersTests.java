@@ -71,7 +71,7 @@ class ReleasedMoveAnswersTests {
 
 	private String answer(String verb) {
 		MoveFilter filter = new MoveFilter(NODE, mock(),
-				() -> new MoveFilter.Services(this.moves, mock(), mock(), this.toolContainers, mock()));
+				() -> new MoveFilter.Services(this.moves, this.toolContainers, mock()));
 		return Requests.text(filter.execute(Requests.post("host", "move", verb), new FakeEngine("node1")));
 	}
 

@@ -1,10 +1,16 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.FolderSelector;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.RemapCheck;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**

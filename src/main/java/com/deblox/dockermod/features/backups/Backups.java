@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.InputStream;
 import java.time.Duration;
@@ -22,6 +22,11 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.Moves;
+import com.deblox.dockermod.features.moves.SourceFinder;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;

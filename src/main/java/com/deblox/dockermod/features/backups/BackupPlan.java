@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +14,15 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.FolderSelector;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.RemapCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,6 +10,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MovesController;
 import com.deblox.dockermod.server.observability.EntryPoint;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.observability.RequestObservation;

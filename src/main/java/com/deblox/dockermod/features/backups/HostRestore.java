@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -15,6 +15,11 @@ import com.deblox.dockermod.base.engine.FullDisk;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.ToolContainers;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

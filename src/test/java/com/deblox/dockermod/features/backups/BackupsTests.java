@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +9,10 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.StartOrder;
 
 /**
  * The containers of a host that can write to the data of a backup, whichever project they

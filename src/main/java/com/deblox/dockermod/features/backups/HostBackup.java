@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +16,11 @@ import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.features.moves.HelperCommand;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.StoppedContainers;
+import com.deblox.dockermod.features.moves.ToolContainers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.server.web.BadRequests;

@@ -1,0 +1,115 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineFilter;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.NodeEndpoint;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveHosts;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.Moves;
+import com.deblox.dockermod.features.moves.ToolContainers;
+import com.deblox.dockermod.server.security.RoleRights;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Answers the requests for the backups and restores of this host, which only nodes send.
+ */
+public final class BackupFilter implements EngineFilter {
+
+	/** Released nodes ask for plans below the path of moves. */
+	private static final Set<String> OWN = Set.of("POST /host/move/{id}", "POST /host/backup", "POST /host/restore");
+
+	private final NodeName self;
+
+	private final RoleRights rights;
+
+	/** Resolved lazily: the services use the cluster, which uses this filter. */
+	private final Supplier<Services> services;
+
+	BackupFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
+		this.self = self;
+		this.rights = rights;
+		this.services = services;
+	}
+
+	@Override
+	public boolean concerns(Operation operation) {
+		return OWN.contains(operation.name());
+	}
+
+	@Override
+	public EngineResponse execute(EngineRequest request, Engine next) {
+		this.rights.checkAdministration(request.context(), Moves.USE);
+		try {
+			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
+				.verb("backup", () -> backup(request))
+				.verb("plan-restore", Map::of)
+				.verb("restore", () -> restore(request))
+				.otherwise(() -> next.execute(request))
+				.answer(request);
+		}
+		catch (DaemonError ex) {
+			throw MoveHost.refusedStep(this.self, ex);
+		}
+	}
+
+	private BackupPlan.Summary planBackup(EngineRequest request) {
+		MoveHost host = this.services.get().self();
+		BackupPlan plan = BackupPlan.of(host, orderOf(request));
+		return plan.summary(host, this.services.get().placement()::isShared,
+				plan.writers(host).toStop(modeOf(request)));
+	}
+
+	private EngineResponse backup(EngineRequest request) {
+		MoveHost host = this.services.get().self();
+		HostBackup archive = HostBackup.begin(host, this.services.get().toolContainers(),
+				BackupPlan.of(host, orderOf(request)), modeOf(request), request.path().parameter("output"));
+		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
+				new RunOnce(archive::close));
+	}
+
+	private JsonNode restore(EngineRequest request) {
+		Services services = this.services.get();
+		return new HostRestore(services.self(), services.toolContainers(), services.resources()).run(
+				Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
+				new RestoreSelection(request.flag("folders"), request.path().values("leave")));
+	}
+
+	private static MoveOrder orderOf(EngineRequest request) {
+		return MoveOrder
+			.readBackup(JsonMapper.shared().readTree(Objects.requireNonNullElse(request.body(), new byte[0])));
+	}
+
+	private static BackupMode modeOf(EngineRequest request) {
+		return BackupMode.of(request.flag("live"), request.flag("stop"));
+	}
+
+	/**
+	 * The collaborators of the filter, which it resolves lazily.
+	 */
+	record Services(MoveHosts hosts, PlacementProperties placement, ResourceIndex resources,
+			ToolContainers toolContainers) {
+
+		MoveHost self() {
+			return this.hosts.self(RequestContext.ofNode());
+		}
+
+	}
+
+}

@@ -1,0 +1,18 @@
+/**
+ * Backs up and restores the data of a compose project, a container or a volume, with the
+ * helpers of moves.
+ * <p>
+ * {@code Backups} divides the data among the hosts. On each one, {@code BackupPlan} finds
+ * it and {@code HostBackup} packs it, and {@code MergedBackup} joins the parts.
+ * {@code HostRestore} unpacks into a volume of its helper, so a broken archive creates
+ * nothing. The archive with its {@code manifest.json} is a stored format, which every
+ * later version must read.
+ */
+@ApplicationModule(id = "backups",
+		allowedDependencies = { "moves", "index", "placement", "routing", "membership", "observability", "rest",
+				"security", "web", "client", "docker", "engine" })
+@NullMarked
+package com.deblox.dockermod.features.backups;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,72 @@
+package com.deblox.dockermod.features.backups;
+
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+/** The released backups. */
+class ReleasedBackupsTests {
+
+	@Test
+	void backupOpensAndKeepsItsLayout(@TempDir Path root) throws Exception {
+		for (Path backup : Released.files("backup.tar.gz")) {
+			Path folder = Files.createTempDirectory(root, "restored");
+			String printed = run(folder, "gzip -dc \"$1\" | copy restore", backup.toAbsolutePath().toString());
+			HelperContainer helper = mock();
+			InputStream upload = InputStream.nullInputStream();
+			when(helper.feed(upload, List.of(), "restore")).thenReturn(printed);
+			ObjectNode manifest = (ObjectNode) HostRestore.unpack(helper, upload, false);
+			assertThat(folder.resolve(HostVolumes.tree("shop_data")).resolve("table")).hasContent("rows");
+
+			MoveSelection selection = new MoveSelection(
+					new MoveOrder("project", "shop", null, null, null, List.of(), false), List.of(),
+					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
+			MovedFolder bound = new MovedFolder("/srv/shop", false);
+			JsonNode today = new BackupPlan(selection, List.of(bound), List.of(), DiskSurvey.EMPTY, List.of())
+				.manifest(new NodeName("node1"));
+			manifest.remove("time");
+			assertThat(today.properties()).containsAll(manifest.properties());
+			Files.createDirectories(folder.resolve(bound.tree()));
+			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), "",
+					HostVolumes.tree("shop_data"), bound.tree()))
+				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
+		}
+	}
+
+	private static String run(Path folder, String script, String... arguments) throws Exception {
+		// Only root could give the files their owners.
+		String functions = "tar() { command tar \"$@\" $([[ $* != *--extract* ]] || echo --no-same-owner); }; copy() (. \"$0\"); ";
+		ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c", functions + script,
+				Path.of("src/main/resources/copy.sh").toAbsolutePath().toString());
+		bash.command().addAll(List.of(arguments));
+		Path output = folder.resolve("output");
+		Process process = bash.directory(folder.toFile())
+			.redirectErrorStream(true)
+			.redirectOutput(output.toFile())
+			.start();
+		assertThat(process.waitFor(Duration.ofMinutes(2))).isTrue();
+		assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+		return Files.readString(output);
+	}
+
+}
