@@ -120,6 +120,7 @@ final class BackupCommand implements Callable<Integer> {
 						? String.join(", ", CliJson.texts(part, "stopped")) : "the containers that write to the data"));
 			}
 		}
+		MovePreview.printMounts(preview, out);
 		this.errors = CliJson.texts(preview, "errors");
 	}
 

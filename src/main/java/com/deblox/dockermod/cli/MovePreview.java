@@ -25,11 +25,30 @@ final class MovePreview {
 		preview.path("folders").forEach((folder) -> parts.row("", "folder", text(folder, "path"), size(folder)));
 		preview.path("staying").forEach((part) -> parts.row("", "stays", text(part, "name"), text(part, "reason")));
 		parts.print(out);
+		if (isDryRun) {
+			printMounts(preview, out);
+		}
 		Duration away = Duration.ofSeconds(Math.max(1, preview.path("awaySeconds").asLong(0)));
 		boolean runs = preview.path("containers").valueStream().anyMatch(MovePreview::isRunning);
 		out.printNow("The move copies " + size(preview) + "." + (runs
 				? " " + text(preview, "name") + " will be unavailable for about " + TextFormat.duration(away) + "."
 				: ""));
+	}
+
+	/** Prints what a move or a backup does with each mount. */
+	static void printMounts(JsonNode preview, LinePrinter out) {
+		if (!preview.path("mounts").isEmpty()) {
+			out.print("The containers have these mounts:");
+			Table mounts = Table.withoutHeadings(5);
+			preview.path("mounts")
+				.forEach((mount) -> mounts.row("", text(mount, "container"), text(mount, "path"), text(mount, "source"),
+						mount.has("copy") ? "copied" : "not copied: " + text(mount, "reason")));
+			mounts.print(out);
+		}
+		CliJson.texts(preview, "mountsUnknownOn")
+			.forEach((node) -> out
+				.print(node + " does not list its mounts, because it is lost or has an older version."));
+		out.flush();
 	}
 
 	/** Describes a preview or a status, without a full stop. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -18,6 +19,7 @@ import com.deblox.dockermod.features.moves.DiskSurvey;
 import com.deblox.dockermod.features.moves.FolderSelector;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MountReport;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
@@ -37,9 +39,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param written the paths of the folders to which its containers can write
  * @param survey the disk state of the folders
  * @param errors the data that the backup cannot have
+ * @param reports each mount of each container
  */
 record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<String> written, DiskSurvey survey,
-		List<String> errors) {
+		List<String> errors, List<MountReport> reports) {
 
 	static final int FORMAT = 1;
 
@@ -59,15 +62,24 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 		DiskSurvey survey = choice.survey(self, List.of(), 0);
 		List<MovedFolder> folders = choice.choose(survey, DiskSurvey.EMPTY, null);
 		RemapCheck.of(self).checkBackup(selection.containers(), folders);
+		List<String> errors = new ArrayList<>(choice.missing());
+		List<MountReport> reports = MountReport.list(self.name(), selection,
+				volumes(selection)
+					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
+				choice, errors::add);
 		return new BackupPlan(selection, folders,
-				folders.stream().map(MovedFolder::path).filter(choice::isWritten).toList(), survey, choice.missing());
+				folders.stream().map(MovedFolder::path).filter(choice::isWritten).toList(), survey, errors, reports);
+	}
+
+	private Stream<VolumeDetails> volumes() {
+		return volumes(this.selection);
 	}
 
 	/** Leaves out a tmpfs, and a volume that stands for a folder. */
-	private Stream<VolumeDetails> volumes() {
-		return this.selection.volumes()
+	private static Stream<VolumeDetails> volumes(MoveSelection selection) {
+		return selection.volumes()
 			.stream()
-			.filter((volume) -> !this.selection.order().leave().contains(volume.name()))
+			.filter((volume) -> !selection.order().leave().contains(volume.name()))
 			.filter((volume) -> HostVolumes.hasOwnData(volume)
 					|| (VolumeStorage.of(volume.json()).kind() != VolumeStorage.Kind.HOST
 							&& !HostVolumes.isFolder(volume)));
@@ -141,7 +153,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.forEach((path) -> sources.put(path, !this.written.contains(path) ? Summary.READ_ONLY
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
-				toStop.stream().map(DockerObject::name).toList());
+				toStop.stream().map(DockerObject::name).toList(), this.reports);
 	}
 
 	/**
@@ -154,9 +166,10 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	 * @param errors the data that the backup cannot have
 	 * @param stopped the names of the containers that it stops, or {@code null} from an
 	 * older node
+	 * @param mounts each mount of each container, or {@code null} from an older node
 	 */
 	record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
-			@Nullable List<String> stopped) {
+			@Nullable List<String> stopped, @Nullable List<MountReport> mounts) {
 
 		/**
 		 * The value in {@code sources} for a folder that the containers only read: the

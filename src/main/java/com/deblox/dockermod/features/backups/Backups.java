@@ -71,16 +71,17 @@ public final class Backups {
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
 		List<NodeResponse> plans = askForPlans(found, mode, context);
-		Map<NodeName, MoveOrder> orders = (plans.size() == 1 && mode != BackupMode.STOP
-				&& NodeCalls.isOlder(plans.getFirst())) ? Map.of(found.getFirst().node(), subject)
-						: divide(subject, summaries(plans, errors), errors);
+		boolean hasNoPlan = plans.size() == 1 && mode != BackupMode.STOP && NodeCalls.isOlder(plans.getFirst());
+		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of() : summaries(plans, errors);
+		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(found.getFirst().node(), subject)
+				: divide(subject, summaries, errors);
 		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
 			.<Supplier<EngineResponse>>map((part) -> () -> execute(part.getKey(),
 					request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
 							context)
 						.withStreaming(StreamOptions.ANSWER)))
-			.toList(), errors, onFailure);
+			.toList(), accounts(found, summaries), errors, onFailure);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
@@ -114,8 +115,28 @@ public final class Backups {
 				plan.stopped().forEach(entry.putArray("stopped")::add);
 			}
 		});
+		preview.setAll(accounts(found, plans));
 		errors.forEach(preview.put("complete", errors.isEmpty()).putArray("errors")::add);
 		return preview;
+	}
+
+	/**
+	 * Lists the mounts of all hosts, and the hosts that are lost or too old to tell
+	 * theirs.
+	 */
+	private static ObjectNode accounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		ArrayNode mounts = json.putArray("mounts");
+		for (SourceFinder.Found host : found) {
+			BackupPlan.Summary plan = plans.get(host.node());
+			if (plan != null && plan.mounts() != null) {
+				mounts.addAll(JsonMapper.shared().<ArrayNode>valueToTree(plan.mounts()));
+			}
+			else {
+				json.withArrayProperty("mountsUnknownOn").add(host.node().value());
+			}
+		}
+		return json;
 	}
 
 	private List<SourceFinder.Found> find(MoveOrder order, RequestContext context) {

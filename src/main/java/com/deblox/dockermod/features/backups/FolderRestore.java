@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.features.moves.DiskSurvey;
-import com.deblox.dockermod.features.moves.FolderSelector;
 import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostPaths;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MovedFolder;
 import com.deblox.dockermod.features.moves.RemapCheck;
@@ -49,7 +49,7 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 			if (!there.hasContent()) {
 				folders.add(new MovedFolder(path, !there.exists() || !types.get(i).equals("d")));
 			}
-			else if (FolderSelector.isOfSystem(path)) {
+			else if (HostPaths.isOfSystem(path)) {
 				warn.accept(
 						host.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar.");
 			}
@@ -66,7 +66,7 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 	 * In a foreign archive, a folder can be a link through which another one would lead.
 	 */
 	private static void check(String path, List<String> all) {
-		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || FolderSelector.isOfHost(path)
+		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || HostPaths.isOfHost(path)
 				|| all.stream().filter((other) -> UnixPaths.isIn(path, List.of(other))).count() > 1) {
 			throw BadRequests.badRequest("The manifest.json names the folder \"" + BadRequests.shown(path)
 					+ "\", which a restore does not write: leave it out (--leave), and unpack it with tar");

@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -130,7 +131,8 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		manifest.path("errors").forEach((error) -> warnings.add("The backup had this error: " + error.asString("")));
 		for (VolumeDetails volume : volumes) {
 			if (DockerFormat.isId(volume.name())) {
-				warnings.add("The volume " + volume.name() + " was anonymous: mount it by this name.");
+				warnings.add("The volume " + volume.name() + " was anonymous" + usersOf(volume, manifest)
+						+ ": mount it by this name.");
 			}
 			if (volume.json().has("CopyOf")) {
 				warnings.add(
@@ -141,6 +143,17 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		unwritten.forEach((path) -> warnings.add("The folder " + path
 				+ " is not restored: add --folders, or unpack folders" + path + " from the archive with tar."));
 		return warnings;
+	}
+
+	/** An older archive does not tell them. */
+	private static String usersOf(VolumeDetails volume, JsonNode manifest) {
+		return manifest.path("mounts")
+			.valueStream()
+			.filter((mount) -> mount.path("source").asString("").equals(volume.name()))
+			.map((mount) -> ", at " + mount.path("path").asString("") + " in " + mount.path("container").asString("")
+					+ (mount.path("service").asString("").isEmpty() ? ""
+							: " of the service " + mount.path("service").asString("")))
+			.collect(Collectors.joining());
 	}
 
 	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings) {

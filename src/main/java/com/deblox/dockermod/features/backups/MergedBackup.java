@@ -18,8 +18,12 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MovedFolder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -32,6 +36,8 @@ final class MergedBackup extends ProducedStream {
 	private static final int READABLE = 0b110_100_100;
 
 	private final Iterator<Supplier<EngineResponse>> hosts;
+
+	private final ObjectNode accounts;
 
 	private final List<String> errors;
 
@@ -53,11 +59,14 @@ final class MergedBackup extends ProducedStream {
 
 	/**
 	 * Opens the archive of the first host.
+	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
 	 * @param onFailure learns of a failure in the middle
 	 */
-	MergedBackup(List<Supplier<EngineResponse>> hosts, List<String> errors, Consumer<EngineException> onFailure) {
+	MergedBackup(List<Supplier<EngineResponse>> hosts, ObjectNode accounts, List<String> errors,
+			Consumer<EngineException> onFailure) {
 		this.hosts = hosts.iterator();
+		this.accounts = accounts;
 		this.errors = new ArrayList<>(errors);
 		this.onFailure = onFailure;
 		this.part = this.hosts.next().get();
@@ -139,12 +148,31 @@ final class MergedBackup extends ProducedStream {
 	}
 
 	private void write(ObjectNode manifest, ByteArrayOutputStream archive) {
+		manifest.setAll(this.accounts);
+		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
 		byte[] json = (manifest.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
 		TarArchiveEntry entry = TarHeaders.file(BackupTrailer.MANIFEST, json.length, READABLE, 0, 0,
 				Instant.now().getEpochSecond());
 		archive.writeBytes(TarHeaders.of(entry));
 		archive.writeBytes(Arrays.copyOf(json, json.length + TarHeaders.padding(entry) + TarHeaders.END));
+	}
+
+	/**
+	 * A host plans again before it packs, and can have lost a volume or a folder
+	 * meanwhile.
+	 */
+	private void checkMounts(ObjectNode manifest) {
+		List<String> trees = new ArrayList<>();
+		manifest.path("volumes").forEach((volume) -> trees.add(HostVolumes.tree(volume.path("Name").asString(""))));
+		manifest.path("folders").forEach((path) -> trees.add(new MovedFolder(path.asString(""), false).tree()));
+		for (JsonNode mount : manifest.path("mounts")) {
+			if (mount.has("copy") && !UnixPaths.isIn(mount.path("copy").asString(""), trees)) {
+				((ObjectNode) mount).put("reason", "it was gone when the backup began").remove("copy");
+				this.errors.add("The backup lacks " + mount.path("source").asString("") + ", which "
+						+ mount.path("container").asString("") + " mounts: repeat the backup.");
+			}
+		}
 	}
 
 	@Override

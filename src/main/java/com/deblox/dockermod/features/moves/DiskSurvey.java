@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -137,6 +138,12 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 
 		public boolean exists() {
 			return !this.type.isEmpty();
+		}
+
+		/** Whether it is a socket, a device or a pipe. */
+		@JsonIgnore
+		boolean isSpecial() {
+			return exists() && !folder() && !this.type.equals("f");
 		}
 
 		boolean folder() {

@@ -1,13 +1,13 @@
 package com.deblox.dockermod.features.moves;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -20,18 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FolderSelector {
 
-	/** These paths describe a running host, or belong to its daemon. */
-	private static final List<String> OF_HOST = List.of("/", "/proc", "/sys", "/dev", "/run", "/var/run",
-			"/var/lib/docker");
-
-	private static final String REMOVABLE_DISKS = "/run/media/";
-
-	/** With userns-remap, the daemon has a folder for its range of ids. */
-	private static final Pattern VOLUMES = Pattern.compile("/var/lib/docker/([0-9]+\\.[0-9]+/)?volumes/");
-
-	/** System paths: for a container that only reads them, those of any host will do. */
-	private static final List<String> OF_SYSTEM = List.of("/etc", "/usr", "/lib", "/lib64", "/bin", "/sbin", "/boot",
-			"/var/log");
+	static final String LEFT = "the request leaves it";
 
 	private final UsedPaths used;
 
@@ -39,6 +28,9 @@ public final class FolderSelector {
 	private final Map<String, String> staying = new TreeMap<>();
 
 	private final Set<String> missing = new LinkedHashSet<>();
+
+	/** The place in the copy for each path that has one. */
+	private final Map<String, String> copies = new HashMap<>();
 
 	private final List<String> leave;
 
@@ -58,22 +50,14 @@ public final class FolderSelector {
 
 	private void classify(String path) {
 		if (UnixPaths.isIn(path, this.leave)) {
-			this.staying.put(path, "the request leaves it");
+			this.staying.put(path, LEFT);
 		}
 		else if (this.isShared.test(path)) {
 			this.staying.put(path, "all hosts share it");
 		}
-		else if (isOfHost(path)) {
+		else if (HostPaths.isOfHost(path)) {
 			this.staying.put(path, "each host has its own");
 		}
-	}
-
-	public static boolean isOfHost(String path) {
-		return UnixPaths.isIn(path, OF_HOST) && !path.startsWith(REMOVABLE_DISKS);
-	}
-
-	public static boolean isOfSystem(String path) {
-		return UnixPaths.isIn(path, OF_SYSTEM);
 	}
 
 	/** Returns the paths that may be copied. A folder comes before everything in it. */
@@ -85,7 +69,14 @@ public final class FolderSelector {
 
 	/** Inspects some volumes of the source, and at the paths that may be copied. */
 	public DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
-		return this.used.survey(source, paths(), volumes, seconds);
+		Set<String> paths = paths();
+		// only the disk tells a socket from data
+		this.used.mounted()
+			.keySet()
+			.stream()
+			.filter((path) -> HostPaths.isOfRuntime(path) && !UnixPaths.isIn(path, this.leave))
+			.forEach(paths::add);
+		return this.used.survey(source, paths, volumes, seconds);
 	}
 
 	/**
@@ -98,17 +89,48 @@ public final class FolderSelector {
 		while (followLinks(folders, source)) {
 			folders = pick(source, target, node);
 		}
-		this.used.mounted().forEach((path, isWritten) -> {
-			if (!source.get(path).exists() && !this.staying.containsKey(path)) {
-				this.missing
-					.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
-			}
-			else if (isWritten && VOLUMES.matcher(path).lookingAt() && !UnixPaths.isIn(path, this.leave)) {
-				this.missing.add("A container mounts " + path
-						+ " as a folder: take that volume by its name, and leave this path out (--leave).");
-			}
-		});
+		for (String path : this.used.mounted().keySet()) {
+			account(path, folders.stream().map(MovedFolder::path).toList(), source, node == null);
+		}
 		return folders;
+	}
+
+	/** Finds a mounted path in the copy, or notes why it is not there. */
+	private void account(String path, List<String> copied, DiskSurvey source, boolean isBackup) {
+		DiskSurvey.Entry entry = source.get(path);
+		String real = UsedPaths.resolve(path, copied, source);
+		if (UnixPaths.isIn(path, this.leave) || UnixPaths.isIn(real, this.leave)) {
+			this.staying.put(path, LEFT);
+		}
+		else if (entry.isSpecial()) {
+			this.staying.putIfAbsent(path, "it is a socket or a device");
+		}
+		else if (entry.exists() && UnixPaths.isIn(real, copied)) {
+			this.copies.put(path, new MovedFolder(real, false).tree());
+		}
+		else if (!entry.exists() && !this.staying.containsKey(path)) {
+			this.staying.put(path, "its host does not have it");
+			this.missing
+				.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
+		}
+		else if (HostPaths.isInVolume(path) && (isBackup || isWritten(path))) {
+			this.missing.add("A container mounts " + path
+					+ " as a folder: take that volume by its name, and leave this path out (--leave).");
+		}
+		else if (isBackup && !HostPaths.isOfKernel(real)) {
+			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
+					+ "if it has no data of yours, leave it out (--leave " + path + ").");
+		}
+		if (!this.copies.containsKey(path) && this.staying.containsKey(real)) {
+			this.staying.putIfAbsent(path, this.staying.get(real));
+		}
+	}
+
+	/** Tells what happens to a mounted path, after {@link #choose}. */
+	MountReport.Fate fateOf(String path) {
+		String reason = this.staying.get(path);
+		return this.copies.containsKey(path) ? new MountReport.Fate(this.copies.get(path), null)
+				: (reason != null) ? MountReport.Fate.stays(reason) : MountReport.Fate.UNKNOWN;
 	}
 
 	/** Returns whether links lead to more paths. */
@@ -171,7 +193,7 @@ public final class FolderSelector {
 
 	private @Nullable String reasonToStay(String path, DiskSurvey.Entry here, DiskSurvey.Entry there,
 			@Nullable NodeName node) {
-		if (!here.folder() && !here.type().equals("f")) {
+		if (here.isSpecial()) {
 			return "it is a socket or a device";
 		}
 		if (here.identity().equals(there.identity())) {
@@ -180,7 +202,7 @@ public final class FolderSelector {
 		if (!this.used.mounted().containsKey(path)) {
 			return there.hasContent() ? "it has the compose file, and " + node + " has other files there" : null;
 		}
-		boolean isOfSystem = isOfSystem(path) && !this.used.mounted().getOrDefault(path, false);
+		boolean isOfSystem = HostPaths.isOfSystem(path) && !this.used.mounted().getOrDefault(path, false);
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.NodeName;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,11 +18,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param networks the inspected networks that the target must have, with its labels
  * @param survey the sizes of the volumes and folders
  * @param staying the reasons why some volumes and folders stay, by their names
+ * @param mounts each mount of each container
  * @param warnings the consequences that the user may not expect
  * @param isComplete whether all data is copied. Otherwise, a warning names the rest
  */
 record MovePlan(MoveJournal journal, MoveSelection selection, List<NetworkDetails> networks, DiskSurvey survey,
-		Map<String, String> staying, List<String> warnings, boolean isComplete) {
+		Map<String, String> staying, List<MountReport> mounts, List<String> warnings, boolean isComplete) {
 
 	/** A gigabit link with some other traffic. */
 	private static final long BYTES_A_SECOND = 80_000_000;
@@ -65,6 +67,7 @@ record MovePlan(MoveJournal journal, MoveSelection selection, List<NetworkDetail
 				.put("bytes", this.survey.get(folder.path()).bytes()));
 		ArrayNode staying = json.putArray("staying");
 		this.staying.forEach((name, reason) -> staying.addObject().put("name", name).put("reason", reason));
+		json.set("mounts", JsonMapper.shared().valueToTree(this.mounts));
 		json.put("bytes", bytes()).put("awaySeconds", downtimeSeconds()).put("complete", this.isComplete);
 		this.warnings.forEach(json.putArray("warnings")::add);
 		return json;

@@ -76,6 +76,9 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		if (selection.isProject() && selection.containers().isEmpty()) {
 			missing.add(MoveSelection.withoutContainers(order.name()));
 		}
+		List<MountReport> mounts = MountReport.list(source.name(), selection,
+				selection.copiedVolumes().stream().collect(Collectors.toMap((name) -> name, HostVolumes::tree)),
+				folders, missing::add);
 		warnings.addAll(missing);
 		Map<String, String> staying = new LinkedHashMap<>(folders.staying());
 		selection.volumes()
@@ -86,7 +89,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				new MoveJournal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
 				node.value(), StartOrder.of(selection.containers()), selection.copiedVolumes(), chosen,
 				places(selection, project, networks, target));
-		return new MovePlan(journal, selection, networks, here, staying, warnings, missing.isEmpty());
+		return new MovePlan(journal, selection, networks, here, staying, mounts, warnings, missing.isEmpty());
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -115,6 +116,18 @@ final class UsedPaths {
 					survey.entries().values().stream().flatMap((entry) -> Stream.ofNullable(entry.link())).toList());
 		}
 		return survey;
+	}
+
+	/**
+	 * Returns the path that has the data of another one, past the links in the copied
+	 * folders.
+	 */
+	static String resolve(String path, List<String> copied, DiskSurvey source) {
+		String real = path;
+		for (int i = 0; i < MOST_LINKS && UnixPaths.isIn(real, copied) && !copied.contains(real); i++) {
+			real = Objects.requireNonNullElse(source.get(real).link(), real);
+		}
+		return real;
 	}
 
 	/**

@@ -50,7 +50,8 @@ class BackupLabTests extends LabTests {
 				"--stop");
 		JsonNode started = MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt");
 		assertThat(Dockermod.run(node2, "backup", "shop", "--stop", "--dry-run", "-o", tar.toString()).out())
-			.contains("node1 would save ", "shop_data", "would stop, and start again: shop-db-1");
+			.contains("node1 would save ", "shop_data", "would stop, and start again: shop-db-1")
+			.containsPattern("shop-db-1 +/photos +\\S+/photos +copied");
 		assertThat(MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt")).isEqualTo(started);
 
 		done(Dockermod.run(node2, "backup", "shop", "--stop", "-o", tar.toString()));
@@ -152,7 +153,9 @@ class BackupLabTests extends LabTests {
 
 		OverlayLab.done(lab.compose("node1", wide, "down", "--volumes"));
 		awaitNoVolumes();
-		done(Dockermod.run(node1, "restore", tar.toString(), "node3"));
+		Dockermod restore = Dockermod.run(node1, "restore", tar.toString(), "node3");
+		done(restore);
+		assertThat(restore.err()).contains("was anonymous, at /cache in wide-cache-1 of the service cache");
 		assertThat(MoveLab.volumes("node3")).hasSize(2).contains("wide_data");
 	}
 

@@ -25,7 +25,11 @@ import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -49,6 +53,8 @@ class BackupsTests {
 
 	private final List<EngineException> failures = new ArrayList<>();
 
+	private final ObjectNode accounts = JsonNodeFactory.instance.objectNode();
+
 	@Test
 	void divideTakesSharedDataOnceAndAFolderFromItsWriter() {
 		Map<NodeName, MoveOrder> orders = divide(Map.of("nfs", "NETWORK 1", "/srv/shop", "read-only"),
@@ -71,8 +77,8 @@ class BackupsTests {
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null));
+		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null));
+		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null));
 		return Backups.divide(SHOP, plans, new ArrayList<>());
 	}
 
@@ -117,6 +123,17 @@ class BackupsTests {
 			.allMatch((manifest) -> manifest.contains("\"complete\" : true"));
 	}
 
+	@Test
+	void mergedArchiveNamesAMountThatItsHostHasNotPacked() throws IOException {
+		ArrayNode mounts = this.accounts.putArray("mounts");
+		mounts.addObject().put("container", "db").put("source", "/srv/db").put("copy", "folders/srv/db");
+		mounts.addObject().put("container", "web").put("source", "gone").put("copy", "volumes/gone");
+		JsonNode manifest = JsonMapper.shared().readTree(mergedManifest("{'folders': ['/srv']}"));
+		assertThat(manifest.path("errors").valueStream().map(JsonNode::asString))
+			.containsExactly("The backup lacks gone, which web mounts: repeat the backup.");
+		assertThat(manifest.path("mounts").findValuesAsString("copy")).containsExactly("folders/srv/db");
+	}
+
 	private String mergedManifest(String ofHost) throws IOException {
 		try (InputStream merged = merge(
 				join(entry("manifest.json", Requests.bytes(ofHost.replace('\'', '"'))), new byte[TarHeaders.END]))) {
@@ -135,7 +152,7 @@ class BackupsTests {
 			.<Supplier<EngineResponse>>map(
 					(bytes) -> () -> new EngineResponse(A, 200, Map.of(), new ByteArrayInputStream(bytes), () -> {
 					}))
-			.toList(), List.of(), this.failures::add);
+			.toList(), this.accounts, List.of(), this.failures::add);
 	}
 
 	private static byte[] archive(String volume, byte[] content) {

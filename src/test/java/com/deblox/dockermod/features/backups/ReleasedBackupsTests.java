@@ -42,7 +42,8 @@ class ReleasedBackupsTests {
 					new MoveOrder("project", "shop", null, null, null, List.of(), false), List.of(),
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
-			JsonNode today = new BackupPlan(selection, List.of(bound), List.of(), DiskSurvey.EMPTY, List.of())
+			JsonNode today = new BackupPlan(selection, List.of(bound), List.of(), DiskSurvey.EMPTY, List.of(),
+					List.of())
 				.manifest(new NodeName("node1"));
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());
