@@ -209,12 +209,22 @@ backup() {
   states >"$LISTS/before"
   while IFS= read -rd '' argument; do left+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
   # tar reads only as many bytes as a file had when it was opened, so it also ends if a pipe leads into one of the trees.
-  "${CREATE[@]}" --no-unquote --anchored --no-wildcards "${left[@]}" -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
+  "${CREATE[@]}" --no-unquote --anchored --no-wildcards "${left[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
+    -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
   # The status 1 means that files have changed. Running containers can also cause errors, which "faults" then reports.
   ((status < 2)) || live || fail "$(<"$LISTS/errors")"
   ((status > 1)) || { ((status == 1)) && ! live; } || : >"$LISTS/errors"
+  states >"$LISTS/after"
   : >"$LISTS/changed"
-  live || states | comm -z -3 - "$LISTS/before" | sed -z "s/^\t//; /^$own f /d" | cut -z -d ' ' -f 4- | sort -zu >"$LISTS/changed"
+  live || comm -z -3 "$LISTS/before" "$LISTS/after" | saved | sort -zu >"$LISTS/changed"
+  # What find has seen both times must be among what tar has written. tar ends each name with a line break, so both lists are split there.
+  comm -z -12 "$LISTS/before" "$LISTS/after" | saved | tr '\0' '\n' | sed 's,/$,,' | sort >"$LISTS/found"
+  sed 's,/$,,' "$LISTS/written" | sort | comm -23 "$LISTS/found" - | tr '\n' '\0' >"$LISTS/absent"
+}
+
+# Turns the records of "states" into paths, without the output of the backup.
+saved() {
+  sed -z "s/^\t//; /^$own f /d" | cut -z -d ' ' -f 4-
 }
 
 # Prints a pattern that matches only this text.
@@ -233,6 +243,7 @@ states() {
 
 # faults prints sentences about the files of which the last backup has no sound copy.
 faults() {
+  [[ ! -s $LISTS/absent ]] || echo "The host has these files, but the archive lacks them: $(some "$LISTS/absent"). Repeat the backup."
   if [[ -s $LISTS/changed ]]; then
     echo "These files changed during the backup, so their copies can be incomplete: $(some "$LISTS/changed")." \
       "Stop the program that writes to them, or leave them out (--leave). A pipe must not lead into a folder of the backup."

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Command(name = "backup",
 		description = "Writes the volumes and folders of a compose project or a container, or one volume, as a tar archive.",
-		exitCodeList = { "0:success", "1:the node refused the command, or the archive could not be written",
+		exitCodeList = { "0:success",
+				"1:the node refused the command, the archive could not be written, or --verify found damage",
 				"2:wrong usage", "3:no node answered, or the archive broke off",
 				"4:the archive lacks some data, or a container did not start again: standard error names it" },
 		footer = { "",
@@ -73,10 +75,39 @@ final class BackupCommand implements Callable<Integer> {
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
+	@Option(names = "--verify",
+			description = "NAME is an archive, or - for standard input: compare it with its checksums. This needs no cluster")
+	private boolean verify;
+
 	private List<String> errors = List.of();
 
 	@Override
 	public Integer call() {
+		if (this.verify) {
+			verify();
+		}
+		else {
+			backUp();
+		}
+		this.errors.forEach((error) -> this.parent.err().printNow("Warning: " + error));
+		return this.errors.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	private void verify() {
+		if (this.live || this.stop || this.dryRun || !this.output.equals("-") || !this.subject.isEmpty(false)) {
+			throw new CommandException(ExitStatus.USAGE, "--verify only reads an archive: leave out the other options");
+		}
+		JsonNode manifest = BackupInput.read(Path.of(this.name), this.parent.environment(), BackupInput::manifestOf);
+		this.parent.out()
+			.printNow("The backup of " + CliJson.text(manifest, "name") + " from " + CliJson.text(manifest, "time")
+					+ (manifest.has(BackupChecksums.FIELD)
+							? " matches the checksums of its " + manifest.path(BackupChecksums.FIELD).path("files")
+									+ " files and folders."
+							: " is not cut off. An older version made it, so it has no checksums to compare."));
+		this.errors = BackupInput.errorsOf(manifest);
+	}
+
+	private void backUp() {
 		if (this.live && this.stop) {
 			throw new CommandException(ExitStatus.USAGE, "--live and --stop exclude each other: use one of them");
 		}
@@ -90,8 +121,6 @@ final class BackupCommand implements Callable<Integer> {
 		else {
 			write();
 		}
-		this.errors.forEach((error) -> this.parent.err().printNow("Warning: " + error));
-		return this.errors.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
 	private void preview() {
@@ -196,7 +225,7 @@ final class BackupCommand implements Callable<Integer> {
 							+ ((parts.note() != null) ? ". " + parts.note()
 									: ": repeat the command. The log of the node with the data can show the reason"));
 		}
-		this.errors = CliJson.texts(manifest, "errors");
+		this.errors = BackupInput.errorsOf(manifest);
 		this.subject.reportNamesake(manifest, this.parent);
 		return size;
 	}

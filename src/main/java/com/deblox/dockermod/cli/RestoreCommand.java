@@ -1,15 +1,11 @@
 package com.deblox.dockermod.cli;
 
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,20 +46,12 @@ final class RestoreCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
-		JsonNode result;
-		try (Archive archive = new Archive(open())) {
-			if (this.dryRun) {
-				new RestorePreview(this.parent, this.folders, this.leave).print(readManifest(archive), this.node);
-				return ExitStatus.SUCCESS;
-			}
-			result = send(archive);
+		if (this.dryRun) {
+			new RestorePreview(this.parent, this.folders, this.leave)
+				.print(BackupInput.read(this.file, this.parent.environment(), BackupInput::manifestOf), this.node);
+			return ExitStatus.SUCCESS;
 		}
-		catch (IOException ex) {
-			throw new CommandException(ExitStatus.FAILED,
-					(isStandardInput() ? "Standard input" : this.file) + " cannot be read (" + TextFormat.reason(ex)
-							+ "): name a file that 'dockermod backup' has written",
-					ex);
-		}
+		JsonNode result = BackupInput.read(this.file, this.parent.environment(), this::send);
 		CliJson.texts(result, "warnings").forEach((warning) -> this.parent.err().printNow("Warning: " + warning));
 		List<String> volumes = CliJson.texts(result, "volumes");
 		this.parent.out()
@@ -81,83 +69,14 @@ final class RestoreCommand implements Callable<Integer> {
 		return ExitStatus.SUCCESS;
 	}
 
-	private boolean isStandardInput() {
-		return this.file.toString().equals("-");
-	}
-
-	private InputStream open() throws IOException {
-		if (!isStandardInput()) {
-			return Files.newInputStream(this.file);
-		}
-		if (this.parent.environment().terminal()) {
-			throw new CommandException(ExitStatus.USAGE,
-					"Standard input is a terminal: name the file of the backup, or redirect the input");
-		}
-		return this.parent.environment().in();
-	}
-
-	private static @Nullable JsonNode readManifest(Archive archive) throws IOException {
-		BackupTrailer end = new BackupTrailer();
-		while (end.readFrom(archive).length > 0) {
-			end.takeOlder();
-		}
-		IOException failure = archive.failure;
-		if (failure != null) {
-			throw failure;
-		}
-		return end.parts().manifest();
-	}
-
-	private JsonNode send(Archive archive) throws IOException {
+	private JsonNode send(InputStream archive) {
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
 			.with("folders", this.folders ? true : null);
 		for (String left : this.leave) {
 			path = path.with("leave", left);
 		}
-		try {
-			return this.parent.node().upload(path, "application/x-tar", archive);
-		}
-		catch (CommandException ex) {
-			IOException failure = archive.failure;
-			if (failure != null) {
-				throw failure;
-			}
-			throw ex;
-		}
-	}
-
-	/**
-	 * Remembers a failure to read the file, which the HTTP client would report only as a
-	 * broken connection.
-	 */
-	private final class Archive extends FilterInputStream {
-
-		private volatile @Nullable IOException failure;
-
-		Archive(InputStream file) {
-			super(file);
-		}
-
-		@Override
-		public int read(byte[] bytes, int offset, int length) throws IOException {
-			try {
-				return super.read(bytes, offset, length);
-			}
-			catch (IOException ex) {
-				this.failure = ex;
-				throw ex;
-			}
-		}
-
-		/** After an early refusal, another thread can still wait for standard input. */
-		@Override
-		public void close() throws IOException {
-			if (!isStandardInput()) {
-				super.close();
-			}
-		}
-
+		return this.parent.node().upload(path, "application/x-tar", archive);
 	}
 
 }

@@ -15,30 +15,23 @@ import static com.deblox.dockermod.cli.CliJson.text;
  */
 record RestorePreview(DockerModCommand command, boolean withFolders, List<String> leave) {
 
-	private static final int FORMAT = 1;
-
 	/**
 	 * Checks a backup against the cluster.
-	 * @param manifest the manifest of the archive, or {@code null} if it has none
 	 * @param node the node for the volumes, or {@code null} for the one that answers
 	 */
-	void print(@Nullable JsonNode manifest, @Nullable String node) {
+	void print(JsonNode manifest, @Nullable String node) {
 		DryRun dryRun = new DryRun(this.command);
 		dryRun.checkAdministration("restore a backup");
 		JsonNode state = dryRun.node((node != null) ? node
 				: text(this.command.node().get(DockerPath.of("cluster", "me")), "dockerInstance"));
 		DryRun.checkUp(state, "it cannot restore anything");
-		if (manifest == null || manifest.path("format").asInt(0) != FORMAT) {
-			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
-					+ "name a whole backup of this version of DockerMod, as a tar without compression");
-		}
 		List<String> volumes = manifest.path("volumes")
 			.valueStream()
 			.map((volume) -> text(volume, "Name"))
 			.filter((name) -> !this.leave.contains(name))
 			.toList();
 		checkFree(volumes);
-		CliJson.texts(manifest, "errors")
+		BackupInput.errorsOf(manifest)
 			.forEach((error) -> this.command.err().printNow("Warning: The backup had this error: " + error));
 		String target = text(state, "dockerInstance");
 		dryRun.say(target + (volumes.isEmpty() ? " would get no volume."

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.base.docker.CheckedBackupTests;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
@@ -189,6 +190,37 @@ class BackupCommandTests {
 		this.node.error("/cluster/backups/restore", 409, "{\"error\": \"node1 has the volume db\"}");
 		assertThat(CommandResult.at(this.node, "restore", file().toString()))
 			.isEqualTo(new CommandResult(1, "", "node1 has the volume db\n"));
+	}
+
+	@Test
+	void verifyAsksNoNodeAndADamagedArchiveIsNotRestored() throws IOException {
+		Files.write(file(), CheckedBackupTests.backup(List.of("volumes/db/a", "volumes/db/b")));
+		assertThat(verify()).isEqualTo(new CommandResult(0,
+				"The backup of shop from today matches the checksums of its 2 files and folders.\n", ""));
+		Files.writeString(file(), Files.readString(file()).replace("of volumes/db/b", "OF volumes/db/b"));
+		CommandResult damaged = verify();
+		assertThat(damaged.status()).isEqualTo(1);
+		assertThat(damaged.err()).startsWith("The archive is damaged, because volumes/db/b does not match");
+		assertThat(this.node.requests).isEmpty();
+		assertThat(CommandResult.at(this.node, "restore", file().toString())).isEqualTo(damaged);
+		assertThat(this.bodies).isEmpty();
+	}
+
+	@Test
+	void verifyOfAnOlderArchiveSaysWhatItCannotTell() throws IOException {
+		Files.writeString(file(), VOLUME + entry("manifest.json", "{\"format\": 1}") + END);
+		assertThat(verify().status()).isZero();
+		assertThat(verify().out()).contains("it has no checksums");
+		Files.writeString(file(),
+				VOLUME + entry("manifest.json", "{\"format\": 1, \"complete\": true, \"folders\": [\"/srv\"]}") + END);
+		assertThat(verify().status()).isEqualTo(4);
+		assertThat(verify().err()).contains("*.gpg");
+		Files.writeString(file(), VOLUME);
+		assertThat(verify().status()).isEqualTo(1);
+	}
+
+	private CommandResult verify() {
+		return CommandResult.at(this.node, "backup", "--verify", file().toString());
 	}
 
 	private CommandResult backup() {

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,11 +30,14 @@ public final class BackupTrailer {
 	/** The name of the last file of a backup. */
 	public static final String MANIFEST = "manifest.json";
 
+	/** The field of a manifest whose host has left out no file on its own. */
+	public static final String ALL_FILES = "allFiles";
+
 	/** The size of a block of a tar archive. */
 	public static final int BLOCK = 512;
 
 	/** The length of each piece of the stream but the last one. */
-	private static final int PIECE = 128 * BLOCK;
+	static final int PIECE = 128 * BLOCK;
 
 	/** Enough for the largest manifest. */
 	private static final int PIECES = 16;
@@ -60,6 +64,15 @@ public final class BackupTrailer {
 	}
 
 	/**
+	 * Whether the manifest of an archive, or of a host's part, is from the one released
+	 * version that left files out by their names. That is the first with "complete".
+	 */
+	public static boolean mayLackFiles(JsonNode manifest) {
+		return manifest.has("complete") && !manifest.has(ALL_FILES) && !manifest.has(BackupChecksums.FIELD)
+				&& !manifest.path("folders").isEmpty();
+	}
+
+	/**
 	 * Reads the next piece.
 	 * @return the bytes, which are empty at the end and after a failure
 	 */
@@ -81,11 +94,15 @@ public final class BackupTrailer {
 		if (length == 0) {
 			return new byte[0];
 		}
+		add((length < PIECE) ? Arrays.copyOf(piece, length) : piece);
+		return this.pieces.getLast();
+	}
+
+	void add(byte[] piece) {
 		if (this.pieces.size() == PIECES) {
 			this.older = this.pieces.remove();
 		}
-		this.pieces.add((length < PIECE) ? Arrays.copyOf(piece, length) : piece);
-		return this.pieces.getLast();
+		this.pieces.add(piece);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
@@ -45,9 +46,6 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 		List<String> errors, List<MountReport> reports) {
 
 	static final int FORMAT = 1;
-
-	/** The field of a manifest whose host has left out no file on its own. */
-	static final String ALL_FILES = "allFiles";
 
 	/**
 	 * The suffix for the name of a volume whose data is stored elsewhere. A restore
@@ -128,7 +126,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.put("name", this.selection.order().name())
 			.put("dockerInstance", node.value())
 			.put("time", Instant.now().toString())
-			.put(ALL_FILES, true);
+			.put(BackupTrailer.ALL_FILES, true);
 		ArrayNode volumes = manifest.putArray("volumes");
 		volumes().forEach((volume) -> {
 			ObjectNode entry = volumes.addObject().put("Name", nameInArchive(volume));

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -76,9 +78,10 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 	}
 
 	static JsonNode unpack(HelperContainer helper, InputStream tar, boolean withFolders) {
-		try {
+		CheckedBackup checked = new CheckedBackup(tar);
+		try (tar) {
 			JsonNode manifest = JsonMapper.shared()
-				.readTree(helper.feed(tar, withFolders ? List.of("folders") : List.of(), "restore"));
+				.readTree(helper.feed(checked, withFolders ? List.of("folders") : List.of(), "restore"));
 			if (manifest.path("format").asInt(0) != BackupPlan.FORMAT || !manifest.path("volumes").isArray()) {
 				throw BadRequests.badRequest("The manifest.json of the archive does not have the format "
 						+ BackupPlan.FORMAT + ": restore it with the version of DockerMod that made it");
@@ -88,7 +91,13 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		catch (JacksonException ex) {
 			throw BadRequests.badRequest("The manifest.json of the archive is no JSON: send a backup of DockerMod");
 		}
+		catch (IOException ex) {
+			throw EngineException.brokeOff(helper.host().name(), ex);
+		}
 		catch (EngineException ex) {
+			if (checked.damage() != null) {
+				throw BadRequests.badRequest("Nothing was restored. " + checked.damage());
+			}
 			throw (ex.errorCode() != ErrorCode.CONFLICT || FullDisk.isCause(ex.getMessage())) ? ex : BadRequests
 				.badRequest(
 						"Nothing was restored: send a whole backup, as a tar without compression. " + ex.getMessage());

@@ -2,18 +2,15 @@ package com.deblox.dockermod.features.backups;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -21,19 +18,18 @@ import com.deblox.dockermod.base.engine.ProducedStream;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.features.moves.HostVolumes;
 import com.deblox.dockermod.features.moves.MovedFolder;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Merges the archives of several hosts into one, one after the other. It holds their
- * manifests back, and writes one for all after the last host has succeeded. So an archive
- * with a manifest is complete.
+ * Merges the archives of several hosts into one, one after the other, and adds the
+ * checksums. It holds their manifests back, and writes one for all after the last host
+ * has succeeded. So an archive with a manifest is complete.
  */
 final class MergedBackup extends ProducedStream {
 
-	private static final int READABLE = 0b110_100_100;
+	private final BackupChecksums checksums = new BackupChecksums();
 
 	private final Iterator<Supplier<EngineResponse>> hosts;
 
@@ -89,11 +85,25 @@ final class MergedBackup extends ProducedStream {
 
 	private byte[] nextPiece() {
 		if (this.end.readFrom(this.part.body()).length > 0) {
-			return this.end.takeOlder();
+			return pass(this.end.takeOlder());
 		}
 		ByteArrayOutputStream rest = new ByteArrayOutputStream();
 		endPart(rest);
 		return rest.toByteArray();
+	}
+
+	private byte[] pass(byte[] piece) {
+		try {
+			return this.checksums.pass(piece);
+		}
+		catch (IOException ex) {
+			throw malformed(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private EngineException malformed(String reason) {
+		return new EngineException(ErrorCode.ENGINE_BROKE_OFF, this.part.node(),
+				"The archive of " + this.part.node() + " would not open, because " + reason + ": repeat the backup");
 	}
 
 	private void endPart(ByteArrayOutputStream rest) {
@@ -108,13 +118,14 @@ final class MergedBackup extends ProducedStream {
 		if (note != null) {
 			this.errors.add(note);
 		}
-		// the one released version that guesses is the first whose manifest has
-		// "complete"
-		if (own.has("complete") && !own.has(BackupPlan.ALL_FILES) && !own.path("folders").isEmpty()) {
+		if (BackupTrailer.mayLackFiles(own)) {
 			this.errors.add(this.part.node() + " has an older version of DockerMod, which leaves small new files with "
 					+ "names such as *.gpg, *.age and *.gz out of folders: upgrade that node, and repeat the backup.");
 		}
-		rest.writeBytes(parts.data());
+		rest.writeBytes(pass(parts.data()));
+		if (!this.checksums.isBetweenFiles()) {
+			throw malformed("its last file is cut off");
+		}
 		ObjectNode merged = merge(own);
 		if (this.hosts.hasNext()) {
 			if (this.isClosed) {
@@ -151,11 +162,7 @@ final class MergedBackup extends ProducedStream {
 		manifest.setAll(this.accounts);
 		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
-		byte[] json = (manifest.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
-		TarArchiveEntry entry = TarHeaders.file(BackupTrailer.MANIFEST, json.length, READABLE, 0, 0,
-				Instant.now().getEpochSecond());
-		archive.writeBytes(TarHeaders.of(entry));
-		archive.writeBytes(Arrays.copyOf(json, json.length + TarHeaders.padding(entry) + TarHeaders.END));
+		archive.writeBytes(this.checksums.end(manifest));
 	}
 
 	/**

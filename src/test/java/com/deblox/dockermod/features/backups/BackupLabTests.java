@@ -17,6 +17,7 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -72,6 +73,10 @@ class BackupLabTests extends LabTests {
 		assertThat(MoveLab.volumes("node3")).isEmpty();
 		assertThat(this.folder.resolve("disk")).doesNotExist();
 		Files.move(shop, this.folder.resolve("damaged"));
+		done(Dockermod.run(node2, "backup", "--verify", saved.toString()));
+		assertThat(restoreDamaged(saved)).contains("Nothing was restored", "shop.env does not match its checksum");
+		assertThat(MoveLab.volumes("node3")).isEmpty();
+		assertThat(shop).doesNotExist();
 		done(Dockermod.run(node2, "restore", "--folders", saved.toString(), "node3"));
 		MoveLab.onDaemon("node3", "compose --project-directory " + shop + " up -d");
 		assertThat(MoveLab.onDaemon("node3", "exec shop-db-1 sh -c",
@@ -97,6 +102,16 @@ class BackupLabTests extends LabTests {
 		assertThat(list(shop.resolve("piped.tar"))).contains(saved + "bank.gpg", saved + "own.tar");
 	}
 
+	/** The command would find the damage itself, so this goes to the node with curl. */
+	private String restoreDamaged(Path tar) throws IOException {
+		Path damaged = Files.writeString(this.folder.resolve("damaged.tar"),
+				Files.readString(tar, StandardCharsets.ISO_8859_1).replace("WORD=secret", "WORD=Secret"),
+				StandardCharsets.ISO_8859_1);
+		return Lab.execute(List.of("curl", "-sS", "--max-time", "120", "--noproxy", "*", "-H",
+				"@" + lab.folder().resolve("header"), "--data-binary", "@" + damaged,
+				node2.uri() + "/cluster/backups/restore?node=node3&folders=true"));
+	}
+
 	private Dockermod backupInShell(Path shop, String redirection) throws Exception {
 		Path err = this.folder.resolve("err");
 		ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c",
@@ -114,11 +129,13 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void backupOfOneVolumeOrAfterDownSaysWhatItHas() throws IOException {
 		Path shop = startShop();
 		Path one = this.folder.resolve("one.tar");
 		done(Dockermod.run(node2, "backup", "--volume", "shop_data", "--live", "-o", one.toString()));
-		assertThat(list(one)).allMatch((name) -> name.startsWith("volumes/shop_data/") || name.equals("manifest.json"));
+		assertThat(list(one)).allMatch((name) -> name.startsWith("volumes/shop_data/")
+				|| List.of("checksums/1", "manifest.json").contains(name));
 
 		OverlayLab.done(lab.compose("node1", shop, "down"));
 		Path rest = this.folder.resolve("rest.tar");

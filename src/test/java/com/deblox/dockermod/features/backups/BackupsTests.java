@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.docker.TarReader;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -92,6 +92,7 @@ class BackupsTests {
 				TarReader tar = new TarReader(merged);
 				assertThat(next(tar, "volumes/one")).as("seed %d", this.seed).isEqualTo(first);
 				assertThat(next(tar, "volumes/two")).as("seed %d", this.seed).isEqualTo(second);
+				assertThat(next(tar, "checksums/1")).asString().contains(" volumes/one\0", " volumes/two\0");
 				assertThat(JsonMapper.shared().readTree(next(tar, "manifest.json")).toString())
 					.contains("[{\"Name\":\"one\"},{\"Name\":\"two\"}]", "\"complete\":false", "[\"db does not run\"]");
 				assertThat(tar.next()).isNull();
@@ -137,7 +138,7 @@ class BackupsTests {
 	private String mergedManifest(String ofHost) throws IOException {
 		try (InputStream merged = merge(
 				join(entry("manifest.json", Requests.bytes(ofHost.replace('\'', '"'))), new byte[TarHeaders.END]))) {
-			return new String(next(new TarReader(merged), "manifest.json"), StandardCharsets.UTF_8);
+			return Objects.requireNonNull(new CheckedBackup(merged).readManifest()).toPrettyString();
 		}
 	}
 

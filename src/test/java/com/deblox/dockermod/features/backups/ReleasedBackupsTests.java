@@ -1,12 +1,15 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.moves.DiskSurvey;
 import com.deblox.dockermod.features.moves.HelperContainer;
@@ -21,6 +24,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -34,7 +39,7 @@ class ReleasedBackupsTests {
 			String printed = run(folder, "gzip -dc \"$1\" | copy restore", backup.toAbsolutePath().toString());
 			HelperContainer helper = mock();
 			InputStream upload = InputStream.nullInputStream();
-			when(helper.feed(upload, List.of(), "restore")).thenReturn(printed);
+			when(helper.feed(any(), eq(List.of()), eq("restore"))).thenReturn(printed);
 			ObjectNode manifest = (ObjectNode) HostRestore.unpack(helper, upload, false);
 			assertThat(folder.resolve(HostVolumes.tree("shop_data")).resolve("table")).hasContent("rows");
 
@@ -51,6 +56,15 @@ class ReleasedBackupsTests {
 			assertThat(run(folder, "copy backup final \"$@\" | tar -t", today.toString(), "",
 					HostVolumes.tree("shop_data"), bound.tree()))
 				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
+		}
+	}
+
+	@Test
+	void backupPassesTheCheckOfARestore() throws IOException {
+		for (Path backup : Released.files("backup.tar.gz")) {
+			try (InputStream archive = new GZIPInputStream(Files.newInputStream(backup))) {
+				assertThat(new CheckedBackup(archive).readManifest()).as("%s", backup).isNotNull();
+			}
 		}
 	}
 

@@ -178,6 +178,14 @@ class CopyScriptTests {
 		assertThat(run(BACKUP + "backup live '' | cat >folders/shop/log; copy faults")).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "live", "final" })
+	void backupNamesAFileThatTarLeavesOut(String mode) throws Exception {
+		createShop();
+		assertThat(run(BACKUP + "TAR_OPTIONS='--exclude=*.gpg' backup " + mode + " '' >../tar; copy faults"))
+			.startsWith("The host has these files, but the archive lacks them: /shop/bank.gpg. ");
+	}
+
 	private Path createShop() throws Exception {
 		run("""
 				cd source; mkdir -p folders/shop/{'cache[1]',cache1}
