@@ -2,7 +2,8 @@
 # The commands of a helper container, which copies the data of a move. The first argument names the command.
 #
 # A tree is a volume or a folder, as a path below the current folder. Both hosts of a move use the same paths. Each list is a file of records that
-# end with a zero byte, so no name is special, and no list needs the memory of a node.
+# end with a zero byte, so no name is special, and no list needs the memory of a node. An argument -PATH names a path in a tree that
+# the command leaves out.
 set -euo pipefail
 export LC_ALL=C
 LISTS=${TMPDIR:-/tmp}
@@ -49,11 +50,24 @@ types() {
   find "$@" -maxdepth 0 -printf '%y\n'
 }
 
+# absent PATH... prints those that do not exist.
+absent() {
+  local path
+  for path; do
+    [[ -e $path || -L $path ]] || printf '%s\0' "$path"
+  done
+}
+
+# Runs find with an action in one tree, without the paths that are left out.
+walk() {
+  find "$1" -ignore_readdir_race \( "${PRUNED[@]}" \) -prune -o "${@:2}"
+}
+
 # list TREE... prints a record for each file: type, mode, user, group, size, time and path. tar cannot copy sockets.
 list() {
   local tree
   for tree; do
-    [[ ! -e $tree ]] || find "$tree" -ignore_readdir_race ! -type s -printf '%y %m %U %G ' \
+    [[ ! -e $tree ]] || walk "$tree" ! -type s -printf '%y %m %U %G ' \
       \( -type d -printf 0 -o -printf %s \) -printf ' %T@ %p\0'
   done
 }
@@ -89,12 +103,12 @@ compare() {
   for i in "${!trees[@]}"; do
     paths "$LISTS/ours.$i" >"$LISTS/paths"
     # The files in a renamed folder keep their times.
-    { find "${trees[i]}" -ignore_readdir_race -printf '%i %p\0' || live; } | sort -z >"$LISTS/inodes.$i"
+    { walk "${trees[i]}" -printf '%i %p\0' || live; } | sort -z >"$LISTS/inodes.$i"
     : >>"$LISTS/sent.$i"
     {
       comm -z -23 "$LISTS/inodes.$i" "$LISTS/sent.$i" | cut -z -d ' ' -f 2-
       comm -z -23 "$LISTS/ours.$i" "$LISTS/theirs" | paths
-      find "${trees[i]}" -ignore_readdir_race -newerct "@$since" -print0 || live
+      walk "${trees[i]}" -newerct "@$since" -print0 || live
     } | sort -zu >"$LISTS/changed"
     # A change at the target also changes the time of its folder there.
     { cat "$LISTS/changed" && other_names "${trees[i]}" && cat "$LISTS/changed" "$LISTS/extra" | xargs -0r dirname -z --; } |
@@ -107,7 +121,7 @@ compare() {
 other_names() {
   local -A changed=() inodes=()
   local link
-  find "$1" -ignore_readdir_race ! -type d -links +1 -printf '%D:%i %p\0' >"$LISTS/links" || live
+  walk "$1" ! -type d -links +1 -printf '%D:%i %p\0' >"$LISTS/links" || live
   cut -z -d ' ' -f 2- "$LISTS/links" | sort -z | comm -z -12 - "$LISTS/changed" >"$LISTS/linked"
   [[ -s "$LISTS/linked" ]] || return 0
   while IFS= read -rd '' link; do changed[$link]=1; done <"$LISTS/linked"
@@ -194,22 +208,16 @@ retire() {
   sync -f .
 }
 
-# backup live|final MANIFEST OUTPUT TREE... -PATH... prints one archive, whose last file is the manifest. It leaves out each PATH, and
-# the file into which the client writes the archive. OUTPUT is the identity of that file as "probe" prints it, or empty.
+# backup live|final MANIFEST OUTPUT TREE... prints one archive, whose last file is the manifest. It leaves out the file into
+# which the client writes the archive. OUTPUT is the identity of that file as "probe" prints it, or empty.
 backup() {
-  local MODE=$1 argument trees=() left=() pruned=(-false) own=none status=0
+  local MODE=$1 argument trees=("${@:4}") own=none status=0
   printf '%s\n' "$2" >manifest.json
   [[ ${3%%:*} != "$(</proc/sys/kernel/random/boot_id)" ]] || own=${3#*:}
-  for argument in "${@:4}"; do
-    case $argument in
-      -*) left+=("--exclude=${argument#-}") pruned+=(-o -path "$(literal "${argument#-}")") ;;
-      *) trees+=("$argument") ;;
-    esac
-  done
   states >"$LISTS/before"
-  while IFS= read -rd '' argument; do left+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
+  while IFS= read -rd '' argument; do EXCLUDED+=("--exclude=$argument"); done < <(sed -zn "s/^$own f [^ ]* //p" "$LISTS/before")
   # tar reads only as many bytes as a file had when it was opened, so it also ends if a pipe leads into one of the trees.
-  "${CREATE[@]}" --no-unquote --anchored --no-wildcards "${left[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
+  "${CREATE[@]}" "${EXCLUDED[@]}" --verbose --quoting-style=literal --index-file="$LISTS/written" \
     -- "${trees[@]}" manifest.json 2>"$LISTS/errors" || status=$?
   # The status 1 means that files have changed. Running containers can also cause errors, which "faults" then reports.
   ((status < 2)) || live || fail "$(<"$LISTS/errors")"
@@ -237,8 +245,10 @@ literal() {
 
 # Prints a record for each file of a backup: identity, type, size with the time of the last change, and path.
 states() {
-  { find "${trees[@]}" -ignore_readdir_race \( "${pruned[@]}" \) -prune -o ! -type s -printf '%D:%i %y ' \
-    \( -type d -printf - -o -printf %s,%C@ \) -printf ' %p\0' || live; } | sort -z
+  local tree
+  for tree in "${trees[@]}"; do
+    walk "$tree" ! -type s -printf '%D:%i %y ' \( -type d -printf - -o -printf %s,%C@ \) -printf ' %p\0' || live || exit
+  done | sort -z
 }
 
 # faults prints sentences about the files of which the last backup has no sound copy.
@@ -264,7 +274,7 @@ some() {
 
 # pack TREE... prints an archive for "receive".
 pack() {
-  "${CREATE[@]}" --acls --no-unquote -- "$@"
+  "${CREATE[@]}" --acls "${EXCLUDED[@]}" -- "$@"
 }
 
 # restore [folders] unpacks a backup, and prints its manifest.
@@ -294,4 +304,11 @@ fail() {
   exit 1
 }
 
-"$@"
+COMMAND=() PRUNED=(-false) EXCLUDED=(--no-unquote --anchored --no-wildcards)
+for word; do
+  case $word in
+    -*) EXCLUDED+=("--exclude=${word#-}") PRUNED+=(-o -path "$(literal "${word#-}")") ;;
+    *) COMMAND+=("$word") ;;
+  esac
+done
+"${COMMAND[@]}"

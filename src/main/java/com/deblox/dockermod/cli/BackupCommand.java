@@ -149,6 +149,9 @@ final class BackupCommand implements Callable<Integer> {
 						? String.join(", ", CliJson.texts(part, "stopped")) : "the containers that write to the data"));
 			}
 		}
+		preview.path("leftOut")
+			.forEach((left) -> out.printNow(CliJson.text(left, "dockerInstance") + " would leave out "
+					+ CliJson.text(left, "path") + ": " + CliJson.text(left, "reason") + "."));
 		MovePreview.printMounts(preview, out);
 		this.errors = CliJson.texts(preview, "errors");
 	}

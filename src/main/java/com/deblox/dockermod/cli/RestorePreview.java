@@ -2,6 +2,7 @@ package com.deblox.dockermod.cli;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,13 @@ record RestorePreview(DockerModCommand command, boolean withFolders, List<String
 		JsonNode state = dryRun.node((node != null) ? node
 				: text(this.command.node().get(DockerPath.of("cluster", "me")), "dockerInstance"));
 		DryRun.checkUp(state, "it cannot restore anything");
+		List<String> left = this.leave.stream().map(UnixPaths::clean).toList();
+		for (String value : left) {
+			if (!BackupTrailer.matches(manifest, value)) {
+				throw new CommandException(ExitStatus.FAILED,
+						"--leave " + value + " matches nothing in the archive: correct it, or remove it");
+			}
+		}
 		List<String> volumes = manifest.path("volumes")
 			.valueStream()
 			.map((volume) -> text(volume, "Name"))
@@ -36,7 +44,6 @@ record RestorePreview(DockerModCommand command, boolean withFolders, List<String
 		String target = text(state, "dockerInstance");
 		dryRun.say(target + (volumes.isEmpty() ? " would get no volume."
 				: " would get these volumes: " + String.join(", ", volumes)));
-		List<String> left = this.leave.stream().map(UnixPaths::clean).toList();
 		List<String> folders = CliJson.texts(manifest, "folders")
 			.stream()
 			.filter((path) -> !UnixPaths.isIn(path, left))

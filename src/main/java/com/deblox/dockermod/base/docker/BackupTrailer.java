@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.UnixPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -70,6 +72,21 @@ public final class BackupTrailer {
 	public static boolean mayLackFiles(JsonNode manifest) {
 		return manifest.has("complete") && !manifest.has(ALL_FILES) && !manifest.has(BackupChecksums.FIELD)
 				&& !manifest.path("folders").isEmpty();
+	}
+
+	/**
+	 * Whether a clean value of {@code --leave} names a volume of a manifest, or overlaps
+	 * with one of its folders.
+	 */
+	public static boolean matches(JsonNode manifest, String left) {
+		return manifest.path("volumes")
+			.valueStream()
+			.anyMatch((volume) -> volume.path("Name").asString("").equals(left))
+				|| manifest.path("folders")
+					.valueStream()
+					.map((folder) -> folder.asString(""))
+					.anyMatch((path) -> left.startsWith("/")
+							&& (UnixPaths.isIn(path, List.of(left)) || UnixPaths.isIn(left, List.of(path))));
 	}
 
 	/**

@@ -59,7 +59,7 @@ public final class BackupFilter implements EngineFilter {
 		try {
 			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
 				.verb("backup", () -> backup(request))
-				.verb("plan-restore", Map::of)
+				.verb("plan-restore", () -> Map.of(RestoreSelection.LEAVES_PARTS, true))
 				.verb("restore", () -> restore(request))
 				.otherwise(() -> next.execute(request))
 				.answer(request);

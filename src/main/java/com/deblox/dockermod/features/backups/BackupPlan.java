@@ -37,12 +37,12 @@ import tools.jackson.databind.node.ObjectNode;
  * A folder that the containers only read comes from one of their hosts. For a symbolic
  * link in a folder, the archive has the link and its mounted target.
  *
- * @param written the paths of the folders to which its containers can write
+ * @param choice has chosen the folders
  * @param survey the disk state of the folders
  * @param errors the data that the backup cannot have
  * @param reports each mount of each container
  */
-record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<String> written, DiskSurvey survey,
+record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
 		List<String> errors, List<MountReport> reports) {
 
 	static final int FORMAT = 1;
@@ -65,8 +65,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 				volumes(selection)
 					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
 				choice, errors::add);
-		return new BackupPlan(selection, folders,
-				folders.stream().map(MovedFolder::path).filter(choice::isWritten).toList(), survey, errors, reports);
+		return new BackupPlan(selection, folders, choice, survey, errors, reports);
 	}
 
 	private Stream<VolumeDetails> volumes() {
@@ -98,14 +97,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	 * Returns the trees for {@code copy.sh}, and the paths that it excludes.
 	 */
 	List<String> arguments() {
-		return Stream
-			.concat(mounts().stream().map(HelperContainer.Mount::tree),
-					this.selection.order()
-						.leave()
-						.stream()
-						.filter((path) -> path.startsWith("/"))
-						.map((path) -> "-" + new MovedFolder(path, false).tree()))
-			.toList();
+		return MovedFolder.without(mounts().stream().map(HelperContainer.Mount::tree).toList(), this.choice.left());
 	}
 
 	DataWriters writers(MoveHost self) {
@@ -116,7 +108,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.filter((volume) -> HostVolumes.isFolder(volume)
 					&& UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), paths))
 			.forEach((volume) -> volumes.add(volume.name()));
-		return new DataWriters(self, volumes, paths, this.selection.order().leave());
+		return new DataWriters(self, volumes, paths, this.choice.left());
 	}
 
 	ObjectNode manifest(NodeName node) {
@@ -148,10 +140,11 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));
 		this.folders.stream()
 			.map(MovedFolder::path)
-			.forEach((path) -> sources.put(path, !this.written.contains(path) ? Summary.READ_ONLY
+			.forEach((path) -> sources.put(path, !this.choice.isWritten(path) ? Summary.READ_ONLY
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
-				toStop.stream().map(DockerObject::name).toList(), this.reports);
+				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
+				this.choice.unmatched(self, this.selection));
 	}
 
 	/**
@@ -165,9 +158,14 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	 * @param stopped the names of the containers that it stops, or {@code null} from an
 	 * older node
 	 * @param mounts each mount of each container, or {@code null} from an older node
+	 * @param staying why each of some paths is not saved, or {@code null} from an older
+	 * node
+	 * @param unmatched the values of {@code leave} that match nothing on this host, or
+	 * {@code null} from an older node
 	 */
 	record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
-			@Nullable List<String> stopped, @Nullable List<MountReport> mounts) {
+			@Nullable List<String> stopped, @Nullable List<MountReport> mounts, @Nullable Map<String, String> staying,
+			@Nullable List<String> unmatched) {
 
 		/**
 		 * The value in {@code sources} for a folder that the containers only read: the

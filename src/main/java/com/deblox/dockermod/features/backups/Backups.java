@@ -121,16 +121,22 @@ public final class Backups {
 	}
 
 	/**
-	 * Lists the mounts of all hosts, and the hosts that are lost or too old to tell
-	 * theirs.
+	 * Lists the mounts of all hosts, the paths that are not saved, and the hosts that are
+	 * lost or too old to tell theirs.
 	 */
 	private static ObjectNode accounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans) {
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
 		ArrayNode mounts = json.putArray("mounts");
+		ArrayNode left = json.putArray("leftOut");
 		for (SourceFinder.Found host : found) {
 			BackupPlan.Summary plan = plans.get(host.node());
 			if (plan != null && plan.mounts() != null) {
 				mounts.addAll(JsonMapper.shared().<ArrayNode>valueToTree(plan.mounts()));
+				Objects.requireNonNullElse(plan.staying(), Map.<String, String>of())
+					.forEach((path, reason) -> left.addObject()
+						.put("dockerInstance", host.node().value())
+						.put("path", path)
+						.put("reason", reason));
 			}
 			else {
 				json.withArrayProperty("mountsUnknownOn").add(host.node().value());
@@ -181,6 +187,15 @@ public final class Backups {
 	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
 	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
 			List<String> errors) {
+		// a lost host can have what the others lack
+		if (errors.isEmpty()) {
+			MoveOrder.checkMatched(subject.leave()
+				.stream()
+				.filter((left) -> plans.values()
+					.stream()
+					.allMatch((plan) -> plan.unmatched() != null && plan.unmatched().contains(left)))
+				.toList(), subject.name());
+		}
 		Map<NodeName, MoveOrder> orders = new LinkedHashMap<>();
 		Map<String, NodeName> holders = new HashMap<>();
 		plans.forEach((node, plan) -> plan.sources().forEach((source, storage) -> {
@@ -224,14 +239,8 @@ public final class Backups {
 	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		// an older node would ignore the choice
-		if (!choice.equals(RestoreSelection.VOLUMES) && NodeCalls.isOlder(
-				this.cluster
-					.executeOn(List.of(target),
-							EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
-									Deadline.in(PLAN_TIME)))
-					.getFirst())) {
-			throw NodeCalls.older(target, "restores all volumes and no folders");
+		if (!choice.equals(RestoreSelection.VOLUMES)) {
+			checkKnown(choice, target, context);
 		}
 		return JsonMapper.shared()
 			.readTree(execute(target,
@@ -240,6 +249,23 @@ public final class Backups {
 								Deadline.untilCallerLeaves())
 						.withStreaming(StreamOptions.of(tar)))
 				.takeBody());
+	}
+
+	/** An older node would ignore the choice, or a part of it. */
+	private void checkKnown(RestoreSelection choice, NodeName target, RequestContext context) {
+		NodeResponse plan = this.cluster
+			.executeOn(List.of(target),
+					EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
+							Deadline.in(PLAN_TIME)))
+			.getFirst();
+		if (NodeCalls.isOlder(plan)) {
+			throw NodeCalls.older(target, "restores all volumes and no folders");
+		}
+		JsonNode abilities = plan.json();
+		if (abilities != null && !abilities.has(RestoreSelection.LEAVES_PARTS) && choice.folders()
+				&& choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
+			throw NodeCalls.older(target, "would restore a subfolder that --leave names");
+		}
 	}
 
 	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {

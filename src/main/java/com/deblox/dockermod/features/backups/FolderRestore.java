@@ -9,6 +9,7 @@ import com.deblox.dockermod.features.moves.DiskSurvey;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.HostPaths;
 import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MovedFolder;
 import com.deblox.dockermod.features.moves.RemapCheck;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -73,8 +74,26 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 		}
 	}
 
-	/** Writes the folders, and returns an action that removes them again. */
-	Runnable write() {
+	/** Refuses to leave out a part of a folder that the backup does not have. */
+	void checkMatched(List<String> leave) {
+		List<String> paths = this.folders.stream().map(MovedFolder::path).toList();
+		List<String> inside = leave.stream().filter((left) -> UnixPaths.isIn(left, paths)).toList();
+		if (!inside.isEmpty()) {
+			List<String> absent = List.of(this.unpacked
+				.open(inside.stream().map((left) -> new MovedFolder(left, false).tree()).toList(), "absent")
+				.text()
+				.split("\0", -1));
+			MoveOrder.checkMatched(
+					inside.stream().filter((left) -> absent.contains(new MovedFolder(left, false).tree())).toList(),
+					"the archive");
+		}
+	}
+
+	/**
+	 * Writes the folders without some paths, and returns an action that removes them
+	 * again.
+	 */
+	Runnable write(List<String> leave) {
 		if (this.folders.isEmpty()) {
 			return () -> {
 			};
@@ -84,7 +103,7 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 		List<String> trees = this.folders.stream().map(MovedFolder::tree).toList();
 		Runnable erase = () -> target.open(trees, "erase").text();
 		try {
-			target.feed(this.unpacked.open(trees, "pack"), trees, "receive", "final");
+			target.feed(this.unpacked.open(MovedFolder.without(trees, leave), "pack"), trees, "receive", "final");
 			return erase;
 		}
 		catch (RuntimeException ex) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.HostVolumes;
 import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MovedFolder;
 import com.deblox.dockermod.features.moves.ToolContainers;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -45,6 +47,9 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			HelperContainer helper = HelperContainer.start(this.self, work, "restore",
 					List.of(new HelperContainer.Mount("", "", true)));
 			JsonNode manifest = unpack(helper, tar, choice.folders());
+			MoveOrder.checkMatched(
+					choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
+					"the archive");
 			List<VolumeDetails> volumes = manifest.path("volumes")
 				.valueStream()
 				.map(VolumeDetails::new)
@@ -59,8 +64,9 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			List<String> warnings = warnings(manifest, volumes, choice.folders() ? List.of() : paths);
 			FolderRestore folders = FolderRestore.plan(helper, work, choice.folders() ? paths : List.of(),
 					warnings::add);
+			folders.checkMatched(choice.leave());
 			String unpacked = this.self.client().inspect(helper.name()).volumes().findFirst().orElseThrow();
-			Runnable erase = folders.write();
+			Runnable erase = folders.write(choice.leave());
 			try {
 				create(specs, new HostVolumes(this.self, work), unpacked);
 			}

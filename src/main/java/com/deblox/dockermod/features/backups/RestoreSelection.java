@@ -16,6 +16,9 @@ record RestoreSelection(boolean folders, List<String> leave) {
 	/** All volumes, and no folder. */
 	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of());
 
+	/** The field by which a node tells that it can leave out a part of a folder. */
+	static final String LEAVES_PARTS = "leavesParts";
+
 	RestoreSelection {
 		leave = leave.stream().map(UnixPaths::clean).toList();
 	}

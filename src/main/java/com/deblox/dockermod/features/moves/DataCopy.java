@@ -34,7 +34,7 @@ final class DataCopy {
 	private long since;
 
 	/** Creates the volumes for the copies, and the helpers on both hosts. */
-	DataCopy(MoveJournal journal, MoveHost source, MoveHost target, MoveStatus status) {
+	DataCopy(MoveJournal journal, List<String> left, MoveHost source, MoveHost target, MoveStatus status) {
 		checkEmpty(journal.folders(), target);
 		HostVolumes volumes = new HostVolumes(target, journal.id());
 		List<VolumeDetails> staged = journal.volumes().stream().map(volumes::stage).toList();
@@ -50,7 +50,7 @@ final class DataCopy {
 		if (!staged.isEmpty()) {
 			volumes.openFolders(staged.getFirst());
 		}
-		this.trees = journal.trees();
+		this.trees = MovedFolder.without(journal.trees(), left);
 		this.status = status;
 	}
 

@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -32,6 +34,11 @@ public final class FolderSelector {
 	/** The place in the copy for each path that has one. */
 	private final Map<String, String> copies = new HashMap<>();
 
+	/**
+	 * The names of the other projects that have data in this one's folder, by its paths.
+	 */
+	private final Map<String, String> foreign;
+
 	private final List<String> leave;
 
 	private final Predicate<String> isShared;
@@ -40,6 +47,7 @@ public final class FolderSelector {
 		this.leave = selection.order().leave();
 		this.isShared = isShared;
 		this.used = new UsedPaths(selection);
+		this.foreign = this.used.ofOtherProjects(selection);
 		paths().forEach(this::classify);
 	}
 
@@ -89,9 +97,14 @@ public final class FolderSelector {
 		while (followLinks(folders, source)) {
 			folders = pick(source, target, node);
 		}
-		for (String path : this.used.mounted().keySet()) {
-			account(path, folders.stream().map(MovedFolder::path).toList(), source, node == null);
-		}
+		List<String> copied = folders.stream().map(MovedFolder::path).toList();
+		this.used.mounted().keySet().forEach((path) -> account(path, copied, source, node == null));
+		// a link can lead into the data of another project
+		this.foreign.keySet().removeIf((path) -> this.used.overlaps(path) || !UnixPaths.isIn(path, copied));
+		this.foreign.forEach((path, project) -> this.staying.put(path, "it belongs to the project " + project));
+		this.leave.stream()
+			.filter((path) -> UnixPaths.isIn(path, copied))
+			.forEach((path) -> this.staying.put(path, LEFT));
 		return folders;
 	}
 
@@ -99,6 +112,8 @@ public final class FolderSelector {
 	private void account(String path, List<String> copied, DiskSurvey source, boolean isBackup) {
 		DiskSurvey.Entry entry = source.get(path);
 		String real = UsedPaths.resolve(path, copied, source);
+		// the target of a link can stay
+		Optional.ofNullable(this.staying.get(real)).ifPresent((reason) -> this.staying.putIfAbsent(path, reason));
 		if (UnixPaths.isIn(path, this.leave) || UnixPaths.isIn(real, this.leave)) {
 			this.staying.put(path, LEFT);
 		}
@@ -121,9 +136,27 @@ public final class FolderSelector {
 			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
 					+ "if it has no data of yours, leave it out (--leave " + path + ").");
 		}
-		if (!this.copies.containsKey(path) && this.staying.containsKey(real)) {
-			this.staying.putIfAbsent(path, this.staying.get(real));
+	}
+
+	/** Returns the paths that the copy leaves out of the chosen folders. */
+	public List<String> left() {
+		return Stream.concat(this.leave.stream(), this.foreign.keySet().stream()).toList();
+	}
+
+	/**
+	 * Returns the values of {@code --leave} that name no volume of the selection, no path
+	 * that it uses, and nothing in such a path.
+	 */
+	public List<String> unmatched(MoveHost source, MoveSelection selection) {
+		Set<String> all = this.used.all();
+		List<String> rest = new ArrayList<>(this.leave);
+		rest.removeIf((left) -> all.stream().anyMatch((path) -> UnixPaths.isIn(path, List.of(left)))
+				|| selection.volumes().stream().anyMatch((volume) -> volume.name().equals(left)));
+		List<String> inside = rest.stream().filter((left) -> UnixPaths.isIn(left, all)).distinct().toList();
+		if (!inside.isEmpty()) {
+			rest.removeAll(DiskSurvey.of(source, new DiskSurvey.Question(inside, 0)).entries().keySet());
 		}
+		return rest;
 	}
 
 	/** Tells what happens to a mounted path, after {@link #choose}. */
@@ -162,8 +195,7 @@ public final class FolderSelector {
 			}
 			String inside = this.staying.keySet()
 				.stream()
-				// a backup can leave out a part of a folder
-				.filter((other) -> node != null && other.startsWith(path + "/"))
+				.filter((other) -> node != null && other.startsWith(path + "/") && !UnixPaths.isIn(other, this.leave))
 				.findFirst()
 				.orElse(null);
 			String reason = (inside != null && !isMounted) ? "it has the compose file, but also " + inside
@@ -206,15 +238,21 @@ public final class FolderSelector {
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 
-	Map<String, String> staying() {
+	/** Returns why each path stays. */
+	public Map<String, String> staying() {
 		return this.staying;
 	}
 
 	/** Whether a listed container mounts a folder, a part of it, or a folder above it. */
 	static boolean uses(ContainerSummary row, MovedFolder folder) {
+		return uses(row, folder, List.of());
+	}
+
+	/** As above, without the parts that a copy leaves out. */
+	static boolean uses(ContainerSummary row, MovedFolder folder, List<String> left) {
 		return MovedFolder.bindsOf(row).anyMatch((bind) -> {
 			String path = MovedFolder.pathOf(bind);
-			return UnixPaths.isIn(path, List.of(folder.path()))
+			return (UnixPaths.isIn(path, List.of(folder.path())) && !UnixPaths.isIn(path, left))
 					|| (bind.isWritable() && UnixPaths.isIn(folder.path(), List.of(path)));
 		});
 	}

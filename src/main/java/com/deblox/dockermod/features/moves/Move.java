@@ -73,7 +73,8 @@ final class Move {
 		plan.selection().containers().forEach(builder::prepare);
 		enter(new MoveJournal.Entry(first, MoveJournal.Phase.COPYING));
 		plan.selection().containers().forEach(builder::trialCreate);
-		DataCopy data = first.trees().isEmpty() ? null : new DataCopy(first, this.source, this.target, this.status);
+		DataCopy data = first.trees().isEmpty() ? null
+				: new DataCopy(first, plan.left(), this.source, this.target, this.status);
 		if (data != null) {
 			data.whileRunning();
 		}

@@ -114,6 +114,17 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 		return leave.valueStream().map((path) -> UnixPaths.clean(path.stringValue())).toList();
 	}
 
+	/**
+	 * Refuses the values of {@code leave} that match nothing, which are probably
+	 * mistyped.
+	 */
+	public static void checkMatched(List<String> unmatched, String subject) {
+		if (!unmatched.isEmpty()) {
+			throw BadRequests.badRequest("--leave " + BadRequests.shown(unmatched.getFirst()) + " matches nothing in "
+					+ subject + ": correct it, or remove it. --dry-run lists the volumes and folders");
+		}
+	}
+
 	MoveOrder of(String kind, String name) {
 		return new MoveOrder(kind, name, kind.equals(PROJECT) ? this.owner : null, this.to, this.from, this.leave,
 				this.acceptsDifferences);

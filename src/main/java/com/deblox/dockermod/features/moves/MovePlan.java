@@ -18,12 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param networks the inspected networks that the target must have, with its labels
  * @param survey the sizes of the volumes and folders
  * @param staying the reasons why some volumes and folders stay, by their names
+ * @param left the paths that the copy leaves out of the folders
  * @param mounts each mount of each container
  * @param warnings the consequences that the user may not expect
  * @param isComplete whether all data is copied. Otherwise, a warning names the rest
  */
 record MovePlan(MoveJournal journal, MoveSelection selection, List<NetworkDetails> networks, DiskSurvey survey,
-		Map<String, String> staying, List<MountReport> mounts, List<String> warnings, boolean isComplete) {
+		Map<String, String> staying, List<String> left, List<MountReport> mounts, List<String> warnings,
+		boolean isComplete) {
 
 	/** A gigabit link with some other traffic. */
 	private static final long BYTES_A_SECOND = 80_000_000;

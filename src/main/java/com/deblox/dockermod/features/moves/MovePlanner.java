@@ -66,12 +66,13 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		DiskSurvey there = DiskSurvey.of(target, new DiskSurvey.Question(
 				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));
 		List<MovedFolder> chosen = folders.choose(here, there, node);
+		MoveOrder.checkMatched(folders.unmatched(source, selection), order.name());
 		RemapCheck.of(source).checkMove(RemapCheck.of(target), selection.containers(), chosen);
 		checkRoom(selection, here, there, node);
 		checkUnused(chosen, residents, node);
 
 		List<NetworkDetails> networks = networks(selection, project, source, node);
-		warnings.addAll(warnings(selection, chosen, networks, node));
+		warnings.addAll(warnings(selection, chosen, folders.left(), networks, node));
 		List<String> missing = new ArrayList<>(folders.missing());
 		if (selection.isProject() && selection.containers().isEmpty()) {
 			missing.add(MoveSelection.withoutContainers(order.name()));
@@ -89,7 +90,8 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				new MoveJournal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
 				node.value(), StartOrder.of(selection.containers()), selection.copiedVolumes(), chosen,
 				places(selection, project, networks, target));
-		return new MovePlan(journal, selection, networks, here, staying, mounts, warnings, missing.isEmpty());
+		return new MovePlan(journal, selection, networks, here, staying, folders.left(), mounts, warnings,
+				missing.isEmpty());
 	}
 
 	/**
@@ -242,7 +244,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 					.toList());
 	}
 
-	private static List<String> warnings(MoveSelection selection, List<MovedFolder> folders,
+	private static List<String> warnings(MoveSelection selection, List<MovedFolder> folders, List<String> left,
 			List<NetworkDetails> networks, NodeName target) {
 		List<String> warnings = new ArrayList<>();
 		for (NetworkDetails network : networks) {
@@ -257,7 +259,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		for (MovedFolder folder : folders) {
 			selection.others()
 				.stream()
-				.filter((row) -> FolderSelector.uses(row, folder))
+				.filter((row) -> FolderSelector.uses(row, folder, left))
 				.findFirst()
 				.ifPresent((row) -> warnings.add(row.name() + " stays, and keeps the old " + folder.path() + "."));
 		}

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.moves;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
@@ -17,6 +19,19 @@ public record MovedFolder(String path, boolean isNew) {
 
 	public String tree() {
 		return "folders" + this.path;
+	}
+
+	/**
+	 * Returns the arguments for {@code copy.sh}: some trees, and the paths that it leaves
+	 * out.
+	 */
+	public static List<String> without(List<String> trees, Collection<String> left) {
+		return Stream
+			.concat(trees.stream(),
+					left.stream()
+						.filter((path) -> path.startsWith("/"))
+						.map((path) -> "-" + new MovedFolder(path, false).tree()))
+			.toList();
 	}
 
 	public HelperContainer.Mount atSource() {

@@ -11,6 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.features.compose.ProjectLayout;
@@ -81,6 +84,40 @@ final class UsedPaths {
 	/** Returns the paths that containers mount, and whether any of them writes there. */
 	Map<String, Boolean> mounted() {
 		return this.mounted;
+	}
+
+	/**
+	 * Finds the data of other projects in the folder of the compose file: the paths there
+	 * to which they write, and of which this project uses nothing. Their own compose
+	 * files must be in that folder, too, because a tool from elsewhere can mount this
+	 * project's files.
+	 * @return the name of the project for each path
+	 */
+	Map<String, String> ofOtherProjects(MoveSelection selection) {
+		Map<String, String> foreign = new TreeMap<>();
+		ProjectLayout own = this.layout;
+		for (ContainerSummary row : selection.others()) {
+			ProjectLayout other = ProjectLayout.ofLabels(row.labels());
+			String project = row.label(Labels.PROJECT);
+			if (own != null && other != null && UnixPaths.isIn(other.folder(), List.of(own.folder()))
+					&& !project.equals(selection.order().name()) && MoveHost.owner(row).isEmpty()) {
+				MovedFolder.bindsOf(row)
+					.filter(MountPoint::isWritable)
+					.map(MovedFolder::pathOf)
+					.filter((path) -> path.startsWith(own.folder() + "/"))
+					.forEach((path) -> foreign.put(path, project));
+			}
+		}
+		foreign.keySet().removeIf(this::overlaps);
+		return foreign;
+	}
+
+	/** Whether the selection uses a path, a part of it, or a mounted folder above it. */
+	boolean overlaps(String path) {
+		return UnixPaths.isIn(path, this.mounted.keySet())
+				|| Stream.of(this.mounted.keySet(), this.projectFiles, this.further)
+					.flatMap(Set::stream)
+					.anyMatch((used) -> UnixPaths.isIn(used, List.of(path)));
 	}
 
 	/** Whether a container can write to a folder, or to a part of it. */

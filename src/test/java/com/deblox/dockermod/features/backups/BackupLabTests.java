@@ -148,6 +148,32 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void backupTakesOnlyItsOwnDataAndLeavesAnySubfolder() throws IOException {
+		Path apps = MoveLab.project(this.folder, "wiki",
+				"services: {app: {%s, volumes: ['./wiki:/data']}}".formatted(SERVICE));
+		Path other = Files.writeString(apps.resolve("photos.yaml"),
+				"services: {app: {%s, volumes: ['./photos:/data']}}".formatted(SERVICE));
+		MoveLab.onDaemon("node1", "compose --project-directory " + apps + " up -d");
+		MoveLab.onDaemon("node1", "compose -p photos -f " + other + " up -d");
+		MoveLab.onDaemon("node1", "exec wiki-app-1 mkdir /data/cache /data/old /data/pages");
+		JsonNode started = MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt");
+		String tar = this.folder.resolve("wiki.tar").toString();
+		assertThat(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/chache", "-o", tar).err())
+			.contains("matches nothing in wiki");
+		done(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/cache", "-o", tar));
+		assertThat(MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt")).isEqualTo(started);
+
+		MoveLab.clear();
+		FileSystemUtils.deleteRecursively(apps);
+		assertThat(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/cache", tar).err())
+			.contains("matches nothing in the archive");
+		done(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/old", tar));
+		assertThat(apps.toFile().list()).contains("wiki", "photos.yaml").doesNotContain("photos");
+		assertThat(apps.resolve("wiki").toFile().list()).containsExactly("pages");
+	}
+
+	@Test
 	void backupOfAProjectThatSpansHostsIsOneArchive() throws IOException {
 		Path wide = MoveLab.project(this.folder, "wide", """
 				services:

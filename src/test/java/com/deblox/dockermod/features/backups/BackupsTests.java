@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -74,11 +75,28 @@ class BackupsTests {
 			.withMessageContaining("stop them yourself");
 	}
 
+	@Test
+	void divideRefusesToLeaveWhatNoHostHas() {
+		MoveOrder order = SHOP.leaving(List.of("cache", "/srv/tpyo"));
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> Backups.divide(order,
+					Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of("/srv/tpyo"))), new ArrayList<>()))
+			.withMessageStartingWith("--leave /srv/tpyo matches nothing in shop");
+		assertThat(
+				Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", null)), new ArrayList<>()))
+			.as("an older node does not tell")
+			.containsOnlyKeys(A, B);
+	}
+
+	private static BackupPlan.Summary lacking(String volume, @Nullable List<String> unmatched) {
+		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched);
+	}
+
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null));
+		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null));
+		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null));
 		return Backups.divide(SHOP, plans, new ArrayList<>());
 	}
 

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.FolderSelector;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.HostVolumes;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -47,8 +48,8 @@ class ReleasedBackupsTests {
 					new MoveOrder("project", "shop", null, null, null, List.of(), false), List.of(),
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
-			JsonNode today = new BackupPlan(selection, List.of(bound), List.of(), DiskSurvey.EMPTY, List.of(),
-					List.of())
+			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection),
+					DiskSurvey.EMPTY, List.of(), List.of())
 				.manifest(new NodeName("node1"));
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -116,6 +117,42 @@ class ChoicesTests {
 				"/srv/shop/c.yaml", file, "/srv/all.env", file));
 		assertThat(choice.choose(source, DiskSurvey.EMPTY, null)).extracting(MovedFolder::path)
 			.containsExactly("/srv/all.env", "/srv/shop");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# folder of the other project, its mount, writable, stays
+			/srv/apps,        /srv/apps/photos,      true,  true
+			/srv/apps/photos, /srv/apps/photos/data, true,  true
+			/srv/apps,        /srv/apps/photos,      false, false
+			/srv/apps,        /srv/apps/wiki,        true,  false
+			/srv/apps,        /srv/apps/wiki/images, true,  false
+			/srv/apps,        /srv/apps/.env,        true,  false
+			/srv/apps,        /srv/apps,             true,  false
+			/srv/editor,      /srv/apps/notes,       true,  false
+			""")
+	void dataOfAnotherProjectInTheFolderStays(String folder, String path, boolean isWritable, boolean stays) {
+		ContainerDetails wiki = new ContainerDetails(
+				json("""
+						{'Mounts':[{'Type':'bind','Source':'/srv/apps/wiki','RW':true}],'Config':{'Labels':{
+						'com.docker.compose.project.working_dir':'/srv/apps','com.docker.compose.project.config_files':'/srv/apps/wiki.yaml'}}}
+						"""));
+		ContainerSummary photos = new ContainerSummary(json("""
+				{'Mounts':[{'Type':'bind','Source':'%s','RW':%s}],
+				'Labels':{'com.docker.compose.project':'photos','com.docker.compose.project.working_dir':'%s'}}
+				""".formatted(path, isWritable, folder)));
+		FolderSelector choice = new FolderSelector(
+				new MoveSelection(new MoveOrder(MoveOrder.PROJECT, "wiki", null, null, null,
+						List.of("/srv/apps/wiki/cache"), false), List.of(wiki), List.of(), List.of(photos)),
+				(shared) -> false);
+		DiskSurvey.Entry entry = new DiskSurvey.Entry("d", "1", true, 0, 0, null);
+		assertThat(choice.choose(
+				new DiskSurvey(0, Map.of("/srv/apps", entry, "/srv/apps/wiki", entry, "/srv/apps/wiki.yaml", entry)),
+				DiskSurvey.EMPTY, TARGET))
+			.containsExactly(new MovedFolder("/srv/apps", true));
+		assertThat(choice.left())
+			.isEqualTo(stays ? List.of("/srv/apps/wiki/cache", path) : List.of("/srv/apps/wiki/cache"));
+		assertThat(choice.staying()).containsOnlyKeys(choice.left());
 	}
 
 	private static FolderSelector choice(String container) {

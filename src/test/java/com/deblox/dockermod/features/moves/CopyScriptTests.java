@@ -197,6 +197,24 @@ class CopyScriptTests {
 	}
 
 	@Test
+	void moveAndRestoreLeaveOutASubfolderThatChanges() throws Exception {
+		run(PASS + """
+				mkdir source/volumes/one/{'a[1]',a1}; echo log >'source/volumes/one/a[1]/log'
+				ln 'source/volumes/one/a[1]/log' source/volumes/one/a1/link
+				trees+=('-volumes/one/a[1]')
+				target list "${trees[@]}" | source compare final 0 "${trees[@]}"
+				source send final | target receive final "${trees[@]}"
+				touch 'source/volumes/one/a[1]/new'
+				target list "${trees[@]}" | source verify "${trees[@]}"
+				mkdir restored; source pack "${trees[@]}" | tar -C restored -x
+				""");
+		for (String copy : List.of("target", "restored")) {
+			assertThat(this.folder.resolve(copy + "/volumes/one").toFile().list()).containsExactly("a1");
+			assertThat(this.folder.resolve(copy + "/volumes/one/a1/link")).hasContent("log");
+		}
+	}
+
+	@Test
 	void unchangedFileIsNotSentAgain() throws Exception {
 		run("head -c 3000000 /dev/urandom >source/volumes/one/large");
 		assertThat(pass(0)).isGreaterThanOrEqualTo(3_000_000);
