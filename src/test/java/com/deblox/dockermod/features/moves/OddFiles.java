@@ -9,7 +9,7 @@ import com.deblox.dockermod.lab.Lab;
  * Files that a careless copy changes, and a description that shows each such change. Java
  * can neither create nor name all of them.
  */
-final class OddFiles {
+public final class OddFiles {
 
 	private static final String MAKE = """
 			import os, struct, sys
@@ -49,10 +49,64 @@ final class OddFiles {
 			    os.utime(name, ns=(0, 1234567890123456789), follow_symlinks=False)
 			""";
 
+	private static final String RANDOM = """
+			import os, random, sys, time
+			os.chdir(sys.argv[1])
+			random.seed(int(sys.argv[2]))
+			stems = [b'bank', b'.dockermod-1', b'manifest.json', b'checksums', b'-rf', b' ', b'*', b'[a]', b'\\n', b'a\\nb', b'a\\\\nb', b'x' * 200]
+			ends = [b'', b'.tar', b'.tgz', b'.gz', b'.zst', b'.xz', b'.bz2', b'.age', b'.gpg', b'.part', b'\\n']
+			folders, files, names = [b'.'], [], []
+			while len(names) < 80:
+			    odd = bytes(random.choice(range(1, 256)) for _ in range(random.randint(1, 9))).replace(b'/', b'_')
+			    name = random.choice(folders) + b'/' + random.choice([odd, random.choice(stems)]) + random.choice(ends)
+			    if os.path.lexists(name) or len(name) > 3000:
+			        continue
+			    kind = random.choice(['folder', 'folder', 'symbolic', 'hard', 'pipe', 'sparse', 0, 0, 1, 512, 580, 1024, 70000])
+			    if kind == 'folder':
+			        os.mkdir(name)
+			        folders.append(name)
+			    elif kind == 'symbolic':
+			        os.symlink(random.choice([odd, b'/etc', b'..', name]), name)
+			    elif kind == 'hard' and files:
+			        os.link(random.choice(files), name)
+			    elif kind in ['pipe', 'hard']:
+			        os.mkfifo(name)
+			    else:
+			        with open(name, 'wb') as file:
+			            if kind == 'sparse':
+			                size = random.choice([3 << 20, (2 << 30) + 1, 9 << 30])
+			                file.seek(random.randrange(size))
+			                file.write(random.randbytes(random.choice([0, 5000])))
+			                file.truncate(size)
+			            else:
+			                file.write(random.randbytes(kind))
+			        files.append(name)
+			    names.append(name)
+			isRoot = os.geteuid() == 0
+			for name in names:
+			    if isRoot:
+			        os.lchown(name, random.choice([0, 999, 3000000]), random.choice([0, 70, 3000000]))
+			    if not os.path.islink(name):
+			        os.chmod(name, random.randrange(0o10000) if isRoot else random.randrange(0o1000) | 0o700)
+			    age = random.choice([0, 60, 7200, 10 ** 9, -10 ** 8]) * 10 ** 9 + random.randrange(10 ** 9)
+			    os.utime(name, ns=(0, time.time_ns() - age), follow_symlinks=False)
+			""";
+
 	private static final String DESCRIBE = """
 			import hashlib, os, stat, sys
 			os.chdir(sys.argv[1])
 			inodes = {}
+			def digest(file, size):
+			    sum, at = hashlib.sha1(), 0
+			    while at < size:
+			        try:
+			            at = os.lseek(file.fileno(), at, os.SEEK_DATA) // 512 * 512
+			        except OSError:
+			            break
+			        block = os.pread(file.fileno(), 512, at)
+			        sum.update(b'%d ' % at + block if block.strip(b'\\0') else b'')
+			        at += 512
+			    return sum.hexdigest()[:12]
 			def describe(name):
 			    s = os.lstat(name)
 			    facts = [stat.filemode(s.st_mode), s.st_uid, s.st_gid, s.st_mtime_ns]
@@ -62,7 +116,7 @@ final class OddFiles {
 			        facts += [os.readlink(name)]
 			    if stat.S_ISREG(s.st_mode):
 			        with open(name, 'rb') as file:
-			            facts += [s.st_size, hashlib.sha1(file.read()).hexdigest()[:12]]
+			            facts += [s.st_size, digest(file, s.st_size)]
 			        facts += ['sparse'] if s.st_blocks * 512 + 1000000 < s.st_size else []
 			        facts += [inodes.setdefault(s.st_ino, name)] if s.st_nlink > 1 else []
 			    print(repr(name)[2:-1], *facts)
@@ -80,8 +134,13 @@ final class OddFiles {
 		python(MAKE, folder);
 	}
 
+	/** Fills a folder with a random tree. Only root gives its files other owners. */
+	public static void makeRandom(Path folder, long seed) {
+		Lab.execute(List.of("/usr/bin/python3", "-c", RANDOM, folder.toString(), String.valueOf(seed)));
+	}
+
 	/** Returns a line for the folder, and for everything in it. */
-	static List<String> describe(Path folder) {
+	public static List<String> describe(Path folder) {
 		return python(DESCRIBE, folder).lines().toList();
 	}
 
