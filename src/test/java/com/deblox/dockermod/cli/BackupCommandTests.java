@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.base.docker.CheckedBackupTests;
+import com.deblox.dockermod.base.docker.FileIdentity;
 import com.sun.net.httpserver.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,9 @@ class BackupCommandTests {
 		assertThat(this.folder.toFile().list()).hasSize(1);
 		assertThat(Files.readString(file)).isEqualTo(ARCHIVE);
 		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+		assertThat(this.node.requests).singleElement()
+			.satisfies((request) -> assertThat(URLDecoder.decode(request, StandardCharsets.UTF_8))
+				.isEqualTo("POST /cluster/backups?output=" + FileIdentity.of(file)));
 	}
 
 	@Test
@@ -184,6 +190,37 @@ class BackupCommandTests {
 		this.node.error("/cluster/backups/restore", 409, "{\"error\": \"node1 has the volume db\"}");
 		assertThat(CommandResult.at(this.node, "restore", file().toString()))
 			.isEqualTo(new CommandResult(1, "", "node1 has the volume db\n"));
+	}
+
+	@Test
+	void verifyAsksNoNodeAndADamagedArchiveIsNotRestored() throws IOException {
+		Files.write(file(), CheckedBackupTests.backup(List.of("volumes/db/a", "volumes/db/b")));
+		assertThat(verify()).isEqualTo(new CommandResult(0,
+				"The backup of shop from today matches the checksums of its 2 files and folders.\n", ""));
+		Files.writeString(file(), Files.readString(file()).replace("of volumes/db/b", "OF volumes/db/b"));
+		CommandResult damaged = verify();
+		assertThat(damaged.status()).isEqualTo(1);
+		assertThat(damaged.err()).startsWith("The archive is damaged, because volumes/db/b does not match");
+		assertThat(this.node.requests).isEmpty();
+		assertThat(CommandResult.at(this.node, "restore", file().toString())).isEqualTo(damaged);
+		assertThat(this.bodies).isEmpty();
+	}
+
+	@Test
+	void verifyOfAnOlderArchiveSaysWhatItCannotTell() throws IOException {
+		Files.writeString(file(), VOLUME + entry("manifest.json", "{\"format\": 1}") + END);
+		assertThat(verify().status()).isZero();
+		assertThat(verify().out()).contains("it has no checksums");
+		Files.writeString(file(),
+				VOLUME + entry("manifest.json", "{\"format\": 1, \"complete\": true, \"folders\": [\"/srv\"]}") + END);
+		assertThat(verify().status()).isEqualTo(4);
+		assertThat(verify().err()).contains("*.gpg");
+		Files.writeString(file(), VOLUME);
+		assertThat(verify().status()).isEqualTo(1);
+	}
+
+	private CommandResult verify() {
+		return CommandResult.at(this.node, "backup", "--verify", file().toString());
 	}
 
 	private CommandResult backup() {

@@ -1,13 +1,15 @@
 package com.deblox.dockermod.features.moves;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -18,20 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which of the {@link UsedPaths} are copied, and which ones stay on the source.
  */
-final class FolderSelector {
+public final class FolderSelector {
 
-	/** These paths describe a running host, or belong to its daemon. */
-	private static final List<String> OF_HOST = List.of("/", "/proc", "/sys", "/dev", "/run", "/var/run",
-			"/var/lib/docker");
-
-	private static final String REMOVABLE_DISKS = "/run/media/";
-
-	/** With userns-remap, the daemon has a folder for its range of ids. */
-	private static final Pattern VOLUMES = Pattern.compile("/var/lib/docker/([0-9]+\\.[0-9]+/)?volumes/");
-
-	/** System paths: for a container that only reads them, those of any host will do. */
-	private static final List<String> OF_SYSTEM = List.of("/etc", "/usr", "/lib", "/lib64", "/bin", "/sbin", "/boot",
-			"/var/log");
+	static final String LEFT = "the request leaves it";
 
 	private final UsedPaths used;
 
@@ -39,6 +30,14 @@ final class FolderSelector {
 	private final Map<String, String> staying = new TreeMap<>();
 
 	private final Set<String> missing = new LinkedHashSet<>();
+
+	/** The place in the copy for each path that has one. */
+	private final Map<String, String> copies = new HashMap<>();
+
+	/**
+	 * The names of the other projects that have data in this one's folder, by its paths.
+	 */
+	private final Map<String, String> foreign;
 
 	private final List<String> leave;
 
@@ -48,32 +47,25 @@ final class FolderSelector {
 		this.leave = selection.order().leave();
 		this.isShared = isShared;
 		this.used = new UsedPaths(selection);
+		this.foreign = this.used.ofOtherProjects(selection);
 		paths().forEach(this::classify);
 	}
 
 	/** A backup also takes the folders that hosts share. */
-	static FolderSelector ofBackup(MoveSelection selection) {
+	public static FolderSelector ofBackup(MoveSelection selection) {
 		return new FolderSelector(selection, (path) -> false);
 	}
 
 	private void classify(String path) {
 		if (UnixPaths.isIn(path, this.leave)) {
-			this.staying.put(path, "the request leaves it");
+			this.staying.put(path, LEFT);
 		}
 		else if (this.isShared.test(path)) {
 			this.staying.put(path, "all hosts share it");
 		}
-		else if (isOfHost(path)) {
+		else if (HostPaths.isOfHost(path)) {
 			this.staying.put(path, "each host has its own");
 		}
-	}
-
-	static boolean isOfHost(String path) {
-		return UnixPaths.isIn(path, OF_HOST) && !path.startsWith(REMOVABLE_DISKS);
-	}
-
-	static boolean isOfSystem(String path) {
-		return UnixPaths.isIn(path, OF_SYSTEM);
 	}
 
 	/** Returns the paths that may be copied. A folder comes before everything in it. */
@@ -84,8 +76,15 @@ final class FolderSelector {
 	}
 
 	/** Inspects some volumes of the source, and at the paths that may be copied. */
-	DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
-		return this.used.survey(source, paths(), volumes, seconds);
+	public DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
+		Set<String> paths = paths();
+		// only the disk tells a socket from data
+		this.used.mounted()
+			.keySet()
+			.stream()
+			.filter((path) -> HostPaths.isOfRuntime(path) && !UnixPaths.isIn(path, this.leave))
+			.forEach(paths::add);
+		return this.used.survey(source, paths, volumes, seconds);
 	}
 
 	/**
@@ -93,22 +92,78 @@ final class FolderSelector {
 	 * @param node the target, or {@code null} for a backup
 	 * @return the folders, none of them inside another one
 	 */
-	List<MovedFolder> choose(DiskSurvey source, DiskSurvey target, @Nullable NodeName node) {
+	public List<MovedFolder> choose(DiskSurvey source, DiskSurvey target, @Nullable NodeName node) {
 		List<MovedFolder> folders = pick(source, target, node);
 		while (followLinks(folders, source)) {
 			folders = pick(source, target, node);
 		}
-		this.used.mounted().forEach((path, isWritten) -> {
-			if (!source.get(path).exists() && !this.staying.containsKey(path)) {
-				this.missing
-					.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
-			}
-			else if (isWritten && VOLUMES.matcher(path).lookingAt() && !UnixPaths.isIn(path, this.leave)) {
-				this.missing.add("A container mounts " + path
-						+ " as a folder: take that volume by its name, and leave this path out (--leave).");
-			}
-		});
+		List<String> copied = folders.stream().map(MovedFolder::path).toList();
+		this.used.mounted().keySet().forEach((path) -> account(path, copied, source, node == null));
+		// a link can lead into the data of another project
+		this.foreign.keySet().removeIf((path) -> this.used.overlaps(path) || !UnixPaths.isIn(path, copied));
+		this.foreign.forEach((path, project) -> this.staying.put(path, "it belongs to the project " + project));
+		this.leave.stream()
+			.filter((path) -> UnixPaths.isIn(path, copied))
+			.forEach((path) -> this.staying.put(path, LEFT));
 		return folders;
+	}
+
+	/** Finds a mounted path in the copy, or notes why it is not there. */
+	private void account(String path, List<String> copied, DiskSurvey source, boolean isBackup) {
+		DiskSurvey.Entry entry = source.get(path);
+		String real = UsedPaths.resolve(path, copied, source);
+		// the target of a link can stay
+		Optional.ofNullable(this.staying.get(real)).ifPresent((reason) -> this.staying.putIfAbsent(path, reason));
+		if (UnixPaths.isIn(path, this.leave) || UnixPaths.isIn(real, this.leave)) {
+			this.staying.put(path, LEFT);
+		}
+		else if (entry.isSpecial()) {
+			this.staying.putIfAbsent(path, "it is a socket or a device");
+		}
+		else if (entry.exists() && UnixPaths.isIn(real, copied)) {
+			this.copies.put(path, new MovedFolder(real, false).tree());
+		}
+		else if (!entry.exists() && !this.staying.containsKey(path)) {
+			this.staying.put(path, "its host does not have it");
+			this.missing
+				.add("A container mounts " + path + ", which its host does not have, or which is a broken link.");
+		}
+		else if (HostPaths.isInVolume(path) && (isBackup || isWritten(path))) {
+			this.missing.add("A container mounts " + path
+					+ " as a folder: take that volume by its name, and leave this path out (--leave).");
+		}
+		else if (isBackup && !HostPaths.isOfKernel(real)) {
+			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
+					+ "if it has no data of yours, leave it out (--leave " + path + ").");
+		}
+	}
+
+	/** Returns the paths that the copy leaves out of the chosen folders. */
+	public List<String> left() {
+		return Stream.concat(this.leave.stream(), this.foreign.keySet().stream()).toList();
+	}
+
+	/**
+	 * Returns the values of {@code --leave} that name no volume of the selection, no path
+	 * that it uses, and nothing in such a path.
+	 */
+	public List<String> unmatched(MoveHost source, MoveSelection selection) {
+		Set<String> all = this.used.all();
+		List<String> rest = new ArrayList<>(this.leave);
+		rest.removeIf((left) -> all.stream().anyMatch((path) -> UnixPaths.isIn(path, List.of(left)))
+				|| selection.volumes().stream().anyMatch((volume) -> volume.name().equals(left)));
+		List<String> inside = rest.stream().filter((left) -> UnixPaths.isIn(left, all)).distinct().toList();
+		if (!inside.isEmpty()) {
+			rest.removeAll(DiskSurvey.of(source, new DiskSurvey.Question(inside, 0)).entries().keySet());
+		}
+		return rest;
+	}
+
+	/** Tells what happens to a mounted path, after {@link #choose}. */
+	MountReport.Fate fateOf(String path) {
+		String reason = this.staying.get(path);
+		return this.copies.containsKey(path) ? new MountReport.Fate(this.copies.get(path), null)
+				: (reason != null) ? MountReport.Fate.stays(reason) : MountReport.Fate.UNKNOWN;
 	}
 
 	/** Returns whether links lead to more paths. */
@@ -119,12 +174,12 @@ final class FolderSelector {
 	}
 
 	/** Whether a container can write to a folder, or to a part of it. */
-	boolean isWritten(String folder) {
+	public boolean isWritten(String folder) {
 		return this.used.isWritten(folder);
 	}
 
 	/** Returns the messages about the data that the chosen folders lack. */
-	List<String> missing() {
+	public List<String> missing() {
 		return List.copyOf(this.missing);
 	}
 
@@ -140,8 +195,7 @@ final class FolderSelector {
 			}
 			String inside = this.staying.keySet()
 				.stream()
-				// a backup can leave out a part of a folder
-				.filter((other) -> node != null && other.startsWith(path + "/"))
+				.filter((other) -> node != null && other.startsWith(path + "/") && !UnixPaths.isIn(other, this.leave))
 				.findFirst()
 				.orElse(null);
 			String reason = (inside != null && !isMounted) ? "it has the compose file, but also " + inside
@@ -171,7 +225,7 @@ final class FolderSelector {
 
 	private @Nullable String reasonToStay(String path, DiskSurvey.Entry here, DiskSurvey.Entry there,
 			@Nullable NodeName node) {
-		if (!here.folder() && !here.type().equals("f")) {
+		if (here.isSpecial()) {
 			return "it is a socket or a device";
 		}
 		if (here.identity().equals(there.identity())) {
@@ -180,19 +234,25 @@ final class FolderSelector {
 		if (!this.used.mounted().containsKey(path)) {
 			return there.hasContent() ? "it has the compose file, and " + node + " has other files there" : null;
 		}
-		boolean isOfSystem = isOfSystem(path) && !this.used.mounted().getOrDefault(path, false);
+		boolean isOfSystem = HostPaths.isOfSystem(path) && !this.used.mounted().getOrDefault(path, false);
 		return (isOfSystem && there.hasContent()) ? "the containers only read it, and " + node + " has its own" : null;
 	}
 
-	Map<String, String> staying() {
+	/** Returns why each path stays. */
+	public Map<String, String> staying() {
 		return this.staying;
 	}
 
 	/** Whether a listed container mounts a folder, a part of it, or a folder above it. */
 	static boolean uses(ContainerSummary row, MovedFolder folder) {
+		return uses(row, folder, List.of());
+	}
+
+	/** As above, without the parts that a copy leaves out. */
+	static boolean uses(ContainerSummary row, MovedFolder folder, List<String> left) {
 		return MovedFolder.bindsOf(row).anyMatch((bind) -> {
 			String path = MovedFolder.pathOf(bind);
-			return UnixPaths.isIn(path, List.of(folder.path()))
+			return (UnixPaths.isIn(path, List.of(folder.path())) && !UnixPaths.isIn(path, left))
 					|| (bind.isWritable() && UnixPaths.isIn(folder.path(), List.of(path)));
 		});
 	}

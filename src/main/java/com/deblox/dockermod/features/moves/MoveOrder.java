@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record MoveOrder(String kind, String name, @Nullable String owner, @Nullable String to, @Nullable String from,
 		List<String> leave, boolean acceptsDifferences) {
 
-	static final String PROJECT = "project";
+	public static final String PROJECT = "project";
 
 	static final String CONTAINER = "container";
 
@@ -56,7 +56,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 	/**
 	 * Reads the order for a backup, which can also leave out volumes by their names.
 	 */
-	static MoveOrder readBackup(JsonNode json) {
+	public static MoveOrder readBackup(JsonNode json) {
 		return read(json, true);
 	}
 
@@ -114,6 +114,17 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 		return leave.valueStream().map((path) -> UnixPaths.clean(path.stringValue())).toList();
 	}
 
+	/**
+	 * Refuses the values of {@code leave} that match nothing, which are probably
+	 * mistyped.
+	 */
+	public static void checkMatched(List<String> unmatched, String subject) {
+		if (!unmatched.isEmpty()) {
+			throw BadRequests.badRequest("--leave " + BadRequests.shown(unmatched.getFirst()) + " matches nothing in "
+					+ subject + ": correct it, or remove it. --dry-run lists the volumes and folders");
+		}
+	}
+
 	MoveOrder of(String kind, String name) {
 		return new MoveOrder(kind, name, kind.equals(PROJECT) ? this.owner : null, this.to, this.from, this.leave,
 				this.acceptsDifferences);
@@ -123,7 +134,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 		return new MoveOrder(this.kind, this.name, owner, this.to, this.from, this.leave, this.acceptsDifferences);
 	}
 
-	MoveOrder leaving(List<String> more) {
+	public MoveOrder leaving(List<String> more) {
 		return new MoveOrder(this.kind, this.name, this.owner, this.to, this.from,
 				Stream.concat(this.leave.stream(), more.stream()).toList(), this.acceptsDifferences);
 	}
@@ -133,7 +144,7 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 				this.acceptsDifferences);
 	}
 
-	ObjectNode toJson() {
+	public ObjectNode toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put(this.kind, this.name).put("to", this.to);
 		this.leave.forEach(json.putArray("leave")::add);
 		// an older node refuses these fields

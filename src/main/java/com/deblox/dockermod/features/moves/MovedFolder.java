@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.moves;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
@@ -13,17 +15,30 @@ import com.deblox.dockermod.base.engine.UnixPaths;
  * @param isNew whether the move creates it at the target. Otherwise, the target has an
  * empty folder there, perhaps on a disk of its own
  */
-record MovedFolder(String path, boolean isNew) {
+public record MovedFolder(String path, boolean isNew) {
 
-	String tree() {
+	public String tree() {
 		return "folders" + this.path;
 	}
 
-	HelperContainer.Mount atSource() {
+	/**
+	 * Returns the arguments for {@code copy.sh}: some trees, and the paths that it leaves
+	 * out.
+	 */
+	public static List<String> without(List<String> trees, Collection<String> left) {
+		return Stream
+			.concat(trees.stream(),
+					left.stream()
+						.filter((path) -> path.startsWith("/"))
+						.map((path) -> "-" + new MovedFolder(path, false).tree()))
+			.toList();
+	}
+
+	public HelperContainer.Mount atSource() {
 		return new HelperContainer.Mount(this.path, tree(), false);
 	}
 
-	HelperContainer.Mount atTarget() {
+	public HelperContainer.Mount atTarget() {
 		String mounted = this.isNew ? UnixPaths.parent(this.path) : this.path;
 		return new HelperContainer.Mount(mounted, "folders" + mounted, true);
 	}
@@ -32,7 +47,7 @@ record MovedFolder(String path, boolean isNew) {
 		return container.mounts().filter(MountPoint::isBind);
 	}
 
-	static String pathOf(MountPoint mount) {
+	public static String pathOf(MountPoint mount) {
 		return UnixPaths.clean(mount.source());
 	}
 

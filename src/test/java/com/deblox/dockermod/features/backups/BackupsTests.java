@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,15 +15,22 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.docker.TarReader;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -47,6 +54,8 @@ class BackupsTests {
 
 	private final List<EngineException> failures = new ArrayList<>();
 
+	private final ObjectNode accounts = JsonNodeFactory.instance.objectNode();
+
 	@Test
 	void divideTakesSharedDataOnceAndAFolderFromItsWriter() {
 		Map<NodeName, MoveOrder> orders = divide(Map.of("nfs", "NETWORK 1", "/srv/shop", "read-only"),
@@ -66,11 +75,28 @@ class BackupsTests {
 			.withMessageContaining("stop them yourself");
 	}
 
+	@Test
+	void divideRefusesToLeaveWhatNoHostHas() {
+		MoveOrder order = SHOP.leaving(List.of("cache", "/srv/tpyo"));
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> Backups.divide(order,
+					Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of("/srv/tpyo"))), new ArrayList<>()))
+			.withMessageStartingWith("--leave /srv/tpyo matches nothing in shop");
+		assertThat(
+				Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", null)), new ArrayList<>()))
+			.as("an older node does not tell")
+			.containsOnlyKeys(A, B);
+	}
+
+	private static BackupPlan.Summary lacking(String volume, @Nullable List<String> unmatched) {
+		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched);
+	}
+
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null));
+		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null));
+		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null));
 		return Backups.divide(SHOP, plans, new ArrayList<>());
 	}
 
@@ -84,6 +110,7 @@ class BackupsTests {
 				TarReader tar = new TarReader(merged);
 				assertThat(next(tar, "volumes/one")).as("seed %d", this.seed).isEqualTo(first);
 				assertThat(next(tar, "volumes/two")).as("seed %d", this.seed).isEqualTo(second);
+				assertThat(next(tar, "checksums/1")).asString().contains(" volumes/one\0", " volumes/two\0");
 				assertThat(JsonMapper.shared().readTree(next(tar, "manifest.json")).toString())
 					.contains("[{\"Name\":\"one\"},{\"Name\":\"two\"}]", "\"complete\":false", "[\"db does not run\"]");
 				assertThat(tar.next()).isNull();
@@ -107,6 +134,32 @@ class BackupsTests {
 		assertThat(this.failures).hasSize(20).allMatch((failure) -> "The disk failed".equals(failure.getMessage()));
 	}
 
+	@Test
+	void mergedArchiveNamesAnOlderNodeThatLeavesFilesOutOfFolders() throws IOException {
+		assertThat(mergedManifest("{'complete': true, 'folders': ['/srv']}")).contains("a has an older version");
+		assertThat(List.of(mergedManifest("{'complete': true, 'folders': []}"), mergedManifest("{'folders': ['/srv']}"),
+				mergedManifest("{'complete': true, 'allFiles': true, 'folders': ['/srv']}")))
+			.allMatch((manifest) -> manifest.contains("\"complete\" : true"));
+	}
+
+	@Test
+	void mergedArchiveNamesAMountThatItsHostHasNotPacked() throws IOException {
+		ArrayNode mounts = this.accounts.putArray("mounts");
+		mounts.addObject().put("container", "db").put("source", "/srv/db").put("copy", "folders/srv/db");
+		mounts.addObject().put("container", "web").put("source", "gone").put("copy", "volumes/gone");
+		JsonNode manifest = JsonMapper.shared().readTree(mergedManifest("{'folders': ['/srv']}"));
+		assertThat(manifest.path("errors").valueStream().map(JsonNode::asString))
+			.containsExactly("The backup lacks gone, which web mounts: repeat the backup.");
+		assertThat(manifest.path("mounts").findValuesAsString("copy")).containsExactly("folders/srv/db");
+	}
+
+	private String mergedManifest(String ofHost) throws IOException {
+		try (InputStream merged = merge(
+				join(entry("manifest.json", Requests.bytes(ofHost.replace('\'', '"'))), new byte[TarHeaders.END]))) {
+			return Objects.requireNonNull(new CheckedBackup(merged).readManifest()).toPrettyString();
+		}
+	}
+
 	/** A volume can hold zeros, and a backup of its own. */
 	private byte[] content() {
 		return join(new byte[this.random.nextInt(3000) * BackupTrailer.BLOCK],
@@ -118,7 +171,7 @@ class BackupsTests {
 			.<Supplier<EngineResponse>>map(
 					(bytes) -> () -> new EngineResponse(A, 200, Map.of(), new ByteArrayInputStream(bytes), () -> {
 					}))
-			.toList(), List.of(), this.failures::add);
+			.toList(), this.accounts, List.of(), this.failures::add);
 	}
 
 	private static byte[] archive(String volume, byte[] content) {

@@ -1,10 +1,17 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostPaths;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.RemapCheck;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
@@ -43,7 +50,7 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 			if (!there.hasContent()) {
 				folders.add(new MovedFolder(path, !there.exists() || !types.get(i).equals("d")));
 			}
-			else if (FolderSelector.isOfSystem(path)) {
+			else if (HostPaths.isOfSystem(path)) {
 				warn.accept(
 						host.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar.");
 			}
@@ -60,15 +67,33 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 	 * In a foreign archive, a folder can be a link through which another one would lead.
 	 */
 	private static void check(String path, List<String> all) {
-		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || FolderSelector.isOfHost(path)
+		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || HostPaths.isOfHost(path)
 				|| all.stream().filter((other) -> UnixPaths.isIn(path, List.of(other))).count() > 1) {
 			throw BadRequests.badRequest("The manifest.json names the folder \"" + BadRequests.shown(path)
 					+ "\", which a restore does not write: leave it out (--leave), and unpack it with tar");
 		}
 	}
 
-	/** Writes the folders, and returns an action that removes them again. */
-	Runnable write() {
+	/** Refuses to leave out a part of a folder that the backup does not have. */
+	void checkMatched(List<String> leave) {
+		List<String> paths = this.folders.stream().map(MovedFolder::path).toList();
+		List<String> inside = leave.stream().filter((left) -> UnixPaths.isIn(left, paths)).toList();
+		if (!inside.isEmpty()) {
+			List<String> absent = List.of(this.unpacked
+				.open(inside.stream().map((left) -> new MovedFolder(left, false).tree()).toList(), "absent")
+				.text()
+				.split("\0", -1));
+			MoveOrder.checkMatched(
+					inside.stream().filter((left) -> absent.contains(new MovedFolder(left, false).tree())).toList(),
+					"the archive");
+		}
+	}
+
+	/**
+	 * Writes the folders without some paths, and returns an action that removes them
+	 * again.
+	 */
+	Runnable write(List<String> leave) {
 		if (this.folders.isEmpty()) {
 			return () -> {
 			};
@@ -78,7 +103,7 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 		List<String> trees = this.folders.stream().map(MovedFolder::tree).toList();
 		Runnable erase = () -> target.open(trees, "erase").text();
 		try {
-			target.feed(this.unpacked.open(trees, "pack"), trees, "receive", "final");
+			target.feed(this.unpacked.open(MovedFolder.without(trees, leave), "pack"), trees, "receive", "final");
 			return erase;
 		}
 		catch (RuntimeException ex) {

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.InputStream;
 import java.time.Duration;
@@ -22,6 +22,11 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.Moves;
+import com.deblox.dockermod.features.moves.SourceFinder;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -56,24 +61,27 @@ public final class Backups {
 	/**
 	 * Streams the volumes and folders of a project, a container or a volume, from each
 	 * host that has some.
+	 * @param output the identity of the file into which the client writes the archive
 	 * @param onFailure learns of a failure in the middle of the archive
 	 * @return a tar archive. The caller closes it
 	 */
-	EngineResponse backup(MoveOrder order, BackupMode mode, RequestContext context,
+	EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, RequestContext context,
 			Consumer<EngineException> onFailure) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
 		List<NodeResponse> plans = askForPlans(found, mode, context);
-		Map<NodeName, MoveOrder> orders = (plans.size() == 1 && mode != BackupMode.STOP
-				&& NodeCalls.isOlder(plans.getFirst())) ? Map.of(found.getFirst().node(), subject)
-						: divide(subject, summaries(plans, errors), errors);
+		boolean hasNoPlan = plans.size() == 1 && mode != BackupMode.STOP && NodeCalls.isOlder(plans.getFirst());
+		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of() : summaries(plans, errors);
+		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(found.getFirst().node(), subject)
+				: divide(subject, summaries, errors);
 		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
 			.<Supplier<EngineResponse>>map((part) -> () -> execute(part.getKey(),
-					request(mode.addTo(DockerPath.of("host", "backup")), part.getValue(), context)
+					request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
+							context)
 						.withStreaming(StreamOptions.ANSWER)))
-			.toList(), errors, onFailure);
+			.toList(), accounts(found, summaries), errors, onFailure);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
@@ -107,8 +115,34 @@ public final class Backups {
 				plan.stopped().forEach(entry.putArray("stopped")::add);
 			}
 		});
+		preview.setAll(accounts(found, plans));
 		errors.forEach(preview.put("complete", errors.isEmpty()).putArray("errors")::add);
 		return preview;
+	}
+
+	/**
+	 * Lists the mounts of all hosts, the paths that are not saved, and the hosts that are
+	 * lost or too old to tell theirs.
+	 */
+	private static ObjectNode accounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		ArrayNode mounts = json.putArray("mounts");
+		ArrayNode left = json.putArray("leftOut");
+		for (SourceFinder.Found host : found) {
+			BackupPlan.Summary plan = plans.get(host.node());
+			if (plan != null && plan.mounts() != null) {
+				mounts.addAll(JsonMapper.shared().<ArrayNode>valueToTree(plan.mounts()));
+				Objects.requireNonNullElse(plan.staying(), Map.<String, String>of())
+					.forEach((path, reason) -> left.addObject()
+						.put("dockerInstance", host.node().value())
+						.put("path", path)
+						.put("reason", reason));
+			}
+			else {
+				json.withArrayProperty("mountsUnknownOn").add(host.node().value());
+			}
+		}
+		return json;
 	}
 
 	private List<SourceFinder.Found> find(MoveOrder order, RequestContext context) {
@@ -153,6 +187,15 @@ public final class Backups {
 	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
 	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
 			List<String> errors) {
+		// a lost host can have what the others lack
+		if (errors.isEmpty()) {
+			MoveOrder.checkMatched(subject.leave()
+				.stream()
+				.filter((left) -> plans.values()
+					.stream()
+					.allMatch((plan) -> plan.unmatched() != null && plan.unmatched().contains(left)))
+				.toList(), subject.name());
+		}
 		Map<NodeName, MoveOrder> orders = new LinkedHashMap<>();
 		Map<String, NodeName> holders = new HashMap<>();
 		plans.forEach((node, plan) -> plan.sources().forEach((source, storage) -> {
@@ -196,14 +239,8 @@ public final class Backups {
 	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		// an older node would ignore the choice
-		if (!choice.equals(RestoreSelection.VOLUMES) && NodeCalls.isOlder(
-				this.cluster
-					.executeOn(List.of(target),
-							EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
-									Deadline.in(PLAN_TIME)))
-					.getFirst())) {
-			throw NodeCalls.older(target, "restores all volumes and no folders");
+		if (!choice.equals(RestoreSelection.VOLUMES)) {
+			checkKnown(choice, target, context);
 		}
 		return JsonMapper.shared()
 			.readTree(execute(target,
@@ -212,6 +249,23 @@ public final class Backups {
 								Deadline.untilCallerLeaves())
 						.withStreaming(StreamOptions.of(tar)))
 				.takeBody());
+	}
+
+	/** An older node would ignore the choice, or a part of it. */
+	private void checkKnown(RestoreSelection choice, NodeName target, RequestContext context) {
+		NodeResponse plan = this.cluster
+			.executeOn(List.of(target),
+					EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
+							Deadline.in(PLAN_TIME)))
+			.getFirst();
+		if (NodeCalls.isOlder(plan)) {
+			throw NodeCalls.older(target, "restores all volumes and no folders");
+		}
+		JsonNode abilities = plan.json();
+		if (abilities != null && !abilities.has(RestoreSelection.LEAVES_PARTS) && choice.folders()
+				&& choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
+			throw NodeCalls.older(target, "would restore a subfolder that --leave names");
+		}
 	}
 
 	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {

@@ -1,37 +1,39 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.ProducedStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MovedFolder;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Merges the archives of several hosts into one, one after the other. It holds their
- * manifests back, and writes one for all after the last host has succeeded. So an archive
- * with a manifest is complete.
+ * Merges the archives of several hosts into one, one after the other, and adds the
+ * checksums. It holds their manifests back, and writes one for all after the last host
+ * has succeeded. So an archive with a manifest is complete.
  */
 final class MergedBackup extends ProducedStream {
 
-	private static final int READABLE = 0b110_100_100;
+	private final BackupChecksums checksums = new BackupChecksums();
 
 	private final Iterator<Supplier<EngineResponse>> hosts;
+
+	private final ObjectNode accounts;
 
 	private final List<String> errors;
 
@@ -53,11 +55,14 @@ final class MergedBackup extends ProducedStream {
 
 	/**
 	 * Opens the archive of the first host.
+	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
 	 * @param onFailure learns of a failure in the middle
 	 */
-	MergedBackup(List<Supplier<EngineResponse>> hosts, List<String> errors, Consumer<EngineException> onFailure) {
+	MergedBackup(List<Supplier<EngineResponse>> hosts, ObjectNode accounts, List<String> errors,
+			Consumer<EngineException> onFailure) {
 		this.hosts = hosts.iterator();
+		this.accounts = accounts;
 		this.errors = new ArrayList<>(errors);
 		this.onFailure = onFailure;
 		this.part = this.hosts.next().get();
@@ -80,11 +85,25 @@ final class MergedBackup extends ProducedStream {
 
 	private byte[] nextPiece() {
 		if (this.end.readFrom(this.part.body()).length > 0) {
-			return this.end.takeOlder();
+			return pass(this.end.takeOlder());
 		}
 		ByteArrayOutputStream rest = new ByteArrayOutputStream();
 		endPart(rest);
 		return rest.toByteArray();
+	}
+
+	private byte[] pass(byte[] piece) {
+		try {
+			return this.checksums.pass(piece);
+		}
+		catch (IOException ex) {
+			throw malformed(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private EngineException malformed(String reason) {
+		return new EngineException(ErrorCode.ENGINE_BROKE_OFF, this.part.node(),
+				"The archive of " + this.part.node() + " would not open, because " + reason + ": repeat the backup");
 	}
 
 	private void endPart(ByteArrayOutputStream rest) {
@@ -99,7 +118,14 @@ final class MergedBackup extends ProducedStream {
 		if (note != null) {
 			this.errors.add(note);
 		}
-		rest.writeBytes(parts.data());
+		if (BackupTrailer.mayLackFiles(own)) {
+			this.errors.add(this.part.node() + " has an older version of DockerMod, which leaves small new files with "
+					+ "names such as *.gpg, *.age and *.gz out of folders: upgrade that node, and repeat the backup.");
+		}
+		rest.writeBytes(pass(parts.data()));
+		if (!this.checksums.isBetweenFiles()) {
+			throw malformed("its last file is cut off");
+		}
 		ObjectNode merged = merge(own);
 		if (this.hosts.hasNext()) {
 			if (this.isClosed) {
@@ -133,12 +159,27 @@ final class MergedBackup extends ProducedStream {
 	}
 
 	private void write(ObjectNode manifest, ByteArrayOutputStream archive) {
+		manifest.setAll(this.accounts);
+		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
-		byte[] json = (manifest.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
-		TarArchiveEntry entry = TarHeaders.file(BackupTrailer.MANIFEST, json.length, READABLE, 0, 0,
-				Instant.now().getEpochSecond());
-		archive.writeBytes(TarHeaders.of(entry));
-		archive.writeBytes(Arrays.copyOf(json, json.length + TarHeaders.padding(entry) + TarHeaders.END));
+		archive.writeBytes(this.checksums.end(manifest));
+	}
+
+	/**
+	 * A host plans again before it packs, and can have lost a volume or a folder
+	 * meanwhile.
+	 */
+	private void checkMounts(ObjectNode manifest) {
+		List<String> trees = new ArrayList<>();
+		manifest.path("volumes").forEach((volume) -> trees.add(HostVolumes.tree(volume.path("Name").asString(""))));
+		manifest.path("folders").forEach((path) -> trees.add(new MovedFolder(path.asString(""), false).tree()));
+		for (JsonNode mount : manifest.path("mounts")) {
+			if (mount.has("copy") && !UnixPaths.isIn(mount.path("copy").asString(""), trees)) {
+				((ObjectNode) mount).put("reason", "it was gone when the backup began").remove("copy");
+				this.errors.add("The backup lacks " + mount.path("source").asString("") + ", which "
+						+ mount.path("container").asString("") + " mounts: repeat the backup.");
+			}
+		}
 	}
 
 	@Override

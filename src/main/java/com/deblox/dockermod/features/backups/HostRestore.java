@@ -1,13 +1,17 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -15,6 +19,12 @@ import com.deblox.dockermod.base.engine.FullDisk;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.ToolContainers;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -37,6 +47,9 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			HelperContainer helper = HelperContainer.start(this.self, work, "restore",
 					List.of(new HelperContainer.Mount("", "", true)));
 			JsonNode manifest = unpack(helper, tar, choice.folders());
+			MoveOrder.checkMatched(
+					choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
+					"the archive");
 			List<VolumeDetails> volumes = manifest.path("volumes")
 				.valueStream()
 				.map(VolumeDetails::new)
@@ -51,8 +64,9 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			List<String> warnings = warnings(manifest, volumes, choice.folders() ? List.of() : paths);
 			FolderRestore folders = FolderRestore.plan(helper, work, choice.folders() ? paths : List.of(),
 					warnings::add);
+			folders.checkMatched(choice.leave());
 			String unpacked = this.self.client().inspect(helper.name()).volumes().findFirst().orElseThrow();
-			Runnable erase = folders.write();
+			Runnable erase = folders.write(choice.leave());
 			try {
 				create(specs, new HostVolumes(this.self, work), unpacked);
 			}
@@ -70,9 +84,10 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 	}
 
 	static JsonNode unpack(HelperContainer helper, InputStream tar, boolean withFolders) {
-		try {
+		CheckedBackup checked = new CheckedBackup(tar);
+		try (tar) {
 			JsonNode manifest = JsonMapper.shared()
-				.readTree(helper.feed(tar, withFolders ? List.of("folders") : List.of(), "restore"));
+				.readTree(helper.feed(checked, withFolders ? List.of("folders") : List.of(), "restore"));
 			if (manifest.path("format").asInt(0) != BackupPlan.FORMAT || !manifest.path("volumes").isArray()) {
 				throw BadRequests.badRequest("The manifest.json of the archive does not have the format "
 						+ BackupPlan.FORMAT + ": restore it with the version of DockerMod that made it");
@@ -82,7 +97,13 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		catch (JacksonException ex) {
 			throw BadRequests.badRequest("The manifest.json of the archive is no JSON: send a backup of DockerMod");
 		}
+		catch (IOException ex) {
+			throw EngineException.brokeOff(helper.host().name(), ex);
+		}
 		catch (EngineException ex) {
+			if (checked.damage() != null) {
+				throw BadRequests.badRequest("Nothing was restored. " + checked.damage());
+			}
 			throw (ex.errorCode() != ErrorCode.CONFLICT || FullDisk.isCause(ex.getMessage())) ? ex : BadRequests
 				.badRequest(
 						"Nothing was restored: send a whole backup, as a tar without compression. " + ex.getMessage());
@@ -125,7 +146,8 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		manifest.path("errors").forEach((error) -> warnings.add("The backup had this error: " + error.asString("")));
 		for (VolumeDetails volume : volumes) {
 			if (DockerFormat.isId(volume.name())) {
-				warnings.add("The volume " + volume.name() + " was anonymous: mount it by this name.");
+				warnings.add("The volume " + volume.name() + " was anonymous" + usersOf(volume, manifest)
+						+ ": mount it by this name.");
 			}
 			if (volume.json().has("CopyOf")) {
 				warnings.add(
@@ -136,6 +158,17 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		unwritten.forEach((path) -> warnings.add("The folder " + path
 				+ " is not restored: add --folders, or unpack folders" + path + " from the archive with tar."));
 		return warnings;
+	}
+
+	/** An older archive does not tell them. */
+	private static String usersOf(VolumeDetails volume, JsonNode manifest) {
+		return manifest.path("mounts")
+			.valueStream()
+			.filter((mount) -> mount.path("source").asString("").equals(volume.name()))
+			.map((mount) -> ", at " + mount.path("path").asString("") + " in " + mount.path("container").asString("")
+					+ (mount.path("service").asString("").isEmpty() ? ""
+							: " of the service " + mount.path("service").asString("")))
+			.collect(Collectors.joining());
 	}
 
 	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings) {

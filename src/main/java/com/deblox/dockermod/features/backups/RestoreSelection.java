@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.util.List;
 
@@ -15,6 +15,9 @@ record RestoreSelection(boolean folders, List<String> leave) {
 
 	/** All volumes, and no folder. */
 	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of());
+
+	/** The field by which a node tells that it can leave out a part of a folder. */
+	static final String LEAVES_PARTS = "leavesParts";
 
 	RestoreSelection {
 		leave = leave.stream().map(UnixPaths::clean).toList();

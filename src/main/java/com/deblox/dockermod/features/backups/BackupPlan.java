@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -6,14 +6,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.moves.FolderSelector;
+import com.deblox.dockermod.features.moves.HelperContainer;
+import com.deblox.dockermod.features.moves.HostVolumes;
+import com.deblox.dockermod.features.moves.MountReport;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.moves.RemapCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -23,15 +35,15 @@ import tools.jackson.databind.node.ObjectNode;
  * The data that one host adds to a backup.
  * <p>
  * A folder that the containers only read comes from one of their hosts. For a symbolic
- * link in a folder, the archive has the link and its mounted target. It never contains
- * itself.
+ * link in a folder, the archive has the link and its mounted target.
  *
- * @param written the paths of the folders to which its containers can write
+ * @param choice has chosen the folders
  * @param survey the disk state of the folders
  * @param errors the data that the backup cannot have
+ * @param reports each mount of each container
  */
-record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<String> written, DiskSurvey survey,
-		List<String> errors) {
+record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
+		List<String> errors, List<MountReport> reports) {
 
 	static final int FORMAT = 1;
 
@@ -48,15 +60,23 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 		DiskSurvey survey = choice.survey(self, List.of(), 0);
 		List<MovedFolder> folders = choice.choose(survey, DiskSurvey.EMPTY, null);
 		RemapCheck.of(self).checkBackup(selection.containers(), folders);
-		return new BackupPlan(selection, folders,
-				folders.stream().map(MovedFolder::path).filter(choice::isWritten).toList(), survey, choice.missing());
+		List<String> errors = new ArrayList<>(choice.missing());
+		List<MountReport> reports = MountReport.list(self.name(), selection,
+				volumes(selection)
+					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
+				choice, errors::add);
+		return new BackupPlan(selection, folders, choice, survey, errors, reports);
+	}
+
+	private Stream<VolumeDetails> volumes() {
+		return volumes(this.selection);
 	}
 
 	/** Leaves out a tmpfs, and a volume that stands for a folder. */
-	private Stream<VolumeDetails> volumes() {
-		return this.selection.volumes()
+	private static Stream<VolumeDetails> volumes(MoveSelection selection) {
+		return selection.volumes()
 			.stream()
-			.filter((volume) -> !this.selection.order().leave().contains(volume.name()))
+			.filter((volume) -> !selection.order().leave().contains(volume.name()))
 			.filter((volume) -> HostVolumes.hasOwnData(volume)
 					|| (VolumeStorage.of(volume.json()).kind() != VolumeStorage.Kind.HOST
 							&& !HostVolumes.isFolder(volume)));
@@ -74,18 +94,10 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	}
 
 	/**
-	 * Returns the trees for {@code copy.sh}, and the patterns of the paths that it
-	 * excludes.
+	 * Returns the trees for {@code copy.sh}, and the paths that it excludes.
 	 */
 	List<String> arguments() {
-		return Stream
-			.concat(mounts().stream().map(HelperContainer.Mount::tree),
-					this.selection.order()
-						.leave()
-						.stream()
-						.filter((path) -> path.startsWith("/"))
-						.map((path) -> "-" + new MovedFolder(path, false).tree().replaceAll("[*?\\[\\\\]", "\\\\$0")))
-			.toList();
+		return MovedFolder.without(mounts().stream().map(HelperContainer.Mount::tree).toList(), this.choice.left());
 	}
 
 	DataWriters writers(MoveHost self) {
@@ -96,7 +108,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.filter((volume) -> HostVolumes.isFolder(volume)
 					&& UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), paths))
 			.forEach((volume) -> volumes.add(volume.name()));
-		return new DataWriters(self, volumes, paths, this.selection.order().leave());
+		return new DataWriters(self, volumes, paths, this.choice.left());
 	}
 
 	ObjectNode manifest(NodeName node) {
@@ -105,7 +117,8 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 			.put("kind", this.selection.order().kind())
 			.put("name", this.selection.order().name())
 			.put("dockerInstance", node.value())
-			.put("time", Instant.now().toString());
+			.put("time", Instant.now().toString())
+			.put(BackupTrailer.ALL_FILES, true);
 		ArrayNode volumes = manifest.putArray("volumes");
 		volumes().forEach((volume) -> {
 			ObjectNode entry = volumes.addObject().put("Name", nameInArchive(volume));
@@ -127,10 +140,11 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));
 		this.folders.stream()
 			.map(MovedFolder::path)
-			.forEach((path) -> sources.put(path, !this.written.contains(path) ? Summary.READ_ONLY
+			.forEach((path) -> sources.put(path, !this.choice.isWritten(path) ? Summary.READ_ONLY
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
-				toStop.stream().map(DockerObject::name).toList());
+				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
+				this.choice.unmatched(self, this.selection));
 	}
 
 	/**
@@ -143,9 +157,15 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, List<Strin
 	 * @param errors the data that the backup cannot have
 	 * @param stopped the names of the containers that it stops, or {@code null} from an
 	 * older node
+	 * @param mounts each mount of each container, or {@code null} from an older node
+	 * @param staying why each of some paths is not saved, or {@code null} from an older
+	 * node
+	 * @param unmatched the values of {@code leave} that match nothing on this host, or
+	 * {@code null} from an older node
 	 */
 	record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
-			@Nullable List<String> stopped) {
+			@Nullable List<String> stopped, @Nullable List<MountReport> mounts, @Nullable Map<String, String> staying,
+			@Nullable List<String> unmatched) {
 
 		/**
 		 * The value in {@code sources} for a folder that the containers only read: the

@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.moves;
+package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +17,7 @@ import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -50,7 +51,8 @@ class BackupLabTests extends LabTests {
 				"--stop");
 		JsonNode started = MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt");
 		assertThat(Dockermod.run(node2, "backup", "shop", "--stop", "--dry-run", "-o", tar.toString()).out())
-			.contains("node1 would save ", "shop_data", "would stop, and start again: shop-db-1");
+			.contains("node1 would save ", "shop_data", "would stop, and start again: shop-db-1")
+			.containsPattern("shop-db-1 +/photos +\\S+/photos +copied");
 		assertThat(MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt")).isEqualTo(started);
 
 		done(Dockermod.run(node2, "backup", "shop", "--stop", "-o", tar.toString()));
@@ -71,6 +73,10 @@ class BackupLabTests extends LabTests {
 		assertThat(MoveLab.volumes("node3")).isEmpty();
 		assertThat(this.folder.resolve("disk")).doesNotExist();
 		Files.move(shop, this.folder.resolve("damaged"));
+		done(Dockermod.run(node2, "backup", "--verify", saved.toString()));
+		assertThat(restoreDamaged(saved)).contains("Nothing was restored", "shop.env does not match its checksum");
+		assertThat(MoveLab.volumes("node3")).isEmpty();
+		assertThat(shop).doesNotExist();
 		done(Dockermod.run(node2, "restore", "--folders", saved.toString(), "node3"));
 		MoveLab.onDaemon("node3", "compose --project-directory " + shop + " up -d");
 		assertThat(MoveLab.onDaemon("node3", "exec shop-db-1 sh -c",
@@ -79,11 +85,57 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	void backupLeavesOutOnlyItsOutputAndNamesAFileThatGrows() throws Exception {
+		Path shop = startShop();
+		Files.write(shop.resolve("bank.gpg"), new byte[580]);
+		Files.createFile(shop.resolve("new.tar.gz"));
+		String saved = "folders" + shop + "/";
+		assertThat(backupInShell(shop, ">own.tar").status()).isZero();
+		assertThat(list(shop.resolve("own.tar"))).contains(saved + "bank.gpg", saved + "new.tar.gz")
+			.doesNotContain(saved + "own.tar");
+
+		// larger than all buffers, so the file grows before the host is done
+		OverlayLab.docker("exec shop-db-1 dd if=/dev/zero of=/data/large bs=1M count=100");
+		Dockermod piped = backupInShell(shop, "| cat >piped.tar");
+		assertThat(piped.status()).as(piped.toString()).isEqualTo(4);
+		assertThat(piped.err()).contains("changed during the backup", shop + "/piped.tar");
+		assertThat(list(shop.resolve("piped.tar"))).contains(saved + "bank.gpg", saved + "own.tar");
+	}
+
+	/** The command would find the damage itself, so this goes to the node with curl. */
+	private String restoreDamaged(Path tar) throws IOException {
+		Path damaged = Files.writeString(this.folder.resolve("damaged.tar"),
+				Files.readString(tar, StandardCharsets.ISO_8859_1).replace("WORD=secret", "WORD=Secret"),
+				StandardCharsets.ISO_8859_1);
+		return Lab.execute(List.of("curl", "-sS", "--max-time", "120", "--noproxy", "*", "-H",
+				"@" + lab.folder().resolve("header"), "--data-binary", "@" + damaged,
+				node2.uri() + "/cluster/backups/restore?node=node3&folders=true"));
+	}
+
+	private Dockermod backupInShell(Path shop, String redirection) throws Exception {
+		Path err = this.folder.resolve("err");
+		ProcessBuilder bash = new ProcessBuilder("bash", "-o", "pipefail", "-c",
+				"\"$0\" backup shop --stop " + redirection, Path.of("script/dockermod").toAbsolutePath().toString());
+		bash.environment().put("DOCKERMOD_NODE", node2.uri());
+		bash.environment().put("DOCKERMOD_TOKEN", node2.token());
+		Process process = bash.directory(shop.toFile()).redirectError(err.toFile()).start();
+		try {
+			assertThat(process.waitFor(Duration.ofMinutes(2))).isTrue();
+			return new Dockermod(process.exitValue(), "", Files.readString(err));
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
+	@Test
+	@Tag("release-variants")
 	void backupOfOneVolumeOrAfterDownSaysWhatItHas() throws IOException {
 		Path shop = startShop();
 		Path one = this.folder.resolve("one.tar");
 		done(Dockermod.run(node2, "backup", "--volume", "shop_data", "--live", "-o", one.toString()));
-		assertThat(list(one)).allMatch((name) -> name.startsWith("volumes/shop_data/") || name.equals("manifest.json"));
+		assertThat(list(one)).allMatch((name) -> name.startsWith("volumes/shop_data/")
+				|| List.of("checksums/1", "manifest.json").contains(name));
 
 		OverlayLab.done(lab.compose("node1", shop, "down"));
 		Path rest = this.folder.resolve("rest.tar");
@@ -93,6 +145,32 @@ class BackupLabTests extends LabTests {
 		assertThat(list(rest)).contains("volumes/shop_data/file");
 		Dockermod move = Dockermod.run(node2, "move", "shop", "node2", "--dry-run");
 		assertThat(move.status()).as(move.toString()).isEqualTo(4);
+	}
+
+	@Test
+	@Tag("release-variants")
+	void backupTakesOnlyItsOwnDataAndLeavesAnySubfolder() throws IOException {
+		Path apps = MoveLab.project(this.folder, "wiki",
+				"services: {app: {%s, volumes: ['./wiki:/data']}}".formatted(SERVICE));
+		Path other = Files.writeString(apps.resolve("photos.yaml"),
+				"services: {app: {%s, volumes: ['./photos:/data']}}".formatted(SERVICE));
+		MoveLab.onDaemon("node1", "compose --project-directory " + apps + " up -d");
+		MoveLab.onDaemon("node1", "compose -p photos -f " + other + " up -d");
+		MoveLab.onDaemon("node1", "exec wiki-app-1 mkdir /data/cache /data/old /data/pages");
+		JsonNode started = MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt");
+		String tar = this.folder.resolve("wiki.tar").toString();
+		assertThat(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/chache", "-o", tar).err())
+			.contains("matches nothing in wiki");
+		done(Dockermod.run(node2, "backup", "wiki", "--stop", "--leave", apps + "/wiki/cache", "-o", tar));
+		assertThat(MoveLab.inspect("node1", "photos-app-1").at("/State/StartedAt")).isEqualTo(started);
+
+		MoveLab.clear();
+		FileSystemUtils.deleteRecursively(apps);
+		assertThat(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/cache", tar).err())
+			.contains("matches nothing in the archive");
+		done(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/old", tar));
+		assertThat(apps.toFile().list()).contains("wiki", "photos.yaml").doesNotContain("photos");
+		assertThat(apps.resolve("wiki").toFile().list()).containsExactly("pages");
 	}
 
 	@Test
@@ -118,7 +196,9 @@ class BackupLabTests extends LabTests {
 
 		OverlayLab.done(lab.compose("node1", wide, "down", "--volumes"));
 		awaitNoVolumes();
-		done(Dockermod.run(node1, "restore", tar.toString(), "node3"));
+		Dockermod restore = Dockermod.run(node1, "restore", tar.toString(), "node3");
+		done(restore);
+		assertThat(restore.err()).contains("was anonymous, at /cache in wide-cache-1 of the service cache");
 		assertThat(MoveLab.volumes("node3")).hasSize(2).contains("wide_data");
 	}
 
