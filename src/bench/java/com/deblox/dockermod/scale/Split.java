@@ -23,6 +23,8 @@ final class Split {
 
 	private static final Duration INTERVAL = Duration.ofMillis(250);
 
+	private static final Duration SETTLED = Duration.ofSeconds(10);
+
 	private final Fleet fleet;
 
 	private final long seed;
@@ -91,7 +93,8 @@ final class Split {
 			whole = Time.now();
 			right = new Indexes(this.fleet).await();
 		}
-		while (obstacle() != null);
+		// after a long wait for the lists, the cluster can have been split in between
+		while (obstacle() != null || (right - whole > SETTLED.toSeconds() && whole - resumed <= LIMIT.toSeconds()));
 		Out.figures(name, whole - resumed, right - resumed);
 		if (whole - resumed > LIMIT.toSeconds()) {
 			throw new IOException("The cluster was whole only after more than two minutes");
