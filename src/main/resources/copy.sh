@@ -272,9 +272,44 @@ some() {
   ((more == 0)) || printf ' and %s more' "$more"
 }
 
-# pack TREE... prints an archive for "receive".
-pack() {
-  "${CREATE[@]}" --acls "${EXCLUDED[@]}" -- "$@"
+# lacking TREE... compares the trees with those of the unpacked backup in the folder "backup", and notes what "fill" must write. It prints
+# the first files that exist with another type or content. An empty folder counts as missing, because a daemon creates one for a lost mount.
+lacking() {
+  local trees=("$@") i
+  : >"$LISTS/different"
+  for i in "${!trees[@]}"; do
+    (cd backup && walk "${trees[i]}" -print0) | sort -z >"$LISTS/names"
+    occupied "${trees[i]}" | sort -z | comm -z -12 - "$LISTS/names" >"$LISTS/present"
+    comm -z -13 "$LISTS/present" "$LISTS/names" >"$LISTS/lacking.$i"
+    (cd backup && contents) <"$LISTS/present" >"$LISTS/theirs"
+    contents <"$LISTS/present" | comm -z -13 - "$LISTS/theirs" | cut -z -d ' ' -f 3- | sort -z >>"$LISTS/different"
+  done
+  some "$LISTS/different"
+}
+
+occupied() {
+  [[ -e $1 || -L $1 ]] || return 0
+  [[ ! -d $1 || -L $1 || -n $(find "$1" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit) ]] || return 0
+  walk "$1" ! \( -type d -empty \) -print0
+}
+
+# Prints a record for each path of its input: a checksum or a type, two blanks, and the path.
+contents() {
+  # shellcheck disable=SC2016 # the inner shell expands it
+  xargs -0r bash -c 'find "$@" -maxdepth 0 -type f -exec sha256sum -z {} + -o -printf "%y  %p\0" -type l -printf "l  %p -> %l\0"' - | sort -z
+}
+
+# fill TREE... writes what "lacking" has noted, with an archive for each tree as "send" does.
+fill() {
+  local names
+  for names in "$LISTS"/lacking.*; do
+    "${CREATE[@]}" --directory=backup --acls --no-recursion --null --verbatim-files-from --files-from="$names"
+  done | receive final "$@"
+}
+
+# unfill removes what "fill" has written. A folder that is a mount stays.
+unfill() {
+  sort -zr "$LISTS"/lacking.* | xargs -0r rm -df -- 2>/dev/null || true
 }
 
 # restore [folders] unpacks a backup, and prints its manifest.

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod restore}: creates the volumes and folders of a backup on a node.
  */
 @Command(name = "restore",
-		description = "Creates the volumes of a backup on a node, and with --folders its folders. It replaces nothing, and creates no container.")
+		description = "Creates the volumes of a backup on a node, and with --folders its folders. It replaces no file and no volume. With --start, it brings the whole compose project back.")
 final class RestoreCommand implements Callable<Integer> {
 
 	@ParentCommand
@@ -37,6 +37,10 @@ final class RestoreCommand implements Callable<Integer> {
 			description = "Also write the folders of the backup, to their paths on the node's host")
 	private boolean folders;
 
+	@Option(names = "--start",
+			description = "Also write the folders, start the project with the compose files and the images of the backup, and wait until it runs")
+	private boolean start;
+
 	@Option(names = "--leave", paramLabel = "PATH",
 			description = "Do not restore this folder, or the volume of this name")
 	private List<String> leave = new ArrayList<>();
@@ -47,7 +51,7 @@ final class RestoreCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		if (this.dryRun) {
-			new RestorePreview(this.parent, this.folders, this.leave)
+			new RestorePreview(this.parent, this.folders || this.start, this.start, this.leave)
 				.print(BackupInput.read(this.file, this.parent.environment(), BackupInput::manifestOf), this.node);
 			return ExitStatus.SUCCESS;
 		}
@@ -66,13 +70,23 @@ final class RestoreCommand implements Callable<Integer> {
 				.printNow(CliJson.text(result, "dockerInstance") + " has these folders now: "
 						+ String.join(", ", CliJson.texts(result, "folders")));
 		}
-		return ExitStatus.SUCCESS;
+		if (this.start && !result.has("started")) {
+			throw new CommandException(ExitStatus.PARTIAL,
+					"The project is not started, because the node has an older version of DockerMod: run 'docker compose up -d'");
+		}
+		if (result.path("started").asBoolean(false)) {
+			this.parent.out().printNow("The project runs on " + CliJson.text(result, "dockerInstance") + ".");
+		}
+		boolean isComplete = result.path("complete").asBoolean(true)
+				&& this.start == result.path("started").asBoolean(false);
+		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
 	private JsonNode send(InputStream archive) {
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
-			.with("folders", this.folders ? true : null);
+			.with("folders", (this.folders || this.start) ? true : null)
+			.with("start", this.start ? true : null);
 		for (String left : this.leave) {
 			path = path.with("leave", left);
 		}

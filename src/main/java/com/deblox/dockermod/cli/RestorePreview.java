@@ -14,7 +14,7 @@ import static com.deblox.dockermod.cli.CliJson.text;
  * {@code dockermod restore --dry-run}: reads the archive here, and shows what a node
  * would create from it.
  */
-record RestorePreview(DockerModCommand command, boolean withFolders, List<String> leave) {
+record RestorePreview(DockerModCommand command, boolean withFolders, boolean starts, List<String> leave) {
 
 	/**
 	 * Checks a backup against the cluster.
@@ -39,6 +39,10 @@ record RestorePreview(DockerModCommand command, boolean withFolders, List<String
 			.filter((name) -> !this.leave.contains(name))
 			.toList();
 		checkFree(volumes);
+		if (this.starts && !manifest.has("project")) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The archive names no compose files: restore it with --folders in place of --start, and run 'docker compose up -d'");
+		}
 		BackupInput.errorsOf(manifest)
 			.forEach((error) -> this.command.err().printNow("Warning: The backup had this error: " + error));
 		String target = text(state, "dockerInstance");
@@ -50,8 +54,12 @@ record RestorePreview(DockerModCommand command, boolean withFolders, List<String
 			.toList();
 		if (!folders.isEmpty()) {
 			dryRun.say((this.withFolders
-					? target + " would get these folders if it has no files there, which only the restore checks: "
+					? target + " would get these folders if no file there differs, which only the restore checks: "
 					: "Without --folders, these folders would not be restored: ") + String.join(", ", folders));
+		}
+		if (this.starts) {
+			dryRun.say(target + " would start the project " + text(manifest.path("project"), "name")
+					+ " from these files: " + String.join(", ", manifest.at("/project/files").propertyNames()));
 		}
 	}
 

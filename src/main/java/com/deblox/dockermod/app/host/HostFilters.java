@@ -77,18 +77,18 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param networkGuard refuses a network that would cut off other hosts, also if {@code
  * subnets} or the daemon chose it
  */
-record HostFilters(LeaseFilter leases, MemberViews members, AuditFilter audit, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
-		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
-		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
-		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports,
-		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
-		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+record HostFilters(LeaseFilter leases, MemberViews members, AuditFilter audit, BackupFilter backups, MoveFilter moves,
+		ComposeFilter compose, RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index,
+		RightsFilter rights, LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter,
+		FileSupplyFilter fileSupply, RecordFilter records, LogSearchFilter logSearch, StatsFilter stats,
+		FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
+		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.members, this.audit, this.backups, this.moves, this.compose, this.recreation, this.files,
-				this.builds, this.index, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply,
-				this.records, this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags,
-				this.imageIds, this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.members, this.audit, this.backups, this.moves, this.compose, this.recreation,
+				this.files, this.builds, this.index, this.rights, this.limits, this.homes, this.failoverFilter,
+				this.fileSupply, this.records, this.logSearch, this.stats, this.starts, this.ports, this.overlays,
+				this.imageTags, this.imageIds, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -28,7 +28,8 @@ public final class BackupChecksums {
 	/** A list ends with the record that reaches this length. Readers rely on it. */
 	static final int LIST_LENGTH = 256 * 1024;
 
-	private static final int READABLE = 0b110_100_100;
+	/** The manifest has the compose files, with their passwords. */
+	private static final int PRIVATE = 0b110_000_000;
 
 	private final TarScanner scanner = new TarScanner();
 
@@ -108,7 +109,7 @@ public final class BackupChecksums {
 	}
 
 	private static byte[] file(String name, byte[] content) {
-		TarArchiveEntry entry = TarHeaders.file(name, content.length, READABLE, 0, 0, Instant.now().getEpochSecond());
+		TarArchiveEntry entry = TarHeaders.file(name, content.length, PRIVATE, 0, 0, Instant.now().getEpochSecond());
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		out.writeBytes(TarHeaders.of(entry));
 		out.writeBytes(Arrays.copyOf(content, content.length + TarHeaders.padding(entry)));

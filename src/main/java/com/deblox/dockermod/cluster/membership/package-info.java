@@ -17,7 +17,8 @@
  * requests would not help: parts of the shared maps are on either host, so creates would
  * still fail.
  */
-@ApplicationModule(id = "membership", allowedDependencies = { "discovery", "docker", "engine", "settings", "shutdown", "tasks" })
+@ApplicationModule(id = "membership",
+		allowedDependencies = { "discovery", "docker", "engine", "settings", "shutdown", "tasks" })
 @NullMarked
 package com.deblox.dockermod.cluster.membership;
 

@@ -72,7 +72,7 @@ public final class PullResponse {
 	 * Returns the response to a failed pull, with the status that fits the error; or
 	 * {@code null} if the pull succeeded.
 	 */
-	static @Nullable NodeResponse failureOf(NodeResponse response) {
+	public static @Nullable NodeResponse failureOf(NodeResponse response) {
 		if (!(response instanceof NodeResponse.Answered answered) || response.isError()) {
 			return response.isError() ? response : null;
 		}

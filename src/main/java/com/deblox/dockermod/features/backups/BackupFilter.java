@@ -18,6 +18,8 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RunOnce;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.features.compose.ProjectBackups;
+import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MoveHosts;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -59,7 +61,7 @@ public final class BackupFilter implements EngineFilter {
 		try {
 			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
 				.verb("backup", () -> backup(request))
-				.verb("plan-restore", () -> Map.of(RestoreSelection.LEAVES_PARTS, true))
+				.verb("plan-restore", () -> Map.of(RestoreSelection.LEAVES_PARTS, true, RestoreSelection.STARTS, true))
 				.verb("restore", () -> restore(request))
 				.otherwise(() -> next.execute(request))
 				.answer(request);
@@ -71,24 +73,25 @@ public final class BackupFilter implements EngineFilter {
 
 	private BackupPlan.Summary planBackup(EngineRequest request) {
 		MoveHost host = this.services.get().self();
-		BackupPlan plan = BackupPlan.of(host, orderOf(request));
-		return plan.summary(host, this.services.get().placement()::isShared,
+		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects());
+		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().projectBackups(),
 				plan.writers(host).toStop(modeOf(request)));
 	}
 
 	private EngineResponse backup(EngineRequest request) {
 		MoveHost host = this.services.get().self();
 		HostBackup archive = HostBackup.begin(host, this.services.get().toolContainers(),
-				BackupPlan.of(host, orderOf(request)), modeOf(request), request.path().parameter("output"));
+				BackupPlan.of(host, orderOf(request), this.services.get().projects()), modeOf(request),
+				request.path().parameter("output"));
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}
 
 	private JsonNode restore(EngineRequest request) {
-		Services services = this.services.get();
-		return new HostRestore(services.self(), services.toolContainers(), services.resources()).run(
+		return new HostRestore(this.services.get()).run(
 				Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-				new RestoreSelection(request.flag("folders"), request.path().values("leave")));
+				new RestoreSelection(request.flag("folders"), request.path().values("leave"), request.flag("start")),
+				request.context());
 	}
 
 	private static MoveOrder orderOf(EngineRequest request) {
@@ -104,7 +107,7 @@ public final class BackupFilter implements EngineFilter {
 	 * The collaborators of the filter, which it resolves lazily.
 	 */
 	record Services(MoveHosts hosts, PlacementProperties placement, ResourceIndex resources,
-			ToolContainers toolContainers) {
+			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, RestoredImages images) {
 
 		MoveHost self() {
 			return this.hosts.self(RequestContext.ofNode());

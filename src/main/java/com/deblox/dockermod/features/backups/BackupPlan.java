@@ -16,6 +16,9 @@ import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.features.compose.ProjectBackups;
+import com.deblox.dockermod.features.compose.Projects;
+import com.deblox.dockermod.features.compose.SavedProject;
 import com.deblox.dockermod.features.moves.DiskSurvey;
 import com.deblox.dockermod.features.moves.FolderSelector;
 import com.deblox.dockermod.features.moves.HelperContainer;
@@ -54,9 +57,9 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	private static final String COPY = ".copy";
 
-	static BackupPlan of(MoveHost self, MoveOrder order) {
+	static BackupPlan of(MoveHost self, MoveOrder order, Projects projects) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
-		FolderSelector choice = FolderSelector.ofBackup(selection);
+		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		DiskSurvey survey = choice.survey(self, List.of(), 0);
 		List<MovedFolder> folders = choice.choose(survey, DiskSurvey.EMPTY, null);
 		RemapCheck.of(self).checkBackup(selection.containers(), folders);
@@ -134,7 +137,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return manifest;
 	}
 
-	Summary summary(MoveHost self, Predicate<String> isShared, List<ContainerDetails> toStop) {
+	Summary summary(MoveHost self, Predicate<String> isShared, ProjectBackups projects, List<ContainerDetails> toStop) {
 		Map<String, String> sources = new TreeMap<>();
 		volumes().forEach((volume) -> sources.put(volume.name(), HostVolumes.hasProjectFiles(volume) ? Summary.READ_ONLY
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));
@@ -144,7 +147,13 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
-				this.choice.unmatched(self, this.selection));
+				this.choice.unmatched(self, this.selection),
+				this.selection.containers()
+					.stream()
+					.map((container) -> SavedContainer.of(container, self.client().findImageOf(container)))
+					.toList(),
+				this.selection.isProject() ? projects.save(this.selection.order().name(), this.selection.owner())
+						: null);
 	}
 
 	/**
@@ -162,10 +171,13 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 * node
 	 * @param unmatched the values of {@code leave} that match nothing on this host, or
 	 * {@code null} from an older node
+	 * @param containers its containers, or {@code null} from an older node
+	 * @param project its compose files, if this node knows any
 	 */
 	record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
 			@Nullable List<String> stopped, @Nullable List<MountReport> mounts, @Nullable Map<String, String> staying,
-			@Nullable List<String> unmatched) {
+			@Nullable List<String> unmatched, @Nullable List<SavedContainer> containers,
+			@Nullable SavedProject project) {
 
 		/**
 		 * The value in {@code sources} for a folder that the containers only read: the

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.backups;
 
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,8 +36,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Serves backups and restores on the node that received the request. The nodes that have
- * the data do the work.
+ * Serves backups on the node that received the request. The nodes that have the data do
+ * the work.
  */
 public final class Backups {
 
@@ -77,11 +76,11 @@ public final class Backups {
 				: divide(subject, summaries, errors);
 		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
-			.<Supplier<EngineResponse>>map((part) -> () -> execute(part.getKey(),
+			.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
 					request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
 							context)
 						.withStreaming(StreamOptions.ANSWER)))
-			.toList(), accounts(found, summaries), errors, onFailure);
+			.toList(), accounts(found, summaries).setAll(definition(summaries)), errors, onFailure);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
@@ -140,6 +139,21 @@ public final class Backups {
 			}
 			else {
 				json.withArrayProperty("mountsUnknownOn").add(host.node().value());
+			}
+		}
+		return json;
+	}
+
+	/** Describes what a restore needs to start the project. */
+	private static ObjectNode definition(Map<NodeName, BackupPlan.Summary> plans) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		for (BackupPlan.Summary plan : plans.values()) {
+			if (plan.containers() != null) {
+				json.withArrayProperty(ProjectRestore.CONTAINERS)
+					.addAll(JsonMapper.shared().<ArrayNode>valueToTree(plan.containers()));
+			}
+			if (plan.project() != null) {
+				json.putIfAbsent(ProjectRestore.PROJECT, JsonMapper.shared().valueToTree(plan.project()));
 			}
 		}
 		return json;
@@ -231,50 +245,9 @@ public final class Backups {
 		return orders;
 	}
 
-	/**
-	 * Creates the volumes of a backup.
-	 * @param node their node, or {@code null} for this one
-	 * @return the names of the volumes and folders
-	 */
-	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, RequestContext context) {
-		this.rights.checkAdministration(context, Moves.USE);
-		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		if (!choice.equals(RestoreSelection.VOLUMES)) {
-			checkKnown(choice, target, context);
-		}
-		return JsonMapper.shared()
-			.readTree(execute(target,
-					EngineRequest
-						.of("POST", choice.addTo(DockerPath.of("host", "restore")), context,
-								Deadline.untilCallerLeaves())
-						.withStreaming(StreamOptions.of(tar)))
-				.takeBody());
-	}
-
-	/** An older node would ignore the choice, or a part of it. */
-	private void checkKnown(RestoreSelection choice, NodeName target, RequestContext context) {
-		NodeResponse plan = this.cluster
-			.executeOn(List.of(target),
-					EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
-							Deadline.in(PLAN_TIME)))
-			.getFirst();
-		if (NodeCalls.isOlder(plan)) {
-			throw NodeCalls.older(target, "restores all volumes and no folders");
-		}
-		JsonNode abilities = plan.json();
-		if (abilities != null && !abilities.has(RestoreSelection.LEAVES_PARTS) && choice.folders()
-				&& choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
-			throw NodeCalls.older(target, "would restore a subfolder that --leave names");
-		}
-	}
-
 	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {
 		return EngineRequest.of("POST", path, context, Deadline.in(PLAN_TIME))
 			.withBody(JsonMapper.shared().writeValueAsBytes(order.toJson()));
-	}
-
-	private EngineResponse execute(NodeName node, EngineRequest request) {
-		return Moves.execute(this.cluster, node, request);
 	}
 
 }

@@ -39,9 +39,12 @@ class BackupsController {
 
 	private final Backups backups;
 
+	private final Restores restores;
+
 	private final Observations observations;
 
-	BackupsController(Backups backups, Observations observations) {
+	BackupsController(Backups backups, Restores restores, Observations observations) {
+		this.restores = restores;
 		this.backups = backups;
 		this.observations = observations;
 	}
@@ -96,7 +99,7 @@ class BackupsController {
 	 */
 	@PostMapping("/cluster/backups/restore")
 	void restore(@RequestParam(required = false) @Nullable String node,
-			@RequestParam(defaultValue = "false") boolean folders,
+			@RequestParam(defaultValue = "false") boolean folders, @RequestParam(defaultValue = "false") boolean start,
 			@RequestParam(required = false) @Nullable List<String> leave, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		if (node != null) {
@@ -105,11 +108,13 @@ class BackupsController {
 		// after a refusal, another thread may still read from this connection
 		response.setHeader("Connection", "close");
 		try {
-			JsonNode result = this.backups.restore(node, request.getInputStream(),
-					new RestoreSelection(folders, Objects.requireNonNullElse(leave, List.of())),
+			JsonNode result = this.restores.restore(node, request.getInputStream(),
+					new RestoreSelection(folders, Objects.requireNonNullElse(leave, List.of()), start),
 					ObservedRequests.context(request));
-			ObservedRequests.describe(request, "node=" + result.path("dockerInstance").asString("") + " volumes="
-					+ join(result.path("volumes")) + (folders ? " folders=" + join(result.path("folders")) : ""));
+			ObservedRequests.describe(request,
+					"node=" + result.path("dockerInstance").asString("") + " volumes=" + join(result.path("volumes"))
+							+ ((folders || start) ? " folders=" + join(result.path("folders")) : "")
+							+ (start ? " start=true" : ""));
 			result.path("volumes")
 				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
 			JsonResponses.write(HttpServletResponse.SC_OK, result, response);

@@ -3,7 +3,9 @@ package com.deblox.dockermod.features.backups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.features.moves.DiskSurvey;
 import com.deblox.dockermod.features.moves.HelperContainer;
@@ -15,25 +17,27 @@ import com.deblox.dockermod.features.moves.RemapCheck;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
- * Writes the folders of an unpacked backup to their paths on this host. It never
- * overwrites a file.
+ * Writes the folders of an unpacked backup to their paths on this host. It writes only
+ * what is missing there, and refuses if a file differs.
  *
  * @param unpacked the helper that has the backup
+ * @param volume the volume of that helper
  * @param work the id of the restore
+ * @param existing those of the folders that have files already
  */
-record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> folders) {
-
-	private static final String ROLE = "folders";
+record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work, List<MovedFolder> folders,
+		List<MovedFolder> existing) {
 
 	/**
 	 * Checks the paths, and changes nothing.
 	 * @param paths the folders of the manifest
 	 * @param warn gets a warning for each system path that is not restored
 	 */
-	static FolderRestore plan(HelperContainer unpacked, String work, List<String> paths, Consumer<String> warn) {
-		List<MovedFolder> folders = new ArrayList<>();
+	static FolderRestore plan(HelperContainer unpacked, VolumeDetails volume, String work, List<String> paths,
+			Consumer<String> warn) {
+		FolderRestore plan = new FolderRestore(unpacked, volume, work, new ArrayList<>(), new ArrayList<>());
 		if (paths.isEmpty()) {
-			return new FolderRestore(unpacked, work, folders);
+			return plan;
 		}
 		paths.forEach((path) -> check(path, paths));
 		MoveHost host = unpacked.host();
@@ -47,20 +51,18 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 		for (int i = 0; i < paths.size(); i++) {
 			String path = paths.get(i);
 			DiskSurvey.Entry there = present.get(path);
-			if (!there.hasContent()) {
-				folders.add(new MovedFolder(path, !there.exists() || !types.get(i).equals("d")));
-			}
-			else if (HostPaths.isOfSystem(path)) {
+			if (there.hasContent() && HostPaths.isOfSystem(path)) {
 				warn.accept(
 						host.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar.");
+				continue;
 			}
-			else {
-				throw MoveHost.refusal("Nothing was restored, because " + host.name() + " has files in " + path
-						+ ", and a restore never writes over files: move them away, or leave this folder out (--leave "
-						+ path + ")");
+			MovedFolder folder = new MovedFolder(path, !there.exists() || !there.folder() || !types.get(i).equals("d"));
+			plan.folders.add(folder);
+			if (there.hasContent()) {
+				plan.existing.add(folder);
 			}
 		}
-		return new FolderRestore(unpacked, work, folders);
+		return plan;
 	}
 
 	/**
@@ -74,8 +76,16 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 		}
 	}
 
+	/** Refuses what {@link #write} could not do, and changes nothing. */
+	void check(List<String> leave) {
+		checkMatched(leave);
+		if (!this.existing.isEmpty()) {
+			compare("compare", this.existing, leave).close();
+		}
+	}
+
 	/** Refuses to leave out a part of a folder that the backup does not have. */
-	void checkMatched(List<String> leave) {
+	private void checkMatched(List<String> leave) {
 		List<String> paths = this.folders.stream().map(MovedFolder::path).toList();
 		List<String> inside = leave.stream().filter((left) -> UnixPaths.isIn(left, paths)).toList();
 		if (!inside.isEmpty()) {
@@ -98,18 +108,40 @@ record FolderRestore(HelperContainer unpacked, String work, List<MovedFolder> fo
 			return () -> {
 			};
 		}
-		HelperContainer target = HelperContainer.start(this.unpacked.host(), this.work, ROLE,
-				this.folders.stream().map(MovedFolder::atTarget).distinct().toList());
-		List<String> trees = this.folders.stream().map(MovedFolder::tree).toList();
-		Runnable erase = () -> target.open(trees, "erase").text();
+		HelperContainer target = compare("folders", this.folders, leave);
+		Runnable erase = () -> target.open(List.of(), "unfill").text();
 		try {
-			target.feed(this.unpacked.open(MovedFolder.without(trees, leave), "pack"), trees, "receive", "final");
+			target.open(trees(this.folders), "fill").text();
 			return erase;
 		}
 		catch (RuntimeException ex) {
 			erase.run();
 			throw ex;
 		}
+	}
+
+	/**
+	 * Starts a helper that has compared some folders with the backup. It mounts the
+	 * folder of the volume, because the volume itself must go with the first helper.
+	 */
+	private HelperContainer compare(String role, List<MovedFolder> folders, List<String> leave) {
+		MoveHost host = this.unpacked.host();
+		HelperContainer helper = HelperContainer.start(host, this.work, role,
+				Stream
+					.concat(Stream.of(new HelperContainer.Mount(this.volume.json().path("Mountpoint").asString(""),
+							"backup", false)), folders.stream().map(MovedFolder::atTarget).distinct())
+					.toList());
+		String different = helper.open(MovedFolder.without(trees(folders), leave), "lacking").text();
+		if (!different.isEmpty()) {
+			throw MoveHost.refusal("Nothing was restored, because these files on " + host.name()
+					+ " differ from the backup, and a restore never writes over files: " + different
+					+ ". Move them away, or keep them (--leave PATH)");
+		}
+		return helper;
+	}
+
+	private static List<String> trees(List<MovedFolder> folders) {
+		return folders.stream().map(MovedFolder::tree).toList();
 	}
 
 }

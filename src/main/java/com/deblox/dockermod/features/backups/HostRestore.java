@@ -16,15 +16,15 @@ import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.FullDisk;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ResourceEntry;
-import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.HostVolumes;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MovedFolder;
-import com.deblox.dockermod.features.moves.ToolContainers;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -36,51 +36,78 @@ import tools.jackson.databind.node.ObjectNode;
  * Creates the volumes and folders of a backup on this host. Its last file,
  * {@code manifest.json}, describes them.
  */
-record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex resources) {
+record HostRestore(BackupFilter.Services services) {
 
 	private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
 
 	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
-	JsonNode run(InputStream tar, RestoreSelection choice) {
-		String work = this.toolContainers.begin();
+	JsonNode run(InputStream tar, RestoreSelection choice, RequestContext context) {
+		MoveHost self = this.services.self();
+		List<String> warnings = new ArrayList<>();
+		List<String> errors = new ArrayList<>();
+		ProjectRestore project;
+		Data data;
+		String work = this.services.toolContainers().begin();
 		try {
-			HelperContainer helper = HelperContainer.start(this.self, work, "restore",
+			HelperContainer helper = HelperContainer.start(self, work, "restore",
 					List.of(new HelperContainer.Mount("", "", true)));
 			JsonNode manifest = unpack(helper, tar, choice.folders());
-			MoveOrder.checkMatched(
-					choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
-					"the archive");
-			List<VolumeDetails> volumes = manifest.path("volumes")
-				.valueStream()
-				.map(VolumeDetails::new)
-				.filter((volume) -> !choice.leave().contains(volume.name()))
-				.toList();
-			List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
-			List<String> paths = manifest.path("folders")
-				.valueStream()
-				.map((folder) -> folder.asString(""))
-				.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
-				.toList();
-			List<String> warnings = warnings(manifest, volumes, choice.folders() ? List.of() : paths);
-			FolderRestore folders = FolderRestore.plan(helper, work, choice.folders() ? paths : List.of(),
-					warnings::add);
-			folders.checkMatched(choice.leave());
-			String unpacked = this.self.client().inspect(helper.name()).volumes().findFirst().orElseThrow();
-			Runnable erase = folders.write(choice.leave());
-			try {
-				create(specs, new HostVolumes(this.self, work), unpacked);
-			}
-			catch (EngineException | DaemonError ex) {
-				erase.run();
-				throw ex;
-			}
-			return JsonMapper.shared()
-				.valueToTree(new Result(this.self.name().value(), volumes.stream().map(DockerObject::name).toList(),
-						folders.folders().stream().map(MovedFolder::path).toList(), warnings));
+			project = ProjectRestore.of(manifest, this.services);
+			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
+			data = restoreData(helper, work, manifest, choice, project, warnings);
 		}
 		finally {
-			this.toolContainers.end(work);
+			this.services.toolContainers().end(work);
 		}
+		boolean isStarted = project.finish(choice.starts(), data.volumes(), context, warnings::add, errors::add);
+		// released clients know only the warnings
+		warnings.addAll(0, errors);
+		return JsonMapper.shared()
+			.valueToTree(new Result(self.name().value(), data.volumes(), data.folders(), warnings, errors.isEmpty(),
+					isStarted));
+	}
+
+	private Data restoreData(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
+			ProjectRestore project, List<String> warnings) {
+		MoveHost self = helper.host();
+		MoveOrder.checkMatched(
+				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
+				"the archive");
+		List<VolumeDetails> volumes = manifest.path("volumes")
+			.valueStream()
+			.map(VolumeDetails::new)
+			.filter((volume) -> !choice.leave().contains(volume.name()))
+			.toList();
+		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
+		if (choice.starts()) {
+			project.checkStart();
+		}
+		List<String> paths = manifest.path("folders")
+			.valueStream()
+			.map((folder) -> folder.asString(""))
+			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
+			.toList();
+		if (volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
+			throw MoveHost.refusal("Nothing was restored, because "
+					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
+							: "only folders are left: add --folders"));
+		}
+		warnings.addAll(warnings(manifest, volumes, choice.folders() ? List.of() : paths, choice.starts()));
+		VolumeDetails unpacked = self.client()
+			.volume(self.client().inspect(helper.name()).volumes().findFirst().orElseThrow());
+		FolderRestore folders = FolderRestore.plan(helper, unpacked, work, choice.folders() ? paths : List.of(),
+				warnings::add);
+		folders.check(choice.leave());
+		Runnable erase = folders.write(choice.leave());
+		try {
+			create(specs, new HostVolumes(self, work), unpacked);
+		}
+		catch (EngineException | DaemonError ex) {
+			erase.run();
+			throw ex;
+		}
+		return new Data(volumes.stream().map(DockerObject::name).toList(),
+				folders.folders().stream().map(MovedFolder::path).toList());
 	}
 
 	static JsonNode unpack(HelperContainer helper, InputStream tar, boolean withFolders) {
@@ -117,23 +144,27 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			throw BadRequests.badRequest("The manifest.json names the volume \"" + BadRequests.shown(name)
 					+ "\": use letters, digits, '_', '.' and '-'");
 		}
-		this.resources.nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
-			throw HostVolumes.exists(name, node);
+		this.services.resources().nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
+			Node host = this.services.hosts().nodes().find(node);
+			throw (host == null || !host.isLost()) ? HostVolumes.exists(name, node)
+					: MoveHost
+						.refusal("Nothing was restored, because " + node + " is lost, and can return with its volume "
+								+ name + ". If that host is gone for good, run 'dockermod unregister " + node + "'");
 		});
 		ObjectNode plain = JsonNodeFactory.instance.objectNode().put("Name", name).put("Driver", "local");
 		plain.putObject("Options");
 		return new VolumeDetails(plain.set("Labels", volume.labels()));
 	}
 
-	private static void create(List<VolumeDetails> specs, HostVolumes volumes, String unpacked) {
+	private static void create(List<VolumeDetails> specs, HostVolumes volumes, VolumeDetails unpacked) {
 		List<String> created = new ArrayList<>();
 		try {
-			volumes.openFolders(volumes.host().client().volume(unpacked));
+			volumes.openFolders(unpacked);
 			for (VolumeDetails spec : specs) {
 				volumes.createLike(spec);
 				created.add(spec.name());
 			}
-			volumes.moveDataInto(created, (name) -> HostVolumes.folder(unpacked) + "/" + HostVolumes.tree(name));
+			volumes.moveDataInto(created, (name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));
 		}
 		catch (EngineException | DaemonError ex) {
 			created.forEach((name) -> volumes.host().delete("volumes", name));
@@ -141,11 +172,12 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 		}
 	}
 
-	private static List<String> warnings(JsonNode manifest, List<VolumeDetails> volumes, List<String> unwritten) {
+	private static List<String> warnings(JsonNode manifest, List<VolumeDetails> volumes, List<String> unwritten,
+			boolean starts) {
 		List<String> warnings = new ArrayList<>();
-		manifest.path("errors").forEach((error) -> warnings.add("The backup had this error: " + error.asString("")));
+
 		for (VolumeDetails volume : volumes) {
-			if (DockerFormat.isId(volume.name())) {
+			if (DockerFormat.isId(volume.name()) && !starts) {
 				warnings.add("The volume " + volume.name() + " was anonymous" + usersOf(volume, manifest)
 						+ ": mount it by this name.");
 			}
@@ -171,7 +203,16 @@ record HostRestore(MoveHost self, ToolContainers toolContainers, ResourceIndex r
 			.collect(Collectors.joining());
 	}
 
-	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings) {
+	private record Data(List<String> volumes, List<String> folders) {
+	}
+
+	/**
+	 * The response to a restore.
+	 *
+	 * @param complete whether no warning is about missing data, or a failed start
+	 */
+	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings,
+			boolean complete, boolean started) {
 	}
 
 }

@@ -10,21 +10,26 @@ import com.deblox.dockermod.base.engine.UnixPaths;
  *
  * @param folders whether it writes the folders of the host, too
  * @param leave the paths of the folders and the names of the volumes that it leaves out
+ * @param starts whether it starts the compose project, which needs the folders
  */
-record RestoreSelection(boolean folders, List<String> leave) {
+record RestoreSelection(boolean folders, List<String> leave, boolean starts) {
 
 	/** All volumes, and no folder. */
-	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of());
+	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of(), false);
+
+	/** The field by which a node tells that it can start a project. */
+	static final String STARTS = "starts";
 
 	/** The field by which a node tells that it can leave out a part of a folder. */
 	static final String LEAVES_PARTS = "leavesParts";
 
 	RestoreSelection {
+		folders = folders || starts;
 		leave = leave.stream().map(UnixPaths::clean).toList();
 	}
 
 	DockerPath addTo(DockerPath path) {
-		DockerPath result = path.with("folders", this.folders ? true : null);
+		DockerPath result = path.with("folders", this.folders ? true : null).with("start", this.starts ? true : null);
 		for (String left : this.leave) {
 			result = result.with("leave", left);
 		}

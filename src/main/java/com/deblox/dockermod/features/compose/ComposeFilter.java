@@ -56,7 +56,8 @@ public final class ComposeFilter implements EngineFilter {
 				.verb("check",
 						() -> json(this.self, projects.check(project, ProjectDraft.read(request.body()), context)))
 				.verb("up",
-						() -> lines(context, () -> projects.up(project, ProjectDraft.read(request.body()), context)))
+						() -> lines(context,
+								() -> projects.up(project, ProjectDraft.read(request.body()), Map.of(), context)))
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))

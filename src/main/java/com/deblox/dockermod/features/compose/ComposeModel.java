@@ -167,6 +167,15 @@ final class ComposeModel {
 			.toList();
 	}
 
+	/** Gives some services other images. Compose neither builds nor pulls these again. */
+	void setImages(Map<String, String> images) {
+		services().forEach((name, service) -> {
+			if (images.containsKey(name)) {
+				service.put("image", images.get(name)).put("pull_policy", "missing");
+			}
+		});
+	}
+
 	/** Returns the owners that the labels of the services name. */
 	Set<String> owners() {
 		return services().values()

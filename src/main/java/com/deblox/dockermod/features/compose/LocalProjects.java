@@ -57,9 +57,13 @@ final class LocalProjects {
 				loaded.findings().objections());
 	}
 
-	RunOutput up(ProjectId project, ProjectDraft draft, RequestContext context)
+	/**
+	 * Starts a run, in which some services can get other images than their files name.
+	 */
+	RunOutput up(ProjectId project, ProjectDraft draft, Map<String, String> images, RequestContext context)
 			throws IOException, InterruptedException {
 		DraftChecker.Loaded loaded = this.checks.load(project, draft, context);
+		loaded.model().setImages(images);
 		if (!draft.onHost() && open(project, loaded.containers(), List.of(), context).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ loaded.layout().folder() + ": open the project to change them, or choose another name");
@@ -142,6 +146,11 @@ final class LocalProjects {
 		this.containers.checkAlone(project, context.caller(), Set.of());
 		this.runs.checkReady(project);
 		return new Removal(project.node(), this.containers.names(project, context.caller()));
+	}
+
+	/** Fails if a run could not start now. */
+	void checkReady(ProjectId project) {
+		this.runs.checkReady(project);
 	}
 
 	RunOutput progress(ProjectId project) {

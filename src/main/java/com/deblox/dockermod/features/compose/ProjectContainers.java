@@ -79,6 +79,30 @@ final class ProjectContainers {
 			.toList();
 	}
 
+	/** Returns the hosts that have containers of the projects with a name, sorted. */
+	List<String> hosts(String name, Caller caller) {
+		return indexed(name, caller).map((entry) -> entry.node().value()).distinct().sorted().toList();
+	}
+
+	/**
+	 * Returns the home of the containers that a project has on a host, or else that host.
+	 */
+	String homeOfPart(String name, NodeName host) {
+		return indexed(name, RequestContext.ofNode().caller()).filter((entry) -> entry.node().equals(host))
+			.map(this::homeOf)
+			.findFirst()
+			.orElse(host.value());
+	}
+
+	/** Returns the other homes at which a project's name has containers or volumes. */
+	Set<String> otherHomes(ProjectId project) {
+		String name = ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
+		return Stream.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream())
+			.map(NodeName::value)
+			.filter((node) -> !node.equals(project.node()))
+			.collect(Collectors.toSet());
+	}
+
 	/** Whether an owner has containers, volumes or networks of a project. */
 	boolean exists(String name, String owner) {
 		String project = ContainerEntry.project(name, owner);

@@ -80,7 +80,7 @@ record ProjectDraft(Map<String, String> files, Map<String, String> versions, boo
 		return texts;
 	}
 
-	private static void check(Map<String, String> files) {
+	static void check(Map<String, String> files) {
 		if (files.isEmpty()) {
 			throw BadRequests.badRequest("The request has no file: " + EXAMPLE);
 		}

@@ -21,7 +21,6 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
@@ -169,34 +168,45 @@ public final class Projects {
 	public void moved(String project, NodeName from, NodeName to) {
 		int slash = project.indexOf('/');
 		String name = project.substring(slash + 1);
-		ProjectId old = new ProjectId(name, project.substring(0, Math.max(0, slash)), from.value());
+		moved(new ProjectId(name, project.substring(0, Math.max(0, slash)), from.value()), to);
+	}
+
+	void moved(ProjectId old, NodeName to) {
 		StoredProject stored = this.store.find(old);
 		if (stored != null) {
 			Caller by = new Caller(stored.by());
-			this.store.put(new ProjectId(name, old.owner(), to.value()), stored.layout(), stored.files(),
+			this.store.put(new ProjectId(old.name(), old.owner(), to.value()), stored.layout(), stored.files(),
 					stored.previousOf(stored.files()), stored.mountedFiles(), by);
 			this.store.put(old, stored.layout(), Map.of(), by);
 		}
 	}
 
+	/**
+	 * Returns the location at which an administrator last applied a project. The labels
+	 * of the containers from that run name no compose file.
+	 */
+	public @Nullable ProjectLayout appliedLayout(String name, NodeName home) {
+		StoredProject stored = this.store.find(new ProjectId(name, "", home.value()));
+		return (stored != null) ? stored.layout() : null;
+	}
+
 	private ProjectId find(Target target) {
 		ProjectId project = locate(target);
-		if (this.store.find(project) == null) {
-			followFailover(project, target.context());
-		}
+		followFailover(project, target.context());
 		return project;
 	}
 
 	/** A failover can give a project a new home, while its files name the lost one. */
-	private void followFailover(ProjectId project, RequestContext context) {
+	void followFailover(ProjectId project, RequestContext context) {
+		if (this.store.find(project) != null) {
+			return;
+		}
 		this.store.of(project.owner())
 			.stream()
 			.filter((stored) -> stored.project().name().equals(project.name())
 					&& this.containers.hasFailedOver(project, stored.layout(), context))
 			.findFirst()
-			.ifPresent((stored) -> moved(
-					ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner()),
-					new NodeName(stored.project().node()), new NodeName(project.node())));
+			.ifPresent((stored) -> moved(stored.project(), new NodeName(project.node())));
 	}
 
 	private ProjectId locate(Target target) {

@@ -36,6 +36,8 @@ final class RunOutput {
 
 	private boolean isOver;
 
+	private @Nullable String error;
+
 	/**
 	 * Creates the output of a run.
 	 * @param whenOver runs before any client learns that the run is over
@@ -58,7 +60,16 @@ final class RunOutput {
 	synchronized void end(@Nullable String error) {
 		this.whenOver.run();
 		this.isOver = true;
+		this.error = error;
 		add((error != null) ? Map.of("done", true, "error", error) : Map.of("done", true));
+	}
+
+	/** Waits for the end, which the time limits of the run bring. */
+	synchronized @Nullable String awaitError() throws InterruptedException {
+		while (!this.isOver) {
+			wait();
+		}
+		return this.error;
 	}
 
 	synchronized boolean isOver() {

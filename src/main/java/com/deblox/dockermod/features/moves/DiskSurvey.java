@@ -146,7 +146,7 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 			return exists() && !folder() && !this.type.equals("f");
 		}
 
-		boolean folder() {
+		public boolean folder() {
 			return this.type.equals("d");
 		}
 

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.features.compose.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,17 +44,21 @@ public final class FolderSelector {
 
 	private final Predicate<String> isShared;
 
-	FolderSelector(MoveSelection selection, Predicate<String> isShared) {
+	/**
+	 * Classifies the paths of a selection.
+	 * @param applied the location at which somebody last applied the project, if any
+	 */
+	FolderSelector(MoveSelection selection, @Nullable ProjectLayout applied, Predicate<String> isShared) {
 		this.leave = selection.order().leave();
 		this.isShared = isShared;
-		this.used = new UsedPaths(selection);
+		this.used = new UsedPaths(selection, applied);
 		this.foreign = this.used.ofOtherProjects(selection);
 		paths().forEach(this::classify);
 	}
 
 	/** A backup also takes the folders that hosts share. */
-	public static FolderSelector ofBackup(MoveSelection selection) {
-		return new FolderSelector(selection, (path) -> false);
+	public static FolderSelector ofBackup(MoveSelection selection, @Nullable ProjectLayout applied) {
+		return new FolderSelector(selection, applied, (path) -> false);
 	}
 
 	private void classify(String path) {

@@ -28,6 +28,7 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.recreation.TakenNames;
+import com.deblox.dockermod.features.compose.Projects;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -36,7 +37,8 @@ import org.springframework.util.unit.DataSize;
  * @param index shows the parts of a project on other hosts
  * @param isShared whether all hosts share a folder
  */
-record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Predicate<String> isShared) {
+record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Projects projects,
+		Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
 
@@ -61,7 +63,8 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		checkPorts(selection, residents, node);
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
 
-		FolderSelector folders = new FolderSelector(selection, this.isShared);
+		FolderSelector folders = new FolderSelector(selection, this.projects.appliedLayout(order.name(), source.name()),
+				this.isShared);
 		DiskSurvey here = folders.survey(source, selection.copiedVolumes(), MEASURE_SECONDS);
 		DiskSurvey there = DiskSurvey.of(target, new DiskSurvey.Question(
 				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));

@@ -165,12 +165,12 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 				+ "To include them, run 'docker compose create' first.";
 	}
 
-	boolean isProject() {
+	public boolean isProject() {
 		return this.order.kind().equals(MoveOrder.PROJECT);
 	}
 
 	/** Returns the owner of the subject, or an empty string for the administrators. */
-	String owner() {
+	public String owner() {
 		return Stream.<DockerObject>concat(this.containers.stream(), this.volumes.stream())
 			.filter((object) -> !object.label(Labels.PROJECT).isEmpty())
 			.map(MoveHost::owner)

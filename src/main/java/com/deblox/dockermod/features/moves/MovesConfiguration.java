@@ -37,9 +37,9 @@ class MovesConfiguration {
 	}
 
 	@Bean
-	MovePlanner movePlanner(MoveHosts hosts, Placement placement, ContainerIndex index,
-			PlacementProperties properties) {
-		return new MovePlanner(hosts, placement, index, properties::isShared);
+	MovePlanner movePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
+			Projects projects) {
+		return new MovePlanner(hosts, placement, index, projects, properties::isShared);
 	}
 
 	@Bean

@@ -38,7 +38,7 @@ final class UsedPaths {
 
 	private final @Nullable ProjectLayout layout;
 
-	UsedPaths(MoveSelection selection) {
+	UsedPaths(MoveSelection selection, @Nullable ProjectLayout applied) {
 		List<String> leave = selection.order().leave();
 		selection.containers()
 			.stream()
@@ -48,7 +48,7 @@ final class UsedPaths {
 			.stream()
 			.filter((volume) -> HostVolumes.isFolder(volume) && !leave.contains(volume.name()))
 			.forEach((volume) -> this.mounted.put(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), true));
-		ProjectLayout layout = findLayout(selection);
+		ProjectLayout layout = findLayout(selection, applied);
 		this.layout = layout;
 		if (layout != null) {
 			Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"))
@@ -61,11 +61,13 @@ final class UsedPaths {
 	}
 
 	/** Users can write any label, so their containers never lead to files of the host. */
-	private static @Nullable ProjectLayout findLayout(MoveSelection selection) {
+	private static @Nullable ProjectLayout findLayout(MoveSelection selection, @Nullable ProjectLayout applied) {
 		return selection.containers()
 			.stream()
 			.filter((container) -> selection.isProject() && container.owner().isEmpty())
 			.flatMap((container) -> Stream.ofNullable(ProjectLayout.ofLabels(container.labels())))
+			.map((labelled) -> (applied != null && !labelled.hasFilesOnHost()
+					&& labelled.folder().equals(applied.folder())) ? applied : labelled)
 			.filter(ProjectLayout::hasFilesOnHost)
 			.findFirst()
 			.orElse(null);

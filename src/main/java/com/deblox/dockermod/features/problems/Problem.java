@@ -129,11 +129,11 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
 		ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),
-		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"), STATE_UNSAVED("cannot write its state"),
-		DISK_FULL("has a nearly full disk"), ROLLED_BACK("is back in an earlier state"),
-		CONTAINER_LOST("has lost containers"), CLONED("is a clone"), ADDRESS_CHANGED("has another address"),
-		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
+		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
+		STATE_UNSAVED("cannot write its state"), DISK_FULL("has a nearly full disk"),
+		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
+		ADDRESS_CHANGED("has another address"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
+		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
 
 		private final String words;
 

@@ -42,7 +42,8 @@ public final class IndexFixtures {
 
 	static HostChanges host(Nodes nodes, IdentityGuard identity, HostNotices notices,
 			ShardedMap<ContainerEntry> containers) {
-		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers, new StateFiles(MemberProperties.NONE));
+		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers,
+				new StateFiles(MemberProperties.NONE));
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {

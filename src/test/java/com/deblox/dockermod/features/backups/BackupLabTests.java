@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 
+import static com.deblox.dockermod.lab.OverlayLab.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -68,8 +69,9 @@ class BackupLabTests extends LabTests {
 		FileSystemUtils.deleteRecursively(this.folder.resolve("disk"));
 		Files.delete(this.folder.resolve("shop.env"));
 		awaitNoVolumes();
+		Files.writeString(shop.resolve("compose.yaml"), "# changed\n");
 		assertThat(Dockermod.run(node2, "restore", "--folders", saved.toString(), "node3").err())
-			.contains("node3 has files in " + shop);
+			.contains("on node3 differ from the backup", shop + "/compose.yaml");
 		assertThat(MoveLab.volumes("node3")).isEmpty();
 		assertThat(this.folder.resolve("disk")).doesNotExist();
 		Files.move(shop, this.folder.resolve("damaged"));
@@ -85,6 +87,7 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void backupLeavesOutOnlyItsOutputAndNamesAFileThatGrows() throws Exception {
 		Path shop = startShop();
 		Files.write(shop.resolve("bank.gpg"), new byte[580]);
@@ -174,6 +177,7 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
 	void backupOfAProjectThatSpansHostsIsOneArchive() throws IOException {
 		Path wide = MoveLab.project(this.folder, "wide", """
 				services:
@@ -219,6 +223,7 @@ class BackupLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-outages")
 	void stoppedContainersStartAgainIfTheClientLeavesOrTheNodeDies() throws Exception {
 		startShop();
 		beginWithStop().close();

@@ -65,7 +65,7 @@ class BackupsApiTests extends AuditedApi {
 
 	@Test
 	void restoreTakesMoreThanEveryLimitOfBodies() {
-		given(this.backups.restore(eq("node2"), any(), eq(RestoreSelection.VOLUMES), any())).willAnswer((call) -> {
+		given(this.restores.restore(eq("node2"), any(), eq(RestoreSelection.VOLUMES), any())).willAnswer((call) -> {
 			long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
 			return JsonMapper.shared()
 				.readTree("{\"dockerInstance\": \"node2\", \"volumes\": [\"a\", \"b\"], \"size\": " + size + "}");

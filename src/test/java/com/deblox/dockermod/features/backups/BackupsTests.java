@@ -89,14 +89,15 @@ class BackupsTests {
 	}
 
 	private static BackupPlan.Summary lacking(String volume, @Nullable List<String> unmatched) {
-		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched);
+		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched, null,
+				null);
 	}
 
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null));
+		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null, null, null));
+		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null, null, null));
 		return Backups.divide(SHOP, plans, new ArrayList<>());
 	}
 

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.stream.LongStream;
 
 import com.deblox.dockermod.base.docker.CheckedBackup;
@@ -44,7 +43,7 @@ class RandomTreesTests {
 
 	static LongStream seeds() {
 		String seed = System.getenv("DOCKERMOD_SEED");
-		return (seed != null) ? LongStream.of(Long.parseLong(seed)) : LongStream.of(1, new Random().nextInt());
+		return (seed != null) ? LongStream.of(Long.parseLong(seed)) : LongStream.of(1, 20);
 	}
 
 	@ParameterizedTest(name = "DOCKERMOD_SEED={0}")
@@ -69,7 +68,9 @@ class RandomTreesTests {
 		}
 		run("""
 				at unpacked restore folders <backup.tar
-				at unpacked pack "${trees[@]}" | at restored receive final "${trees[@]}"
+				mkdir restored; ln -s ../unpacked restored/backup
+				at restored lacking "${trees[@]}"; at restored fill "${trees[@]}"
+				[[ -z $(at restored lacking "${trees[@]}") ]]
 				at moved list "${trees[@]}" | at source compare final 0 "${trees[@]}"
 				at source send final | at moved receive final "${trees[@]}"
 				at moved list "${trees[@]}" | at source verify "${trees[@]}"

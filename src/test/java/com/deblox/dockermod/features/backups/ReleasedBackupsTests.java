@@ -48,7 +48,7 @@ class ReleasedBackupsTests {
 					new MoveOrder("project", "shop", null, null, null, List.of(), false), List.of(),
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
-			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection),
+			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection, null),
 					DiskSurvey.EMPTY, List.of(), List.of())
 				.manifest(new NodeName("node1"));
 			manifest.remove("time");

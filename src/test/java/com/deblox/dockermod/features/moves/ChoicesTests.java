@@ -144,7 +144,7 @@ class ChoicesTests {
 		FolderSelector choice = new FolderSelector(
 				new MoveSelection(new MoveOrder(MoveOrder.PROJECT, "wiki", null, null, null,
 						List.of("/srv/apps/wiki/cache"), false), List.of(wiki), List.of(), List.of(photos)),
-				(shared) -> false);
+				null, (shared) -> false);
 		DiskSurvey.Entry entry = new DiskSurvey.Entry("d", "1", true, 0, 0, null);
 		assertThat(choice.choose(
 				new DiskSurvey(0, Map.of("/srv/apps", entry, "/srv/apps/wiki", entry, "/srv/apps/wiki.yaml", entry)),
@@ -158,7 +158,7 @@ class ChoicesTests {
 	private static FolderSelector choice(String container) {
 		MoveOrder order = new MoveOrder(MoveOrder.PROJECT, "shop", null, null, null, List.of("/srv/left"), false);
 		return new FolderSelector(
-				new MoveSelection(order, List.of(new ContainerDetails(json(container))), List.of(), List.of()),
+				new MoveSelection(order, List.of(new ContainerDetails(json(container))), List.of(), List.of()), null,
 				(path) -> path.startsWith("/mnt/shared"));
 	}
 

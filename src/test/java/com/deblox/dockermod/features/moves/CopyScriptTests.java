@@ -19,9 +19,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
+import static com.deblox.dockermod.lab.OverlayLab.done;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -51,6 +53,14 @@ class CopyScriptTests {
 			copy() { TMPDIR=../lists bash "$SCRIPT" "$@"; }
 			backup() { copy backup "$1" {} "$2" volumes/one folders/shop '-folders/shop/cache[1]'; }
 			files() { tar -t <"$1" | sed '/[/]$/d' | LC_ALL=C sort; }
+			""";
+
+	/** The host still has the compose file and a link, but no data. */
+	private static final String RESTORE = """
+			mkdir -p host/{backup/,}folders/shop; cd host
+			copy() { TMPDIR=../host.lists bash "$SCRIPT" "$@"; }
+			for shop in {backup/,}folders/shop; do echo file >$shop/compose.yaml; ln -s db $shop/link; done
+			mkdir -m 700 backup/folders/shop/db; echo rows >backup/folders/shop/db/rows; echo site >backup/folders/shop/site.conf
 			""";
 
 	private static final List<String> SHOP = List.of("folders/shop/.dockermod-1.part", "folders/shop/bank.gpg",
@@ -206,7 +216,8 @@ class CopyScriptTests {
 				source send final | target receive final "${trees[@]}"
 				touch 'source/volumes/one/a[1]/new'
 				target list "${trees[@]}" | source verify "${trees[@]}"
-				mkdir restored; source pack "${trees[@]}" | tar -C restored -x
+				mkdir restored; ln -s ../source restored/backup; cd restored; export TMPDIR=../restored.lists
+				bash "$SCRIPT" lacking "${trees[@]}"; bash "$SCRIPT" fill "${trees[@]}"
 				""");
 		for (String copy : List.of("target", "restored")) {
 			assertThat(this.folder.resolve(copy + "/volumes/one").toFile().list()).containsExactly("a1");
@@ -248,10 +259,31 @@ class CopyScriptTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a\\tb", "a[b]" })
-	void probeAndPackTakeTheNameOfATreeLiterally(String name) throws Exception {
+	void probeAndFillTakeTheNameOfATreeLiterally(String name) throws Exception {
 		Files.writeString(Files.createDirectory(this.folder.resolve(name)).resolve("file"), "rows");
 		assertThat(run("bash \"$SCRIPT\" probe 0 '" + name + "'")).contains(" x- ");
-		assertThat(run("bash \"$SCRIPT\" pack '" + name + "' | tar -xO")).isEqualTo("rows");
+		assertThat(run("""
+				mkdir restored; cd restored; ln -s .. backup; export TMPDIR=../restored.lists
+				bash "$SCRIPT" lacking '%1$s'; bash "$SCRIPT" fill '%1$s'; cat '%1$s/file'
+				""".formatted(name))).isEqualTo("rows");
+	}
+
+	@Test
+	void restoreAddsWhatIsMissingAndItsRollbackRemovesOnlyThat() throws Exception {
+		assertThat(run(RESTORE + """
+				mkdir -m 755 folders/shop/{db,site.conf}; echo own >folders/shop/extra
+				copy lacking folders/shop; copy fill folders/shop
+				cat folders/shop/{db/rows,site.conf,extra}; stat -c %a folders/shop/db
+				copy unfill; ls folders/shop
+				""").lines()).containsExactly("rows", "site", "own", "700", "compose.yaml", "extra", "link");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "echo fils >compose.yaml | /shop/compose.yaml", "ln -sfn other link | /shop/link",
+					"ln -s /tmp db | /shop/db", "mkdir -p site.conf/inner | /shop/site.conf" })
+	void restoreNamesAFileThatDiffers(String change, String path) throws Exception {
+		assertThat(run(RESTORE + "(cd folders/shop; " + change + "); copy lacking folders/shop")).startsWith(path);
 	}
 
 	@Test

@@ -85,7 +85,7 @@ class MountReportTests {
 		MoveSelection selection = new MoveSelection(
 				new MoveOrder(MoveOrder.PROJECT, "shop", null, null, null, List.of("/srv/left"), false),
 				List.of(container), List.of(new VolumeDetails(json("{'Name':'data'}"))), List.of());
-		FolderSelector folders = FolderSelector.ofBackup(selection);
+		FolderSelector folders = FolderSelector.ofBackup(selection, null);
 		folders.choose(new DiskSurvey(0, this.disk), DiskSurvey.EMPTY, null);
 		this.missing.addAll(folders.missing());
 		return MountReport.list(new NodeName("a"), selection, Map.of("data", "volumes/data"), folders,

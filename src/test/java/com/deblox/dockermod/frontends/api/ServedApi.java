@@ -35,6 +35,7 @@ import com.deblox.dockermod.core.tokens.TokenFixtures;
 import com.deblox.dockermod.features.audit.AuditFixtures;
 import com.deblox.dockermod.features.audit.ClusterAudit;
 import com.deblox.dockermod.features.backups.Backups;
+import com.deblox.dockermod.features.backups.Restores;
 import com.deblox.dockermod.features.compose.ComposeFixtures;
 import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.features.failover.Failovers;
@@ -107,6 +108,9 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	public Backups backups;
+
+	@MockitoBean
+	public Restores restores;
 
 	@MockitoBean
 	public Evacuation evacuation;

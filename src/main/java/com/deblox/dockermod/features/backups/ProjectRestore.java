@@ -1,0 +1,172 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.compose.SavedProject;
+import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Brings the compose project of a backup back, after its data.
+ * <p>
+ * A compose file cannot name an anonymous volume, but compose passes it on when it
+ * replaces a container. So each container that had one first returns as a placeholder,
+ * which has no image and never runs.
+ *
+ * @param project the compose files, or {@code null} if the archive has none
+ * @param containers the containers of the services
+ */
+record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> containers, BackupFilter.Services services) {
+
+	static final String PROJECT = "project";
+
+	static final String CONTAINERS = "containers";
+
+	static ProjectRestore of(JsonNode manifest, BackupFilter.Services services) {
+		JsonMapper mapper = JsonMapper.shared()
+			.rebuild()
+			.enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+			.build();
+		try {
+			return new ProjectRestore(
+					manifest.has(PROJECT) ? mapper.treeToValue(manifest.path(PROJECT), SavedProject.class) : null,
+					manifest.path(CONTAINERS)
+						.valueStream()
+						.map((container) -> mapper.treeToValue(container, SavedContainer.class))
+						.filter((container) -> !container.service().isEmpty())
+						.toList(),
+					services);
+		}
+		catch (JacksonException ex) {
+			// the message of a parser can show secrets
+			throw BadRequests
+				.badRequest("The manifest.json describes its project in an unknown form: send a backup of DockerMod");
+		}
+	}
+
+	void checkStart() {
+		if (this.project == null) {
+			throw MoveHost
+				.refusal("Nothing was restored, because the archive names no compose files. It is not of a project, "
+						+ "compose read them on another machine, or an older version made it: restore it with --folders in "
+						+ "place of --start, and run 'docker compose up -d'");
+		}
+		this.services.projectBackups().checkStart(this.project);
+	}
+
+	/**
+	 * Gives the project its new home, and starts it if the client has asked for that.
+	 * @param volumes the restored volumes
+	 * @return whether it runs
+	 */
+	boolean finish(boolean starts, List<String> volumes, RequestContext context, Consumer<String> warn,
+			Consumer<String> fail) {
+		SavedProject project = this.project;
+		if (project == null) {
+			return false;
+		}
+		String error;
+		try {
+			this.services.projectBackups().adopt(project, starts, warn);
+			error = starts ? start(project, volumes, context, warn, fail) : null;
+		}
+		catch (EngineException | DaemonError ex) {
+			error = String.valueOf(ex.getMessage());
+		}
+		if (error != null) {
+			fail.accept("The data is restored, but the project " + project.name() + " does not run. Fix this, and run "
+					+ "'dockermod projects apply " + project.name() + "': " + error);
+		}
+		return starts && error == null;
+	}
+
+	private @Nullable String start(SavedProject project, List<String> volumes, RequestContext context,
+			Consumer<String> warn, Consumer<String> fail) {
+		MoveHost self = this.services.self();
+		List<String> placeholders = new ArrayList<>();
+		for (SavedContainer container : this.containers) {
+			if (container.anonymousVolumes().values().stream().anyMatch(volumes::contains)) {
+				placeholders.add(self.client().create(container.name(), placeholder(project, container, volumes)));
+			}
+		}
+		Map<String, String> images = new HashMap<>();
+		Set<String> seen = new HashSet<>();
+		for (SavedContainer container : this.containers) {
+			String digest = seen.add(container.service()) ? this.services.images().provide(container, self, fail)
+					: null;
+			if (digest != null && !digest.equals(container.image())) {
+				images.put(container.service(), digest);
+				warn.accept(container.image() + " is another image now than in the backup, so the service "
+						+ container.service() + " gets " + digest + ", until you apply the project again.");
+			}
+		}
+		String error = this.services.projectBackups().start(project, images, context);
+		if (error == null) {
+			checkResult(project, volumes, placeholders, fail);
+		}
+		return error;
+	}
+
+	private static ObjectNode placeholder(SavedProject project, SavedContainer container, List<String> volumes) {
+		List<Map<String, Object>> mounts = new ArrayList<>();
+		container.anonymousVolumes().forEach((path, volume) -> {
+			if (volumes.contains(volume)) {
+				mounts.add(Map.of("Type", "volume", "Source", volume, "Target", path, "VolumeOptions",
+						Map.of("NoCopy", true)));
+			}
+		});
+		return JsonMapper.shared()
+			.valueToTree(Map.of("Cmd", List.of("never-runs"), "HostConfig",
+					Map.of("NetworkMode", "none", "Mounts", mounts), "Labels",
+					Map.of(Labels.PROJECT, project.name(), Labels.SERVICE, container.service(), Labels.ONE_OFF, "False",
+							SavedContainer.NUMBER, container.number(), "com.docker.compose.config-hash", "restored")));
+	}
+
+	/**
+	 * The files do not have the profiles and the replicas that somebody chose on the
+	 * command line.
+	 */
+	private void checkResult(SavedProject project, List<String> volumes, List<String> placeholders,
+			Consumer<String> fail) {
+		List<ContainerSummary> rows = this.services.projectBackups()
+			.containersOf(project)
+			.stream()
+			.filter((row) -> !placeholders.contains(row.id()))
+			.toList();
+		for (SavedContainer container : this.containers) {
+			List<ContainerSummary> ofService = rows.stream()
+				.filter((row) -> row.label(Labels.SERVICE).equals(container.service()))
+				.toList();
+			if (container.running() && ofService.stream()
+				.noneMatch((row) -> row.label(SavedContainer.NUMBER).equals(container.number()))) {
+				fail.accept(container.name() + " ran at the time of the backup, and the compose files do not start it: "
+						+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
+			}
+			container.anonymousVolumes().forEach((path, volume) -> {
+				if (volumes.contains(volume) && !ofService.isEmpty()
+						&& ofService.stream().flatMap(ContainerSummary::volumes).noneMatch(volume::equals)) {
+					fail.accept("The service " + container.service() + " has not got its volume " + volume + " at "
+							+ path + ": mount it by this name.");
+				}
+			});
+		}
+	}
+
+}

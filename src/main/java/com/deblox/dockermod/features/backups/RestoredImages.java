@@ -1,0 +1,71 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.provisioning.ImageSupply;
+import com.deblox.dockermod.core.provisioning.PullResponse;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import com.deblox.dockermod.features.moves.MoveHost;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides the images that the containers of a backup had, because a newer version may
+ * not read their data. It moves no tag of the cluster, which other projects can use.
+ */
+record RestoredImages(ImageSupply.Sources sources, RegistryLogins logins) {
+
+	/**
+	 * Provides the image of a container for this host.
+	 * @param fail gets a message if its name would lead to another image
+	 * @return the digest to use in place of its name, or {@code null} if the name will do
+	 */
+	@Nullable String provide(SavedContainer container, MoveHost self, Consumer<String> fail) {
+		List<ImageDetails> named = find(container.image());
+		if (!named.isEmpty() && named.stream().allMatch(container::hadImage)) {
+			return null;
+		}
+		String digest = container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
+		if (digest == null) {
+			fail.accept("No registry has given the image " + container.image() + " that " + container.name()
+					+ " had at the time of the backup ("
+					+ container.digests().stream().findFirst().orElse(container.imageId())
+					+ "), so it can have another version now: check that it reads its data.");
+			return null;
+		}
+		if (!named.isEmpty() || ImageReference.toTag(container.image()) == null) {
+			return digest;
+		}
+		ImageReference name = ImageReference.parse(container.image());
+		self.client()
+			.post(DockerPath.of("images", digest, "tag").with("repo", name.name()).with("tag", name.tag()), null);
+		return null;
+	}
+
+	private List<ImageDetails> find(String name) {
+		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", name, "json"), RequestContext.ofNode(),
+				this.sources.deadlines().quick());
+		return this.sources.fanOut()
+			.askNames(this.sources.nodes().up(), inspect)
+			.stream()
+			.flatMap((response) -> Stream.ofNullable(response.json()))
+			.map(ImageDetails::new)
+			.toList();
+	}
+
+	private boolean pull(String digest, NodeName node) {
+		EngineRequest pull = EngineRequest.of("POST", DockerPath.of("images", "create").with("fromImage", digest),
+				RequestContext.ofNode(), this.sources.deadlines().pull());
+		String login = this.logins.find(digest);
+		return PullResponse.failureOf(this.sources.fanOut()
+			.askOne(node, (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull)) == null;
+	}
+
+}

@@ -1,0 +1,42 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.engine.Labels;
+
+/**
+ * A container in the manifest of a backup. Its JSON is a stored format.
+ *
+ * @param service its compose service, or an empty string, also for a one-off command
+ * @param number its number among the replicas of the service
+ * @param image the name of its image
+ * @param digests the names by which registries have exactly this image
+ * @param anonymousVolumes the names of its anonymous volumes, by their paths
+ */
+record SavedContainer(String name, String service, String number, boolean running, String image, String imageId,
+		List<String> digests, Map<String, String> anonymousVolumes) {
+
+	static final String NUMBER = "com.docker.compose.container-number";
+
+	static SavedContainer of(ContainerDetails container, ImageDetails image) {
+		return new SavedContainer(container.name(),
+				container.label(Labels.ONE_OFF).equals("True") ? "" : container.label(Labels.SERVICE),
+				container.label(NUMBER), container.isRunningOrRestarting(), container.imageName(), container.imageId(),
+				image.digests().toList(),
+				container.mounts()
+					.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()))
+					.collect(Collectors.toMap(MountPoint::destination, MountPoint::name)));
+	}
+
+	/** The ids of one image differ between Docker's image stores. */
+	boolean hadImage(ImageDetails other) {
+		return other.id().equals(this.imageId) || other.digests().anyMatch(this.digests::contains);
+	}
+
+}

@@ -1,0 +1,218 @@
+package com.deblox.dockermod.features.compose;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a backup the compose files of a project on this host, and makes this host the
+ * home of a project that a restore brings back. Only administrators reach it.
+ */
+public final class ProjectBackups {
+
+	/** The suffix for a file of the cluster that the file of a backup replaces. */
+	private static final String REPLACED = ".before-restore";
+
+	private final NodeName self;
+
+	private final Projects projects;
+
+	private final LocalProjects local;
+
+	private final ProjectContainers containers;
+
+	private final ProjectFiles files;
+
+	private final ProjectStore store;
+
+	ProjectBackups(NodeName self, Projects projects, LocalProjects local, ProjectContainers containers,
+			ProjectFiles files, ProjectStore store) {
+		this.self = self;
+		this.projects = projects;
+		this.local = local;
+		this.containers = containers;
+		this.files = files;
+		this.store = store;
+	}
+
+	/**
+	 * Returns the files of a project, or {@code null} if neither the cluster nor this
+	 * host has them.
+	 * @param owner the owner of its containers, or an empty string
+	 */
+	public @Nullable SavedProject save(String name, String owner) {
+		RequestContext context = RequestContext.ofNode();
+		String home = this.containers.homeOfPart(name, this.self);
+		StoredProject stored = owner.isEmpty() ? null : find(new ProjectId(name, owner, home), Set.of());
+		if (stored == null) {
+			ProjectId project = new ProjectId(name, "", home);
+			this.projects.followFailover(project, context);
+			SavedProject onHost = (owner.isEmpty() && home.equals(this.self.value())) ? readFolder(project, context)
+					: null;
+			if (onHost != null) {
+				return onHost;
+			}
+			stored = this.store.find(project);
+		}
+		return (stored != null) ? new SavedProject(name, stored.project().owner(), stored.layout(), stored.files())
+				: null;
+	}
+
+	private @Nullable SavedProject readFolder(ProjectId project, RequestContext context) {
+		ProjectLayout layout = this.files.layout(project, this.containers.list(project, context));
+		try {
+			OpenedProject opened = this.files.open(project, layout, List.of(), context);
+			return opened.onHost() ? new SavedProject(project.name(), "", layout, opened.files()) : null;
+		}
+		catch (EngineException ex) {
+			// the archive has the folder, with the files that are too large or no text
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return null;
+		}
+	}
+
+	/**
+	 * Finds the files of a project at its home, or else the newest at any but some
+	 * others.
+	 */
+	private @Nullable StoredProject find(ProjectId project, Set<String> others) {
+		return this.store.of(project.owner())
+			.stream()
+			.filter((stored) -> stored.project().name().equals(project.name())
+					&& !others.contains(stored.project().node()))
+			.min(Comparator.comparing((stored) -> !stored.project().equals(project)))
+			.orElse(null);
+	}
+
+	/** Refuses a project that this host could not start after its restore. */
+	public void checkStart(SavedProject saved) {
+		ProjectId project = here(saved);
+		if (!saved.owner().isEmpty()) {
+			throw refusal(
+					saved.name() + " belongs to " + saved.owner() + ", and must start with the rights of its owner: "
+							+ "restore it without --start, and ask the owner to run 'dockermod projects apply "
+							+ saved.name() + "'");
+		}
+		List<String> hosts = this.containers.hosts(saved.name(), RequestContext.ofNode().caller());
+		if (!hosts.isEmpty()) {
+			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
+					+ ": remove them, unregister a host that is gone for good, or restore without --start");
+		}
+		Map<String, String> files = merge(saved, find(project, this.containers.otherHomes(project)));
+		ProjectDraft.check(files);
+		this.store.checkRoom(project, saved.layout(), files, List.of());
+		this.local.checkReady(project);
+	}
+
+	private static EngineException refusal(String reason) {
+		return new EngineException(ErrorCode.CONFLICT, null, "Nothing was restored, because " + reason);
+	}
+
+	/**
+	 * Lets the files of a project follow its restored data to this host, unless the
+	 * project still has a home elsewhere.
+	 * @param prefersSaved whether the files of the backup win over the cluster's
+	 */
+	public void adopt(SavedProject saved, boolean prefersSaved, Consumer<String> warn) {
+		ProjectId project = here(saved);
+		Set<String> others = this.containers.otherHomes(project);
+		StoredProject stored = find(project, others);
+		if (!prefersSaved && (!others.isEmpty() || (stored == null && saved.layout().hasFilesOnHost()))) {
+			return;
+		}
+		List<String> changed = changed(saved, stored);
+		if (!changed.isEmpty()) {
+			warn.accept("The project has changed since the backup, in " + String.join(", ", changed)
+					+ (prefersSaved
+							? ". It gets the files of the backup, and keeps the newer ones as *" + REPLACED + "."
+							: ". It keeps these newer files. Those of the backup are in its manifest.json."));
+		}
+		if (stored != null && !stored.project().equals(project)) {
+			this.projects.moved(stored.project(), this.self);
+		}
+		if (stored == null || prefersSaved) {
+			this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller());
+		}
+	}
+
+	/** Returns the saved files, and beside them those of the cluster that differ. */
+	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored) {
+		Map<String, String> files = new LinkedHashMap<>(saved.files());
+		if (stored != null) {
+			changed(saved, stored).forEach((name) -> files.put(name + REPLACED, stored.files().get(name)));
+		}
+		return files;
+	}
+
+	/** The cluster's copy of the files in a folder can be older than the folder. */
+	private static List<String> changed(SavedProject saved, @Nullable StoredProject stored) {
+		return (stored == null || stored.layout().hasFilesOnHost()) ? List.of()
+				: stored.files()
+					.entrySet()
+					.stream()
+					.filter((file) -> !file.getValue().equals(saved.files().get(file.getKey())))
+					.map(Map.Entry::getKey)
+					.sorted()
+					.toList();
+	}
+
+	/**
+	 * Runs {@code compose up} for an adopted project, and waits until its services run.
+	 * @param images the images that replace those of some services in this run
+	 * @return the error, or {@code null}
+	 */
+	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context) {
+		ProjectId project = here(saved);
+		OpenedProject opened = this.local.open(project, List.of(), context);
+		try {
+			return this.local
+				.up(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false), images,
+						context)
+				.awaitError();
+		}
+		catch (IOException ex) {
+			return "Compose could not run: " + ex.getMessage();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+	}
+
+	/** Asks the daemons for the containers of an adopted project. */
+	public List<ContainerSummary> containersOf(SavedProject saved) {
+		return this.containers.list(here(saved), RequestContext.ofNode())
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.toList();
+	}
+
+	/** Anybody can have written the manifest. */
+	private ProjectId here(SavedProject saved) {
+		ProjectDraft.check(saved.files());
+		String folder = saved.layout().folder();
+		if (!folder.startsWith("/") || !UnixPaths.clean(folder).equals(folder)) {
+			throw BadRequests.badRequest("The manifest.json names the folder \"" + BadRequests.shown(folder)
+					+ "\" for the project: use a clean, absolute path");
+		}
+		return new ProjectId(ProjectId.of(saved.name(), RequestContext.ofNode().caller(), this.self.value()).name(),
+				saved.owner(), this.self.value());
+	}
+
+}
