@@ -103,11 +103,9 @@ public final class MemberViews implements EngineFilter {
 			if (isEnough.test(answers) || spent.compareTo(TIMEOUT) >= 0) {
 				return answers;
 			}
-			List<Peer> majority = majority(own, known, answers);
-			asksAll |= majority.isEmpty() && spent.compareTo(FIRST_TIME) >= 0;
+			asksAll |= spent.compareTo(FIRST_TIME) >= 0 && majority(own, known, answers).isEmpty();
 			List<Peer> answered = answers.stream().map(MemberView::self).toList();
-			for (Peer peer : asksAll ? all(known, answers)
-					: majority.isEmpty() ? first(own, known, answers) : majority) {
+			for (Peer peer : asksAll ? all(known, answers) : few(own, known, answers)) {
 				if (!peer.address().equals(own.self().address()) && !answered.contains(peer) && asked.add(peer)) {
 					running++;
 					// after a pause, Hazelcast's busy threads would starve virtual ones
@@ -127,8 +125,12 @@ public final class MemberViews implements EngineFilter {
 		}
 	}
 
-	/** Returns a few others, and the oldest members that their answers name. */
-	private static List<Peer> first(MemberView own, List<Peer> known, List<MemberView> answers) {
+	/** Returns a majority, or else a few others and the oldest members that they name. */
+	private static List<Peer> few(MemberView own, List<Peer> known, List<MemberView> answers) {
+		List<Peer> majority = majority(own, known, answers);
+		if (!majority.isEmpty()) {
+			return majority;
+		}
 		Set<String> masters = answers.stream().map(MemberView::master).collect(Collectors.toSet());
 		return Stream
 			.concat(known.stream().filter((peer) -> !peer.address().equals(own.self().address())).limit(FIRST),

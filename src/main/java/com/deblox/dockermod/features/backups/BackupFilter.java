@@ -74,8 +74,8 @@ public final class BackupFilter implements EngineFilter {
 	private BackupPlan.Summary planBackup(EngineRequest request) {
 		MoveHost host = this.services.get().self();
 		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects());
-		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().projectBackups(),
-				plan.writers(host).toStop(modeOf(request)));
+		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().images(),
+				this.services.get().projectBackups(), plan.writers(host).toStop(modeOf(request)));
 	}
 
 	private EngineResponse backup(EngineRequest request) {
@@ -107,7 +107,7 @@ public final class BackupFilter implements EngineFilter {
 	 * The collaborators of the filter, which it resolves lazily.
 	 */
 	record Services(MoveHosts hosts, PlacementProperties placement, ResourceIndex resources,
-			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, RestoredImages images) {
+			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images) {
 
 		MoveHost self() {
 			return this.hosts.self(RequestContext.ofNode());

@@ -137,7 +137,8 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return manifest;
 	}
 
-	Summary summary(MoveHost self, Predicate<String> isShared, ProjectBackups projects, List<ContainerDetails> toStop) {
+	Summary summary(MoveHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
+			List<ContainerDetails> toStop) {
 		Map<String, String> sources = new TreeMap<>();
 		volumes().forEach((volume) -> sources.put(volume.name(), HostVolumes.hasProjectFiles(volume) ? Summary.READ_ONLY
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));
@@ -147,11 +148,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
-				this.choice.unmatched(self, this.selection),
-				this.selection.containers()
-					.stream()
-					.map((container) -> SavedContainer.of(container, self.client().findImageOf(container)))
-					.toList(),
+				this.choice.unmatched(self, this.selection), images.describe(this.selection.containers()),
 				this.selection.isProject() ? projects.save(this.selection.order().name(), this.selection.owner())
 						: null);
 	}

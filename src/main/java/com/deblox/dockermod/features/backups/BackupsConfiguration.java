@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ BackupsController.class, BackupFilter.Services.class, RestoredImages.class, Restores.class })
+@Import({ BackupsController.class, BackupFilter.Services.class, BackupImages.class, Restores.class })
 class BackupsConfiguration {
 
 	@Bean

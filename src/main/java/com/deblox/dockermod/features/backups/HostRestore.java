@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.FullDisk;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.UnixPaths;
@@ -77,6 +78,8 @@ record HostRestore(BackupFilter.Services services) {
 			.valueStream()
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
+			// the start fills that volume from the files of the project
+			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.json().path("CopyOf").asString(""))))
 			.toList();
 		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
 		if (choice.starts()) {
@@ -87,7 +90,7 @@ record HostRestore(BackupFilter.Services services) {
 			.map((folder) -> folder.asString(""))
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
-		if (volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
+		if (!choice.starts() && volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
 			throw MoveHost.refusal("Nothing was restored, because "
 					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
 							: "only folders are left: add --folders"));

@@ -24,11 +24,11 @@ record SavedContainer(String name, String service, String number, boolean runnin
 
 	static final String NUMBER = "com.docker.compose.container-number";
 
-	static SavedContainer of(ContainerDetails container, ImageDetails image) {
+	static SavedContainer of(ContainerDetails container, List<String> digests) {
 		return new SavedContainer(container.name(),
 				container.label(Labels.ONE_OFF).equals("True") ? "" : container.label(Labels.SERVICE),
 				container.label(NUMBER), container.isRunningOrRestarting(), container.imageName(), container.imageId(),
-				image.digests().toList(),
+				digests,
 				container.mounts()
 					.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()))
 					.collect(Collectors.toMap(MountPoint::destination, MountPoint::name)));

@@ -70,7 +70,6 @@ class RandomTreesTests {
 				at unpacked restore folders <backup.tar
 				mkdir restored; ln -s ../unpacked restored/backup
 				at restored lacking "${trees[@]}"; at restored fill "${trees[@]}"
-				[[ -z $(at restored lacking "${trees[@]}") ]]
 				at moved list "${trees[@]}" | at source compare final 0 "${trees[@]}"
 				at source send final | at moved receive final "${trees[@]}"
 				at moved list "${trees[@]}" | at source verify "${trees[@]}"

@@ -1,9 +1,12 @@
 package com.deblox.dockermod.features.backups;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -17,10 +20,24 @@ import com.deblox.dockermod.features.moves.MoveHost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the images that the containers of a backup had, because a newer version may
- * not read their data. It moves no tag of the cluster, which other projects can use.
+ * Describes the images of the containers in a backup, and provides them again, because a
+ * newer version may not read their data. It moves no tag of the cluster, which other
+ * projects can use.
  */
-record RestoredImages(ImageSupply.Sources sources, RegistryLogins logins) {
+record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
+
+	/**
+	 * Asks all hosts for the digests of each image, because a copy from another host has
+	 * none, or one that no registry knows.
+	 */
+	List<SavedContainer> describe(List<ContainerDetails> containers) {
+		Map<String, List<String>> digests = new HashMap<>();
+		return containers.stream()
+			.map((container) -> SavedContainer.of(container,
+					digests.computeIfAbsent(container.imageId(),
+							(id) -> find(id).stream().flatMap(ImageDetails::digests).distinct().toList())))
+			.toList();
+	}
 
 	/**
 	 * Provides the image of a container for this host.
