@@ -73,16 +73,18 @@ public final class BackupFilter implements EngineFilter {
 
 	private BackupPlan.Summary planBackup(EngineRequest request) {
 		MoveHost host = this.services.get().self();
-		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects());
+		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects(),
+				this.services.get().projectBackups());
 		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().images(),
 				this.services.get().projectBackups(), plan.writers(host).toStop(modeOf(request)));
 	}
 
 	private EngineResponse backup(EngineRequest request) {
 		MoveHost host = this.services.get().self();
-		HostBackup archive = HostBackup.begin(host, this.services.get().toolContainers(),
-				BackupPlan.of(host, orderOf(request), this.services.get().projects()), modeOf(request),
-				request.path().parameter("output"));
+		HostBackup archive = HostBackup.begin(
+				host, this.services.get().toolContainers(), BackupPlan.of(host, orderOf(request),
+						this.services.get().projects(), this.services.get().projectBackups()),
+				modeOf(request), request.path().parameter("output"));
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}

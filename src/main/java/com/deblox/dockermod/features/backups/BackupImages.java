@@ -17,7 +17,6 @@ import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.features.moves.MoveHost;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the images of the containers in a backup, and provides them again, because a
@@ -42,12 +41,12 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 	/**
 	 * Provides the image of a container for this host.
 	 * @param fail gets a message if its name would lead to another image
-	 * @return the digest to use in place of its name, or {@code null} if the name will do
+	 * @return its name, or its digest if the name means another image now
 	 */
-	@Nullable String provide(SavedContainer container, MoveHost self, Consumer<String> fail) {
+	String provide(SavedContainer container, MoveHost self, Consumer<String> fail) {
 		List<ImageDetails> named = find(container.image());
 		if (!named.isEmpty() && named.stream().allMatch(container::hadImage)) {
-			return null;
+			return container.image();
 		}
 		String digest = container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
 		if (digest == null) {
@@ -55,7 +54,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 					+ " had at the time of the backup ("
 					+ container.digests().stream().findFirst().orElse(container.imageId())
 					+ "), so it can have another version now: check that it reads its data.");
-			return null;
+			return container.image();
 		}
 		if (!named.isEmpty() || ImageReference.toTag(container.image()) == null) {
 			return digest;
@@ -63,7 +62,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 		ImageReference name = ImageReference.parse(container.image());
 		self.client()
 			.post(DockerPath.of("images", digest, "tag").with("repo", name.name()).with("tag", name.tag()), null);
-		return null;
+		return container.image();
 	}
 
 	private List<ImageDetails> find(String name) {

@@ -50,6 +50,9 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 
 	static final int FORMAT = 1;
 
+	/** The field of the manifest with the folders to which containers can write. */
+	static final String WRITTEN = "writtenFolders";
+
 	/**
 	 * The suffix for the name of a volume whose data is stored elsewhere. A restore
 	 * creates plain volumes, and compose would take one with the real name for the
@@ -57,9 +60,10 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	private static final String COPY = ".copy";
 
-	static BackupPlan of(MoveHost self, MoveOrder order, Projects projects) {
+	static BackupPlan of(MoveHost self, MoveOrder order, Projects projects, ProjectBackups files) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
+		choice.keep(() -> files.pathsOf(order.name()));
 		DiskSurvey survey = choice.survey(self, List.of(), 0);
 		List<MovedFolder> folders = choice.choose(survey, DiskSurvey.EMPTY, null);
 		RemapCheck.of(self).checkBackup(selection.containers(), folders);
@@ -133,12 +137,18 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			}
 		});
 		this.folders.stream().map(MovedFolder::path).forEach(manifest.putArray("folders")::add);
+		this.folders.stream()
+			.map(MovedFolder::path)
+			.filter(this.choice::isWritten)
+			.forEach(manifest.putArray(WRITTEN)::add);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
 		return manifest;
 	}
 
 	Summary summary(MoveHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
 			List<ContainerDetails> toStop) {
+		SavedProject project = this.selection.isProject()
+				? projects.save(this.selection.order().name(), this.selection.owner()) : null;
 		Map<String, String> sources = new TreeMap<>();
 		volumes().forEach((volume) -> sources.put(volume.name(), HostVolumes.hasProjectFiles(volume) ? Summary.READ_ONLY
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));
@@ -149,8 +159,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
 				this.choice.unmatched(self, this.selection), images.describe(this.selection.containers()),
-				this.selection.isProject() ? projects.save(this.selection.order().name(), this.selection.owner())
-						: null);
+				(project != null) ? project.without(this.selection.order().leave()) : null);
 	}
 
 	/**

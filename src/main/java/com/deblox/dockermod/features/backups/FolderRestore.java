@@ -2,7 +2,8 @@ package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
@@ -31,10 +32,12 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	/**
 	 * Checks the paths, and changes nothing.
 	 * @param paths the folders of the manifest
-	 * @param warn gets a warning for each system path that is not restored
+	 * @param isOwn whether a path is the project's own, also among those of the system
+	 * @param skipped gets each system path that is not restored, and whether it is a
+	 * folder
 	 */
 	static FolderRestore plan(HelperContainer unpacked, VolumeDetails volume, String work, List<String> paths,
-			Consumer<String> warn) {
+			Predicate<String> isOwn, BiConsumer<String, Boolean> skipped) {
 		FolderRestore plan = new FolderRestore(unpacked, volume, work, new ArrayList<>(), new ArrayList<>());
 		if (paths.isEmpty()) {
 			return plan;
@@ -51,9 +54,8 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 		for (int i = 0; i < paths.size(); i++) {
 			String path = paths.get(i);
 			DiskSurvey.Entry there = present.get(path);
-			if (there.hasContent() && HostPaths.isOfSystem(path)) {
-				warn.accept(
-						host.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar.");
+			if (there.hasContent() && HostPaths.isOfSystem(path) && !isOwn.test(path)) {
+				skipped.accept(path, there.folder());
 				continue;
 			}
 			MovedFolder folder = new MovedFolder(path, !there.exists() || !there.folder() || !types.get(i).equals("d"));

@@ -55,7 +55,7 @@ record HostRestore(BackupFilter.Services services) {
 			JsonNode manifest = unpack(helper, tar, choice.folders());
 			project = ProjectRestore.of(manifest, this.services);
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
-			data = restoreData(helper, work, manifest, choice, project, warnings);
+			data = restoreData(helper, work, manifest, choice, project, warnings, errors);
 		}
 		finally {
 			this.services.toolContainers().end(work);
@@ -69,7 +69,7 @@ record HostRestore(BackupFilter.Services services) {
 	}
 
 	private Data restoreData(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
-			ProjectRestore project, List<String> warnings) {
+			ProjectRestore project, List<String> warnings, List<String> errors) {
 		MoveHost self = helper.host();
 		MoveOrder.checkMatched(
 				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
@@ -99,7 +99,14 @@ record HostRestore(BackupFilter.Services services) {
 		VolumeDetails unpacked = self.client()
 			.volume(self.client().inspect(helper.name()).volumes().findFirst().orElseThrow());
 		FolderRestore folders = FolderRestore.plan(helper, unpacked, work, choice.folders() ? paths : List.of(),
-				warnings::add);
+				project::liesIn, (path, isFolder) -> {
+					boolean isData = isFolder && manifest.path(BackupPlan.WRITTEN)
+						.valueStream()
+						.anyMatch((written) -> written.asString("").equals(path));
+					(isData ? errors : warnings)
+						.add(self.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar."
+								+ (isData ? " If you do not need it, add --leave " + path + "." : ""));
+				});
 		folders.check(choice.leave());
 		Runnable erase = folders.write(choice.leave());
 		try {

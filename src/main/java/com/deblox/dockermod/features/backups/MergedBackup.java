@@ -154,7 +154,8 @@ final class MergedBackup extends ProducedStream {
 			this.manifest = own;
 			return own;
 		}
-		List.of("volumes", "folders").forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
+		List.of("volumes", "folders", BackupPlan.WRITTEN)
+			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
 		return merged;
 	}
 

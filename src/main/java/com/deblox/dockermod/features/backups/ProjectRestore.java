@@ -2,10 +2,8 @@ package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -13,6 +11,7 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.features.compose.SavedProject;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -61,12 +60,18 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		}
 	}
 
+	/** Whether a folder of the archive has the compose files. */
+	boolean liesIn(String folder) {
+		return this.project != null && this.project.layout().hasFilesOnHost()
+				&& UnixPaths.isIn(this.project.layout().folder(), List.of(folder));
+	}
+
 	void checkStart() {
 		if (this.project == null) {
-			throw MoveHost
-				.refusal("Nothing was restored, because the archive names no compose files. It is not of a project, "
-						+ "compose read them on another machine, or an older version made it: restore it with --folders in "
-						+ "place of --start, and run 'docker compose up -d'");
+			throw MoveHost.refusal(
+					"Nothing was restored, because the archive names no compose files. It is not of a project, an older version "
+							+ "made it, or they were not all in the project's folder on its host: restore it with --folders in "
+							+ "place of --start, and run 'docker compose up -d'");
 		}
 		this.services.projectBackups().checkStart(this.project);
 	}
@@ -107,17 +112,17 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			}
 		}
 		Map<String, String> images = new HashMap<>();
-		Set<String> seen = new HashSet<>();
 		for (SavedContainer container : this.containers) {
-			String digest = seen.add(container.service()) ? this.services.images().provide(container, self, fail)
-					: null;
-			if (digest != null && !digest.equals(container.image())) {
-				images.put(container.service(), digest);
-				warn.accept(container.image() + " is another image now than in the backup, so the service "
-						+ container.service() + " gets " + digest + ", until you apply the project again.");
+			if (!images.containsKey(container.service())) {
+				String image = this.services.images().provide(container, self, fail);
+				images.put(container.service(), image);
+				if (!image.equals(container.image())) {
+					warn.accept(container.image() + " is another image now than in the backup, so the service "
+							+ container.service() + " gets " + image + ", until you apply the project again.");
+				}
 			}
 		}
-		String error = this.services.projectBackups().start(project, images, context);
+		String error = this.services.projectBackups().start(project, images, context, warn);
 		if (error == null) {
 			checkResult(project, volumes, placeholders, fail);
 		}

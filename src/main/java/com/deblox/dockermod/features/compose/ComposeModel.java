@@ -167,11 +167,15 @@ final class ComposeModel {
 			.toList();
 	}
 
-	/** Gives some services other images. Compose neither builds nor pulls these again. */
+	/** Chooses the images of some services. Compose pulls no newer ones for them. */
 	void setImages(Map<String, String> images) {
 		services().forEach((name, service) -> {
 			if (images.containsKey(name)) {
-				service.put("image", images.get(name)).put("pull_policy", "missing");
+				service.put("pull_policy", "missing");
+				// compose would take its default name for a change of the service
+				if (service.has("image") || !images.get(name).equals(this.project + "-" + name)) {
+					service.put("image", images.get(name));
+				}
 			}
 		});
 	}

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProjectBackups {
 
 	/** The suffix for a file of the cluster that the file of a backup replaces. */
-	private static final String REPLACED = ".before-restore";
+	static final String REPLACED = ".before-restore";
 
 	private final NodeName self;
 
@@ -50,24 +50,31 @@ public final class ProjectBackups {
 
 	/**
 	 * Returns the files of a project, or {@code null} if neither the cluster nor this
-	 * host has them.
+	 * host has them. A user's project never gets those of the administrators' namesake.
 	 * @param owner the owner of its containers, or an empty string
 	 */
 	public @Nullable SavedProject save(String name, String owner) {
-		RequestContext context = RequestContext.ofNode();
-		String home = this.containers.homeOfPart(name, this.self);
-		StoredProject stored = owner.isEmpty() ? null : find(new ProjectId(name, owner, home), Set.of());
-		if (stored == null) {
-			ProjectId project = new ProjectId(name, "", home);
-			this.projects.followFailover(project, context);
-			SavedProject onHost = (owner.isEmpty() && home.equals(this.self.value())) ? readFolder(project, context)
-					: null;
-			if (onHost != null) {
-				return onHost;
-			}
-			stored = this.store.find(project);
+		ProjectId project = new ProjectId(name, owner, this.containers.homeOfPart(name, this.self));
+		if (!owner.isEmpty()) {
+			return saved(find(project, Set.of()));
 		}
-		return (stored != null) ? new SavedProject(name, stored.project().owner(), stored.layout(), stored.files())
+		this.projects.followFailover(project, RequestContext.ofNode());
+		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
+				: null;
+		return (onHost != null) ? onHost : saved(this.store.find(project));
+	}
+
+	/**
+	 * Returns the paths of the files that compose reads for an administrator's project.
+	 */
+	public List<String> pathsOf(String name) {
+		SavedProject saved = save(name, "");
+		return (saved != null) ? saved.files().keySet().stream().map(saved::pathOf).toList() : List.of();
+	}
+
+	private static @Nullable SavedProject saved(@Nullable StoredProject stored) {
+		return (stored != null)
+				? new SavedProject(stored.project().name(), stored.project().owner(), stored.layout(), stored.files())
 				: null;
 	}
 
@@ -125,27 +132,28 @@ public final class ProjectBackups {
 
 	/**
 	 * Lets the files of a project follow its restored data to this host, unless the
-	 * project still has a home elsewhere.
-	 * @param prefersSaved whether the files of the backup win over the cluster's
+	 * project still has a home elsewhere. The files of the backup win over the cluster's
+	 * if the project starts with them, or has them in its folder.
 	 */
-	public void adopt(SavedProject saved, boolean prefersSaved, Consumer<String> warn) {
+	public void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
 		ProjectId project = here(saved);
 		Set<String> others = this.containers.otherHomes(project);
 		StoredProject stored = find(project, others);
-		if (!prefersSaved && (!others.isEmpty() || (stored == null && saved.layout().hasFilesOnHost()))) {
+		boolean moves = stored != null && !stored.project().equals(project);
+		if (!starts && (!others.isEmpty() || (!moves && saved.layout().hasFilesOnHost()))) {
 			return;
 		}
+		boolean prefersSaved = starts || stored == null || saved.layout().hasFilesOnHost();
 		List<String> changed = changed(saved, stored);
 		if (!changed.isEmpty()) {
-			warn.accept("The project has changed since the backup, in " + String.join(", ", changed)
-					+ (prefersSaved
-							? ". It gets the files of the backup, and keeps the newer ones as *" + REPLACED + "."
-							: ". It keeps these newer files. Those of the backup are in its manifest.json."));
+			warn.accept("The last applied files of the project differ from the backup in " + String.join(", ", changed)
+					+ (prefersSaved ? ". It gets those of the backup, and keeps the others as *" + REPLACED + "."
+							: ". It keeps them. Those of the backup are in its manifest.json."));
 		}
-		if (stored != null && !stored.project().equals(project)) {
+		if (stored != null && moves) {
 			this.projects.moved(stored.project(), this.self);
 		}
-		if (stored == null || prefersSaved) {
+		if (prefersSaved) {
 			this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller());
 		}
 	}
@@ -154,14 +162,14 @@ public final class ProjectBackups {
 	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored) {
 		Map<String, String> files = new LinkedHashMap<>(saved.files());
 		if (stored != null) {
-			changed(saved, stored).forEach((name) -> files.put(name + REPLACED, stored.files().get(name)));
+			changed(saved, stored).forEach(
+					(name) -> files.put(name.endsWith(REPLACED) ? name : name + REPLACED, stored.files().get(name)));
 		}
 		return files;
 	}
 
-	/** The cluster's copy of the files in a folder can be older than the folder. */
 	private static List<String> changed(SavedProject saved, @Nullable StoredProject stored) {
-		return (stored == null || stored.layout().hasFilesOnHost()) ? List.of()
+		return (stored == null) ? List.of()
 				: stored.files()
 					.entrySet()
 					.stream()
@@ -173,17 +181,18 @@ public final class ProjectBackups {
 
 	/**
 	 * Runs {@code compose up} for an adopted project, and waits until its services run.
-	 * @param images the images that replace those of some services in this run
+	 * @param images the images of the services in this run, whatever the files say
+	 * @param warn gets the warnings of the check, such as of a variable without a value
 	 * @return the error, or {@code null}
 	 */
-	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context) {
+	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context,
+			Consumer<String> warn) {
 		ProjectId project = here(saved);
 		OpenedProject opened = this.local.open(project, List.of(), context);
+		ProjectDraft draft = new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false);
 		try {
-			return this.local
-				.up(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false), images,
-						context)
-				.awaitError();
+			this.local.check(project, draft, context).warnings().forEach(warn);
+			return this.local.up(project, draft, images, context).awaitError();
 		}
 		catch (IOException ex) {
 			return "Compose could not run: " + ex.getMessage();

@@ -92,6 +92,12 @@ final class ProjectFiles {
 				}
 			}
 		}
+		// only the cluster has these, until the next run writes them
+		kept.forEach((name, text) -> {
+			if (name.endsWith(ProjectBackups.REPLACED)) {
+				files.putIfAbsent(name, text);
+			}
+		});
 		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files, stored)
 				: OpenedProject.of(project, layout.withoutFiles(), kept, stored,
 						"Somebody started this project from " + String.join(", ", layout.composeFiles()) + ", which "

@@ -1,6 +1,11 @@
 package com.deblox.dockermod.features.compose;
 
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+
+import com.deblox.dockermod.base.engine.UnixPaths;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The compose files of a project in the manifest of a backup. Its JSON is a stored
@@ -12,6 +17,21 @@ import java.util.Map;
  * @param files the contents by file name
  */
 public record SavedProject(String name, String owner, ProjectLayout layout, Map<String, String> files) {
+
+	/**
+	 * Leaves out some paths of the host. Returns {@code null} if a compose file is among
+	 * them.
+	 */
+	public @Nullable SavedProject without(List<String> paths) {
+		Map<String, String> kept = new LinkedHashMap<>(this.files);
+		kept.keySet().removeIf((file) -> UnixPaths.isIn(pathOf(file), paths));
+		return (!kept.isEmpty() && kept.keySet().containsAll(this.layout.composeFiles()))
+				? new SavedProject(this.name, this.owner, this.layout, kept) : null;
+	}
+
+	String pathOf(String file) {
+		return UnixPaths.clean(this.layout.folder() + "/" + file);
+	}
 
 	/** Leaves out the files, which can hold secrets. */
 	@Override

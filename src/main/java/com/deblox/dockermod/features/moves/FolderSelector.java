@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -59,6 +60,15 @@ public final class FolderSelector {
 	/** A backup also takes the folders that hosts share. */
 	public static FolderSelector ofBackup(MoveSelection selection, @Nullable ProjectLayout applied) {
 		return new FolderSelector(selection, applied, (path) -> false);
+	}
+
+	/**
+	 * Keeps the folders to which another project writes, but in which this one has files.
+	 * @param files returns their paths. It reads the disk, so it runs only if it matters
+	 */
+	public void keep(Supplier<List<String>> files) {
+		List<String> own = this.foreign.isEmpty() ? List.of() : files.get();
+		this.foreign.keySet().removeIf((path) -> own.stream().anyMatch((file) -> UnixPaths.isIn(file, List.of(path))));
 	}
 
 	private void classify(String path) {

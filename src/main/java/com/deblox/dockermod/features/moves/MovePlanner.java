@@ -28,6 +28,7 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.recreation.TakenNames;
+import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
 import org.springframework.util.unit.DataSize;
 
@@ -37,7 +38,7 @@ import org.springframework.util.unit.DataSize;
  * @param index shows the parts of a project on other hosts
  * @param isShared whether all hosts share a folder
  */
-record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Projects projects,
+record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
 		Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
@@ -65,6 +66,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 
 		FolderSelector folders = new FolderSelector(selection, this.projects.appliedLayout(order.name(), source.name()),
 				this.isShared);
+		folders.keep(() -> this.files.pathsOf(order.name()));
 		DiskSurvey here = folders.survey(source, selection.copiedVolumes(), MEASURE_SECONDS);
 		DiskSurvey there = DiskSurvey.of(target, new DiskSurvey.Question(
 				here.entries().keySet().stream().filter((name) -> name.startsWith("/")).toList(), 0));

@@ -13,6 +13,7 @@ import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
@@ -38,8 +39,8 @@ class MovesConfiguration {
 
 	@Bean
 	MovePlanner movePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
-			Projects projects) {
-		return new MovePlanner(hosts, placement, index, projects, properties::isShared);
+			Projects projects, ProjectBackups files) {
+		return new MovePlanner(hosts, placement, index, projects, files, properties::isShared);
 	}
 
 	@Bean

@@ -154,9 +154,11 @@ class BackupLabTests extends LabTests {
 	@Tag("release-variants")
 	void backupTakesOnlyItsOwnDataAndLeavesAnySubfolder() throws IOException {
 		Path apps = MoveLab.project(this.folder, "wiki",
-				"services: {app: {%s, volumes: ['./wiki:/data']}}".formatted(SERVICE));
+				"services: {app: {%s, env_file: config/wiki.env, volumes: ['./wiki:/data']}}".formatted(SERVICE));
+		Files.writeString(Files.createDirectory(apps.resolve("config")).resolve("wiki.env"), "A=1");
 		Path other = Files.writeString(apps.resolve("photos.yaml"),
-				"services: {app: {%s, volumes: ['./photos:/data']}}".formatted(SERVICE));
+				"services: {app: {%s, volumes: ['./photos:/data']}, tool: {%1$s, volumes: ['./config:/config']}}"
+					.formatted(SERVICE));
 		MoveLab.onDaemon("node1", "compose --project-directory " + apps + " up -d");
 		MoveLab.onDaemon("node1", "compose -p photos -f " + other + " up -d");
 		MoveLab.onDaemon("node1", "exec wiki-app-1 mkdir /data/cache /data/old /data/pages");
@@ -172,7 +174,7 @@ class BackupLabTests extends LabTests {
 		assertThat(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/cache", tar).err())
 			.contains("matches nothing in the archive");
 		done(Dockermod.run(node2, "restore", "--folders", "--leave", apps + "/wiki/old", tar));
-		assertThat(apps.toFile().list()).contains("wiki", "photos.yaml").doesNotContain("photos");
+		assertThat(apps.toFile().list()).contains("wiki", "photos.yaml", "config").doesNotContain("photos");
 		assertThat(apps.resolve("wiki").toFile().list()).containsExactly("pages");
 	}
 

@@ -117,6 +117,23 @@ class RestoreLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void backupOfAUserHasNoFilesOfTheAdministratorsNamesake() throws IOException {
+		apply(Map.of("compose.yaml",
+				"services: {db: {image: busybox, %s, environment: [WORD=secret]}}".formatted(SERVICE)));
+		removeBlog();
+		Path blog = MoveLab.project(this.folder, "blog",
+				"services: {db: {image: busybox, %s, volumes: ['data:/data']}}\nvolumes: {data: {}}"
+					.formatted(SERVICE));
+		done(Person.of(node1, this.folder, "ann", "user")
+			.docker(node3, "compose", "--project-directory", blog.toString(), "up", "-d"));
+		assertThat(MoveLab.hostOf("blog-db-1")).isEqualTo("node3");
+		assertThat(node1.send("POST", "/cluster/backups?live=true", "{\"project\": \"blog\"}").text())
+			.contains("blog_data")
+			.doesNotContain("WORD=secret");
+	}
+
+	@Test
 	void projectInAFolderKeepsItAfterAnApplyAndGetsItsLostDataBack() throws IOException {
 		String services = """
 				services:
@@ -131,18 +148,25 @@ class RestoreLabTests extends LabTests {
 		docker("exec blog-db-1 touch /data/rows");
 		String tar = this.folder.resolve("blog.tar").toString();
 		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		assertThat(node1
+			.send("POST", "/cluster/backups?live=true", "{\"project\": \"blog\", \"leave\": [\"" + blog + "/.env\"]}")
+			.text()).contains("compose.yaml").doesNotContain("second");
+		apply(Map.of(".env", "WORD=third"));
 		done(lab.compose("node3", blog, "up", "-d", "debug"));
 		String withDebug = this.folder.resolve("debug.tar").toString();
 		dockermod(0, "backup", "blog", "--live", "-o", withDebug);
 		removeBlog();
 		FileSystemUtils.deleteRecursively(blog.resolve("db"));
 		Files.delete(blog.resolve("Dockerfile"));
+		Files.delete(blog.resolve(".env"));
 
 		dockermod(0, "restore", tar, "node2", "--start");
 		assertThat(MoveLab.onDaemon("node2", "exec blog-db-1 sh -c", "echo $WORD $(ls /data)"))
 			.isEqualTo("second rows");
 		assertThat(blog.resolve("Dockerfile")).exists();
+		assertThat(blog.resolve(".env.before-restore")).hasContent("WORD=third");
 		removeBlog();
+		FileSystemUtils.deleteRecursively(blog);
 		assertThat(dockermod(4, "restore", withDebug, "node1", "--start").err())
 			.contains("blog-debug-1 ran at the time");
 	}
@@ -150,11 +174,13 @@ class RestoreLabTests extends LabTests {
 	/** The image has an anonymous volume, and the service has a named one and a file. */
 	private String backUpBlog() {
 		release("1");
-		apply(Map.of("site.conf", "first", "compose.yaml", """
-				services:
-				  db: {image: '%s', %s, scale: 2, volumes: ['data:/data', './site.conf:/site.conf:ro']}
-				volumes: {data: {}}
-				""".formatted(IMAGE, SERVICE)));
+		apply(Map.of("site.conf", "first", "compose.yaml",
+				"""
+						services:
+						  db: {image: '%s', pull_policy: always, %s, scale: 2, volumes: ['data:/data', './site.conf:/site.conf:ro']}
+						volumes: {data: {}}
+						"""
+					.formatted(IMAGE, SERVICE)));
 		for (String replica : List.of("1", "2")) {
 			MoveLab.onDaemon("node3", "exec blog-db-" + replica + " sh -c",
 					"echo " + replica + " >/own/file; echo rows >/data/file");
