@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.moves;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class FolderSelector {
 	private final Map<String, String> foreign;
 
 	private final List<String> leave;
+
+	/** The places to which mounted links lead the paths of {@link #leave}. */
+	private final List<String> linked = new ArrayList<>();
 
 	private final Predicate<String> isShared;
 
@@ -127,6 +131,11 @@ public final class FolderSelector {
 	private void account(String path, List<String> copied, DiskSurvey source, boolean isBackup) {
 		DiskSurvey.Entry entry = source.get(path);
 		String real = UsedPaths.resolve(path, copied, source);
+		if (!real.equals(path)) {
+			this.leave.stream()
+				.filter((left) -> left.startsWith(path + "/"))
+				.forEach((left) -> this.linked.add(real + left.substring(path.length())));
+		}
 		// the target of a link can stay
 		Optional.ofNullable(this.staying.get(real)).ifPresent((reason) -> this.staying.putIfAbsent(path, reason));
 		if (UnixPaths.isIn(path, this.leave) || UnixPaths.isIn(real, this.leave)) {
@@ -155,7 +164,7 @@ public final class FolderSelector {
 
 	/** Returns the paths that the copy leaves out of the chosen folders. */
 	public List<String> left() {
-		return Stream.concat(this.leave.stream(), this.foreign.keySet().stream()).toList();
+		return Stream.of(this.leave, this.linked, this.foreign.keySet()).flatMap(Collection::stream).toList();
 	}
 
 	/**

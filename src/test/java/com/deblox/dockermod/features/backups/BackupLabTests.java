@@ -56,13 +56,14 @@ class BackupLabTests extends LabTests {
 			.containsPattern("shop-db-1 +/photos +\\S+/photos +copied");
 		assertThat(MoveLab.inspect("node1", "shop-db-1").at("/State/StartedAt")).isEqualTo(started);
 
-		done(Dockermod.run(node2, "backup", "shop", "--stop", "-o", tar.toString()));
+		Files.createDirectory(shop.resolve("photos/cache"));
+		done(Dockermod.run(node2, "backup", "shop", "--stop", "--leave", shop + "/photos/cache", "-o", tar.toString()));
 		assertThat(isRunning("shop-db-1")).isTrue();
 		assertThat(MoveLab.inspect("node1", "shop-proxy-1").at("/State/StartedAt")).isEqualTo(proxy);
 		assertThat(list(tar))
 			.contains("volumes/shop_data/large", "volumes/outside/file", "folders" + this.folder + "/disk/photos/file",
 					"folders" + this.folder + "/shop.env")
-			.noneMatch((name) -> name.endsWith(".part"));
+			.noneMatch((name) -> name.endsWith(".part") || name.contains("/cache"));
 
 		Path saved = Files.move(tar, this.folder.resolve("shop.tar"));
 		MoveLab.clear();

@@ -120,6 +120,21 @@ class MoveFoldersLabTests extends LabTests {
 	}
 
 	@Test
+	@Tag("release-variants")
+	void dataOfAnotherProjectInTheFolderStayWhileItWrites() throws IOException {
+		String service = "services: {app: {image: busybox, command: [sh, -c, 'while usleep 20000; do echo >>/data/log; done'], "
+				+ "stop_signal: KILL, healthcheck: {test: 'true', interval: 200ms}, volumes: ['./%s:/data']}}";
+		Path apps = MoveLab.project(OWN, "wiki", service.formatted("wiki"));
+		Path photos = Files.writeString(apps.resolve("photos.yaml"), service.formatted("photos"));
+		MoveLab.onDaemon("node1", "compose --project-directory " + apps + " up -d");
+		MoveLab.onDaemon("node1", "compose -p photos -f " + photos + " up -d");
+		MoveLab.move(node2, MoveLab.order("project", "wiki", "node3"));
+		assertThat(THIRD.resolve("wiki").toFile().list()).containsExactlyInAnyOrder("compose.yaml", "photos.yaml",
+				"wiki");
+		assertThat(MoveLab.containers("node1")).containsExactly("photos-app-1");
+	}
+
+	@Test
 	void moveWhenTheTargetHasFilesThereIsRefusedUnlessTheFolderIsLeft() throws IOException {
 		Path data = runWithFolder();
 		Files.writeString(Files.createDirectory(THIRD.resolve("data")).resolve("file"), "third");
