@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -66,7 +67,23 @@ class DocsLabTests extends LabTests {
 	}
 
 	static Stream<Page> commandsOfHostPagesSucceed() {
-		return Page.run("lab");
+		return Page.run("lab").filter(DocsLabTests::isMain);
+	}
+
+	static Stream<Page> commandsOfFurtherHostPagesSucceed() {
+		return Page.run("lab").filter((page) -> !isMain(page));
+	}
+
+	/** The other pages repeat the paths of their features' own tests. */
+	private static boolean isMain(Page page) {
+		return Stream.of("api.md", "docker.md", "move.md").anyMatch(page.path()::endsWith);
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	@Tag("release-variants")
+	void commandsOfFurtherHostPagesSucceed(Page page) throws Exception {
+		commandsOfHostPagesSucceed(page);
 	}
 
 	@ParameterizedTest

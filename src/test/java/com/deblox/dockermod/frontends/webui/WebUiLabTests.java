@@ -31,14 +31,14 @@ class WebUiLabTests extends LabTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "streams", "create", "compose", "safety", "failures" })
+	@ValueSource(strings = { "compose", "safety", "failures" })
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "objects", "everyone", "updates", "moves", "crowd", "balancer" })
+	@ValueSource(strings = { "streams", "create", "objects", "everyone", "updates", "moves", "crowd", "balancer" })
 	@Tag("release-variants")
 	void pageKeepsItsFurtherPromises(String file) {
 		run(file);
