@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Labels;
@@ -27,10 +28,11 @@ import static com.deblox.dockermod.cli.CliJson.text;
  */
 @Command(name = "update",
 		description = "Replaces containers by new ones with a newer image or other settings, one after the other. If a new one "
-				+ "does not run, the old one runs again, and the rest stays as it is.",
+				+ "does not run, the old one runs again, and the rest stays as it is. In a compose project, it follows depends_on, "
+				+ "with its jobs and restarts.",
 		exitCodeList = { "0:success", "1:a container was not updated", "2:wrong usage",
 				"3:no node answered, or its response broke off",
-				"4:a node or a registry did not answer: standard error names it" },
+				"4:a node or a registry did not answer, or a container that ran before does not run: standard error names it" },
 		footer = { "", ProjectNames.RULE })
 final class UpdateCommand implements Callable<Integer> {
 
@@ -149,6 +151,13 @@ final class UpdateCommand implements Callable<Integer> {
 
 	/** Prints the errors of a check, and returns its exit status. */
 	private int report(JsonNode result, boolean withImages, List<String> errors) {
+		for (JsonNode step : this.json ? List.<JsonNode>of() : result.path("steps")) {
+			this.parent.out()
+				.printNow(text(step, "name") + " on " + text(step, "dockerInstance")
+						+ (text(step, "step").equals("job")
+								? " is a job, and runs before an update of what depends on it."
+								: " restarts after an update of what it depends on."));
+		}
 		for (JsonNode image : result.path("images")) {
 			if (withImages && image.has("failure")) {
 				this.parent.err().printNow(text(image, "image") + ": " + text(image, "failure"));
@@ -206,6 +215,7 @@ final class UpdateCommand implements Callable<Integer> {
 			case "updating" -> "Updating " + name + " on " + text(line, "dockerInstance") + " …";
 			case "updated" -> name + " is updated, and has the id " + TextFormat.shortId(text(line, "containerId"));
 			case "unchanged" -> name + " has the newest image already";
+			case "done" -> name + (text(line, "step").equals("job") ? " has run to its end" : " is restarted");
 			case "skipped" -> name + " is skipped, because the update of " + text(line, "after") + " failed";
 			default -> "";
 		};
@@ -213,12 +223,15 @@ final class UpdateCommand implements Callable<Integer> {
 			this.parent.out().printNow(this.json ? line.toString() : progress);
 		}
 		if (line.has("error")) {
-			this.failures.add((status.equals("failed") ? name + " is not updated: "
-					: "The update of " + name
-							+ " was interrupted, and its host will keep either the old or the new container: ")
-					+ text(line, "error"));
+			this.failures
+				.add((line.has("step") ? ""
+						: status.equals("failed") ? name + " is not updated: " : "The update of " + name
+								+ " was interrupted, and its host will keep either the old or the new container: ")
+						+ text(line, "error"));
 		}
-		line.path("warnings").forEach((warning) -> this.parent.err().printNow(warning.asString("")));
+		Stream.of("warnings", "stopped")
+			.flatMap((field) -> CliJson.texts(line, field).stream())
+			.forEach(this.parent.err()::printNow);
 		line.path("errors")
 			.forEach((error) -> this.parent.err().printNow("Containers can be missing: " + error.asString("")));
 	}

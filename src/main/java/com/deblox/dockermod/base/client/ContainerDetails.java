@@ -77,6 +77,11 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 		return isRunning() && !isRestarting();
 	}
 
+	/** Whether it has a process, and its health check does not fail. */
+	public boolean isWell() {
+		return hasProcess() && !health().equals("unhealthy");
+	}
+
 	public boolean isPaused() {
 		return state().path("Paused").asBoolean(false);
 	}

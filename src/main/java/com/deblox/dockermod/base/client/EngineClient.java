@@ -89,7 +89,8 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		return withDeadlines(() -> Deadline.in(time));
 	}
 
-	private EngineClient as(RequestContext context) {
+	/** Returns a client with the rights of another caller. */
+	public EngineClient as(RequestContext context) {
 		return new EngineClient(this.engine, () -> context, this.deadlines, this.version, this.refusal, this.sleeper);
 	}
 

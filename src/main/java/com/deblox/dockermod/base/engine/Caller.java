@@ -80,6 +80,14 @@ public record Caller(String name, Role role, Set<String> groups, @Nullable Strin
 	}
 
 	/**
+	 * Returns a user with the rights to the objects of one user or group, and no more.
+	 */
+	public static Caller ofOwner(String owner) {
+		return new Caller(owner, Role.USER,
+				owner.startsWith(GROUP) ? Set.of(owner.substring(GROUP.length())) : Set.of());
+	}
+
+	/**
 	 * Creates a reader.
 	 * @param name the user who shares the project
 	 */

@@ -18,6 +18,19 @@ public final class Labels {
 	/** {@code True} for a container of {@code compose run}, else {@code False}. */
 	public static final String ONE_OFF = "com.docker.compose.oneoff";
 
+	/** The number of a replica in its service. */
+	public static final String NUMBER = "com.docker.compose.container-number";
+
+	/**
+	 * Compose recreates a container if this label differs from the hash of its service.
+	 */
+	public static final String CONFIG_HASH = "com.docker.compose.config-hash";
+
+	/**
+	 * Its value looks like {@code db:service_healthy:false,cache:service_started:true}.
+	 */
+	public static final String DEPENDS_ON = "com.docker.compose.depends_on";
+
 	/** Compose recreates a container if this label differs from the id of its image. */
 	public static final String COMPOSE_IMAGE = "com.docker.compose.image";
 

@@ -56,12 +56,14 @@ public enum ReschedulePolicy {
 	/**
 	 * Reads the policy that a client asks for, in the environment or in the label.
 	 * @param spec the client's create spec
-	 * @return the policy, or {@code null} if it asks for none
+	 * @return the policy, or {@code null} if it asks for none. A one-off command of
+	 * compose has none, as it has no restart policy
 	 * @throws EngineException if the policy is unknown
 	 */
 	public static @Nullable ReschedulePolicy askedIn(JsonNode spec) {
 		Stream<String> variables = variables(spec).map((variable) -> variable.asString().substring(VARIABLE.length()));
-		return choose(Stream.concat(inLabel(spec.path("Labels")), variables));
+		ReschedulePolicy policy = choose(Stream.concat(inLabel(spec.path("Labels")), variables));
+		return spec.path("Labels").path(Labels.ONE_OFF).asString("").equals("True") ? null : policy;
 	}
 
 	/**

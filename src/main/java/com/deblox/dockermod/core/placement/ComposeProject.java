@@ -14,8 +14,7 @@ import tools.jackson.databind.JsonNode;
 public final class ComposeProject {
 
 	/** Together these labels identify a replica of a project. */
-	private static final List<String> IDENTITY = List.of(Labels.PROJECT, Labels.SERVICE,
-			"com.docker.compose.container-number");
+	private static final List<String> IDENTITY = List.of(Labels.PROJECT, Labels.SERVICE, Labels.NUMBER);
 
 	private ComposeProject() {
 	}

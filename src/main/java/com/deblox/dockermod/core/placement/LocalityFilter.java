@@ -1,23 +1,28 @@
 package com.deblox.dockermod.core.placement;
 
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.NetworkDefinition;
+import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a container where it belongs: on the node of the container that it replaces, of
- * its compose project, or else of both the other containers in its network and its
+ * Keeps a container where it belongs: on the node of the container that it replaces, or
+ * else beside the other containers in its networks, and at its compose project or its
  * folders. The node stays the only candidate even if it is lost or full: the container
  * would be useless elsewhere.
  */
@@ -38,6 +43,8 @@ final class LocalityFilter implements PlacementFilter {
 	private final Set<String> paths;
 
 	private final Set<String> networks;
+
+	private final boolean keepsNewNetworks;
 
 	/** The container must meet all of them. */
 	private final List<Location> locations = new ArrayList<>();
@@ -64,7 +71,21 @@ final class LocalityFilter implements PlacementFilter {
 		// its folders
 		this.paths = (order.asked() == null) ? Set.of()
 				: order.hostPaths().stream().filter((path) -> !properties.isShared(path)).collect(Collectors.toSet());
-		this.networks = networks;
+		// the project decides where its own networks are
+		this.networks = (home == null) ? networks : networks.stream()
+			.filter((name) -> index.resources().networks(name).stream().noneMatch((entry) -> isOfProject(entry, order)))
+			.collect(Collectors.toCollection(LinkedHashSet::new));
+		this.keepsNewNetworks = properties.newNetworks() == PlacementProperties.NewNetworks.ASKED_NODE;
+	}
+
+	private static boolean isOfProject(ResourceEntry entry, CreateOrder order) {
+		NetworkDefinition network = entry.network();
+		return (network == null) ? entry.project().equals(order.project())
+				: network.json()
+					.path("Labels")
+					.path(Labels.PROJECT)
+					.asString("")
+					.equals(ComposeProject.name(order.project()));
 	}
 
 	/** Names the rule that decided, once there is one. */
@@ -75,9 +96,17 @@ final class LocalityFilter implements PlacementFilter {
 
 	@Override
 	public void prepare(List<Node> nodes) {
-		if (!add(ofReplaced(), this.allowed) && !add(ofProject(), this.allowed)) {
-			add(ofNetwork(), this.allowed);
+		if (add(ofReplaced(), this.allowed)) {
+			return;
+		}
+		boolean isAtHome = add(ofProject(), this.allowed);
+		// only the client's own rules can separate it from the others in a network
+		this.networks.forEach((network) -> add(ofNetwork(network), this.chosen));
+		if (!isAtHome) {
 			add(ofPaths(), this.chosen);
+		}
+		if (this.locations.isEmpty()) {
+			add(ofNewNetwork(), this.allowed);
 		}
 	}
 
@@ -107,15 +136,31 @@ final class LocalityFilter implements PlacementFilter {
 				"its compose project " + ComposeProject.name(this.order.project()) + " is on " + this.home);
 	}
 
-	private @Nullable Location ofNetwork() {
-		for (String network : this.networks) {
-			Set<NodeName> users = nodesOf(network);
-			if (!users.isEmpty()) {
-				return new Location("network", users, "its network " + network + " is in use on "
-						+ users.stream().map(NodeName::value).collect(Collectors.joining(", ")));
-			}
+	/** A host whose daemon has a network of the name on its own gets no copy. */
+	private @Nullable Location ofNetwork(String network) {
+		Set<NodeName> users = nodesOf(network);
+		if (users.isEmpty()) {
+			return null;
 		}
-		return null;
+		Set<NodeName> nodes = new HashSet<>(users);
+		if (this.home != null || this.allowed.stream().map(Node::name).noneMatch(users::contains)) {
+			this.index.resources()
+				.networks(network)
+				.stream()
+				.filter((entry) -> entry.network() == null || entry.network().isBoundToHost())
+				.forEach((entry) -> nodes.add(entry.node()));
+		}
+		return new Location("network", nodes,
+				"its network " + network + " is in use on "
+						+ users.stream().map(NodeName::value).collect(Collectors.joining(", "))
+						+ " (to reach its containers from other hosts, create it with --label " + Labels.PLACEMENT
+						+ "=spread)");
+	}
+
+	private @Nullable Location ofNewNetwork() {
+		NodeName asked = this.order.asked();
+		return (asked == null || !this.keepsNewNetworks || unusedNetworks().isEmpty()) ? null : new Location("network",
+				Set.of(asked), "dockermod.placement.new-networks keeps its network on " + asked);
 	}
 
 	private Set<NodeName> nodesOf(String network) {
@@ -131,7 +176,9 @@ final class LocalityFilter implements PlacementFilter {
 
 	/** Returns the networks that no container uses yet: the first one decides for all. */
 	Set<String> unusedNetworks() {
-		return this.networks.stream().filter((network) -> nodesOf(network).isEmpty()).collect(Collectors.toSet());
+		return this.networks.stream()
+			.filter((network) -> this.home == null && nodesOf(network).isEmpty())
+			.collect(Collectors.toSet());
 	}
 
 	/**

@@ -261,7 +261,7 @@ public final class Placement implements MeterBinder {
 				: ProjectAffinity.toHome(home, replaced);
 		LocalityFilter locality = new LocalityFilter(order, hasAffinity ? allowed : chosen, allowed, this.index,
 				this.properties, (original != null) ? original : ties.replaced(), ties.home(),
-				(home == null) ? daemons.networks(remaining.nodes(), overlays.networks()) : Set.of());
+				daemons.networks(chosen, overlays.networks()));
 		remaining.apply(locality);
 		volumes.checkUnambiguous(remaining.nodes());
 		// the state comes last: a container must not leave its files because their node

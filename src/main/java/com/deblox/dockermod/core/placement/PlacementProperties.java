@@ -21,6 +21,9 @@ import tools.jackson.databind.JsonNode;
  * host. {@code least-loaded} is for projects that mount no files of a host. With
  * {@code spread}, the networks of a new project span hosts, and its containers leave the
  * home unless they need its files or ports
+ * @param newNetworks the node of the first container in a network, which the others
+ * follow: {@code least-loaded}, or {@code asked-node} for a CI runner whose jobs also
+ * mount its volumes or its socket. This one can differ between nodes
  * @param sharedFolders the folders that are the same on all hosts, such as a network file
  * system. A container that mounts only these folders can go to any node
  * @param hostLabels the labels of tools that look for their containers on this host only,
@@ -31,7 +34,8 @@ import tools.jackson.databind.JsonNode;
  */
 @ConfigurationProperties("dockermod.placement")
 public record PlacementProperties(@DefaultValue("asked-node") NewProjects newProjects,
-		@DefaultValue List<String> sharedFolders, @DefaultValue( {
+		@DefaultValue("least-loaded") NewNetworks newNetworks, @DefaultValue List<String> sharedFolders,
+		@DefaultValue( {
 				"org.testcontainers", "devcontainer", "com.microsoft.developer.usvc-dev", "com.supabase.cli",
 				"io.x-k8s.kind", "app=k3d", "k3d", "created_by.minikube.sigs.k8s.io",
 				"name.minikube.sigs.k8s.io" }) List<String> hostLabels)
@@ -109,6 +113,13 @@ public record PlacementProperties(@DefaultValue("asked-node") NewProjects newPro
 	public enum NewProjects {
 
 		ASKED_NODE, LEAST_LOADED, SPREAD
+
+	}
+
+	/** The node of the first container in a network. */
+	public enum NewNetworks {
+
+		LEAST_LOADED, ASKED_NODE
 
 	}
 

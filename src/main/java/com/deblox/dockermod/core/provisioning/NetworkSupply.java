@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -14,6 +16,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -196,6 +199,19 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 					return true;
 				});
 			}
+		}
+
+		/** Warns of each network whose containers a client's rule puts out of reach. */
+		List<String> findSeparate(NodeName node) {
+			return this.names.stream().flatMap((name) -> {
+				NetworkDefinition definition = NetworkSupply.this.use.definition(name, this.order.caller());
+				Set<NodeName> users = (definition != null && definition.overlay() == null
+						&& !definition.isBoundToHost()) ? NetworkSupply.this.use.users(name) : Set.of();
+				return (users.isEmpty() || users.contains(node)) ? Stream.empty() : Stream
+					.of("The container is on " + node + ", and reaches none of the containers of the network " + name
+							+ " on " + users.stream().map(NodeName::value).sorted().collect(Collectors.joining(", "))
+							+ ". To connect hosts, create the network with --label " + Labels.PLACEMENT + "=spread.");
+			}).toList();
 		}
 
 		/** The daemon refuses the create of the container if no node has the network. */

@@ -83,6 +83,7 @@ public final class SingleCreate {
 			// before the name is claimed: a malformed spec must not block the name
 			byte[] spec = shared.images().named(shared.spec(), node);
 			shared.networks().ensure(node);
+			List<String> warnings = shared.networks().findSeparate(node);
 			this.volumes.ensure(order, node);
 			NameClaims.Claimed claimed = (name != null) ? this.names.claim(name,
 					new NameClaims.Claimant(node, order.project(), shared.home()), order.context(), shared.isPatient())
@@ -99,7 +100,7 @@ public final class SingleCreate {
 						.withBody(spec));
 			permit.close();
 			publishQuietly(shared, name, claimed, response);
-			return response;
+			return new UserOrders.Prepared(order, warnings).warn(response);
 		}
 		catch (EngineException ex) {
 			return new NodeResponse.Failed(node, ex);

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.recreation;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,6 +15,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.UnixPaths;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -42,7 +44,40 @@ public record ContainerBuilder(EngineClient client) {
 				: RecordInference.of(container, image.get(), this.client);
 		ObjectNode spec = CreateSpec.of(new TakenNames(container, this.client).removed(), record.spec());
 		keepOwner(container, spec);
+		keepSubpaths(container, spec, new HashSet<>());
 		return record.withSpec(spec).withImage(spec.path("Image").asString(""), record.doubts());
+	}
+
+	/**
+	 * A container does not show the subpath of a mount that it has from
+	 * {@code VolumesFrom}, so the container that declares the mount must tell it.
+	 */
+	private void keepSubpaths(ContainerDetails container, ObjectNode spec, Set<String> seen) {
+		Set<String> declared = new HashSet<>();
+		container.hostConfig()
+			.path("Binds")
+			.forEach((bind) -> declared.add(UnixPaths.clean((bind.asString("") + ":").split(":", -1)[1])));
+		for (JsonNode mount : container.hostConfig().path("Mounts")) {
+			String target = UnixPaths.clean(mount.path("Target").asString(""));
+			String subpath = mount.path("VolumeOptions").path("Subpath").asString("");
+			if (!seen.contains(target) && !subpath.isEmpty()) {
+				spec.path("HostConfig")
+					.path("Mounts")
+					.valueStream()
+					.filter((own) -> own.path("Target").asString("").equals(target)
+							&& own.path("Source").equals(mount.path("Source")))
+					.forEach((own) -> ((ObjectNode) own).withObjectProperty("VolumeOptions").put("Subpath", subpath));
+			}
+			declared.add(target);
+		}
+		seen.addAll(declared);
+		// the last container that has a path wins
+		for (JsonNode from : container.hostConfig().path("VolumesFrom").valueStream().toList().reversed()) {
+			ContainerDetails source = this.client.find(from.asString("").split(":", 2)[0]);
+			if (source != null && seen.add(source.id())) {
+				keepSubpaths(source, spec, seen);
+			}
+		}
 	}
 
 	/** The label in a request can have come from an image, by a tool that copied it. */

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.Labels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -115,7 +116,7 @@ public final class RecordInference {
 		}
 		// compose also labels the images that it builds
 		return !value.equals(this.ofImage.get(setting)) || (setting.isLabel("com.docker.compose.")
-				&& this.config.path(SpecValue.LABELS).has("com.docker.compose.config-hash"));
+				&& this.config.path(SpecValue.LABELS).has(Labels.CONFIG_HASH));
 	}
 
 	private static boolean isInDoubt(SpecValue setting) {

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.core.recreation;
 
+import java.util.List;
+
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Labels;
@@ -19,8 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param name the name that the new container takes over
  * @param runs whether the old container ran
  * @param oldPolicy the restart policy of the old container
+ * @param followers the ids of the running containers that use the old one, and stop
+ * before it. Older nodes neither write nor read them
  */
-public record ReplacesLabel(String id, String name, boolean runs, JsonNode oldPolicy, JsonNode newPolicy) {
+public record ReplacesLabel(String id, String name, boolean runs, JsonNode oldPolicy, JsonNode newPolicy,
+		List<String> followers) {
 
 	/** Writes the label into the spec of the new container. */
 	public void write(ObjectNode spec) {
@@ -30,6 +35,7 @@ public record ReplacesLabel(String id, String name, boolean runs, JsonNode oldPo
 			.put("runs", this.runs);
 		label.set("old", this.oldPolicy);
 		label.set("new", this.newPolicy);
+		this.followers.forEach((follower) -> label.withArrayProperty("followers").add(follower));
 		spec.withObject("/Labels").put(Labels.REPLACES, label.toString());
 	}
 
@@ -47,7 +53,8 @@ public record ReplacesLabel(String id, String name, boolean runs, JsonNode oldPo
 		try {
 			JsonNode json = JsonMapper.shared().readTree(label);
 			ReplacesLabel written = new ReplacesLabel(json.path("id").asString(""), json.path("name").asString(""),
-					json.path("runs").asBoolean(), json.path("old"), json.path("new"));
+					json.path("runs").asBoolean(), json.path("old"), json.path("new"),
+					json.path("followers").valueStream().map((id) -> id.asString("")).toList());
 			// a text such as ".." cannot be part of a request
 			ContainerDetails old = written.id.matches("[\\w-]{1,64}") ? client.find(written.id) : null;
 			boolean isTrue = old != null && old.id().equals(written.id) && written.isNameOf(old)

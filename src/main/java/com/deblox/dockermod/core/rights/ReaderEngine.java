@@ -55,7 +55,7 @@ record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
 
 	/** Compose also writes the project into the images that it builds, but no hash. */
 	private static @Nullable String projectIn(JsonNode labels) {
-		return labels.has("com.docker.compose.config-hash") ? labels.path(Labels.PROJECT).asString(null) : null;
+		return labels.has(Labels.CONFIG_HASH) ? labels.path(Labels.PROJECT).asString(null) : null;
 	}
 
 	private String container(String reference, EngineRequest request) {

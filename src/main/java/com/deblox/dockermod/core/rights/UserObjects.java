@@ -114,7 +114,7 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 
 	private static JsonNode slim(JsonNode row) {
 		if (row.path("Labels") instanceof ObjectNode labels) {
-			labels.retain(Caller.OWNER, Labels.PROJECT, "com.docker.compose.config-hash");
+			labels.retain(Caller.OWNER, Labels.PROJECT, Labels.CONFIG_HASH);
 		}
 		return (row instanceof ObjectNode object) ? object.without(List.of("Command", "Ports", "NetworkSettings"))
 				: row;

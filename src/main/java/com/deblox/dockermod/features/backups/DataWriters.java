@@ -6,13 +6,12 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MovedFolder;
-import com.deblox.dockermod.features.moves.StartOrder;
 
 /**
  * The containers of a host that can write to the data of a backup, whichever project they
@@ -43,7 +42,7 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 	}
 
 	/**
-	 * Returns the running containers that a backup must stop. One that uses the network
+	 * Returns the running containers that a backup must stop. One that uses a namespace
 	 * of a writer would lose it for good.
 	 */
 	List<ContainerDetails> toStop(BackupMode mode) {
@@ -56,12 +55,16 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 			throw MoveHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
 					+ "stop it first, let the node stop and start it (--stop), or accept that (--live)");
 		}
-		List<String> ids = running.stream().map(DockerObject::id).toList();
-		running.addAll(inspect(this.host.listContainers("status", "running")
-			.stream()
-			.filter((row) -> !ids.contains(row.id())
-					&& running.stream().anyMatch((writer) -> StartOrder.needs(row, writer)))
-			.toList()));
+		// a list shows no link, and no namespace but the network
+		List<ContainerDetails> others = inspect(this.host.listContainers("status", "running"));
+		for (int i = 0; i < running.size(); i++) {
+			for (ContainerDetails other : others) {
+				if (Sharing.isTied(other, running.get(i))
+						&& running.stream().noneMatch((one) -> one.id().equals(other.id()))) {
+					running.add(other);
+				}
+			}
+		}
 		running.forEach(DataWriters::checkStoppable);
 		return running;
 	}

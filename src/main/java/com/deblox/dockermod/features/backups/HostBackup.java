@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -16,6 +18,7 @@ import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.moves.HelperCommand;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveHost;
@@ -67,6 +70,14 @@ final class HostBackup extends ProducedStream {
 		}
 		DataWriters writers = plan.writers(self);
 		List<ContainerDetails> running = writers.toStop(mode);
+		Project project = new Project(Stream
+			.concat(running.stream(),
+					plan.selection()
+						.containers()
+						.stream()
+						.filter((one) -> running.stream().noneMatch((same) -> same.id().equals(one.id()))))
+			.toList());
+		running.forEach((one) -> project.checkRestartable(one, ", or let it run (--live)"));
 		String work = toolContainers.begin();
 		try {
 			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(),
@@ -82,11 +93,20 @@ final class HostBackup extends ProducedStream {
 							}
 							return helper.open(List.of(), "faults").text().lines().toList();
 						});
-			}, () -> toolContainers.end(work));
+			}, () -> end(toolContainers.end(work), () -> StoppedContainers.check(self, running, project)));
 		}
 		catch (RuntimeException ex) {
 			toolContainers.end(work);
 			throw ex;
+		}
+	}
+
+	private static List<String> end(List<String> errors, Supplier<List<String>> check) {
+		try {
+			return errors.isEmpty() ? check.get() : errors;
+		}
+		catch (DaemonError | EngineException | CancellationException ex) {
+			return List.of("It is not known whether the containers run again: " + ex.getMessage());
 		}
 	}
 

@@ -141,7 +141,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			.valueToTree(Map.of("Cmd", List.of("never-runs"), "HostConfig",
 					Map.of("NetworkMode", "none", "Mounts", mounts), "Labels",
 					Map.of(Labels.PROJECT, project.name(), Labels.SERVICE, container.service(), Labels.ONE_OFF, "False",
-							SavedContainer.NUMBER, container.number(), "com.docker.compose.config-hash", "restored")));
+							Labels.NUMBER, container.number(), Labels.CONFIG_HASH, "restored")));
 	}
 
 	/**
@@ -159,8 +159,8 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			List<ContainerSummary> ofService = rows.stream()
 				.filter((row) -> row.label(Labels.SERVICE).equals(container.service()))
 				.toList();
-			if (container.running() && ofService.stream()
-				.noneMatch((row) -> row.label(SavedContainer.NUMBER).equals(container.number()))) {
+			if (container.running()
+					&& ofService.stream().noneMatch((row) -> row.label(Labels.NUMBER).equals(container.number()))) {
 				fail.accept(container.name() + " ran at the time of the backup, and the compose files do not start it: "
 						+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
 			}

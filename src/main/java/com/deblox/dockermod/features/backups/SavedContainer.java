@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.core.projects.Project;
 
 /**
  * A container in the manifest of a backup. Its JSON is a stored format.
@@ -22,13 +23,10 @@ import com.deblox.dockermod.base.engine.Labels;
 record SavedContainer(String name, String service, String number, boolean running, String image, String imageId,
 		List<String> digests, Map<String, String> anonymousVolumes) {
 
-	static final String NUMBER = "com.docker.compose.container-number";
-
 	static SavedContainer of(ContainerDetails container, List<String> digests) {
-		return new SavedContainer(container.name(),
-				container.label(Labels.ONE_OFF).equals("True") ? "" : container.label(Labels.SERVICE),
-				container.label(NUMBER), container.isRunningOrRestarting(), container.imageName(), container.imageId(),
-				digests,
+		return new SavedContainer(container.name(), Project.isOneOff(container) ? "" : container.label(Labels.SERVICE),
+				container.label(Labels.NUMBER), container.isRunningOrRestarting(), container.imageName(),
+				container.imageId(), digests,
 				container.mounts()
 					.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()))
 					.collect(Collectors.toMap(MountPoint::destination, MountPoint::name)));

@@ -9,8 +9,8 @@
  * later version must read.
  */
 @ApplicationModule(id = "backups",
-		allowedDependencies = { "compose", "moves", "membership", "provisioning", "index", "placement", "routing",
-				"membership", "observability", "rest", "security", "web", "client", "docker", "engine" })
+		allowedDependencies = { "projects", "compose", "moves", "membership", "provisioning", "index", "placement",
+				"routing", "membership", "observability", "rest", "security", "web", "client", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

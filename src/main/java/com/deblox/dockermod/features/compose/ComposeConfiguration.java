@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ComposeProperties.class)
 @Import({ ProjectsController.class, ProjectContainers.class, Projects.class, VolumeWriter.class, FileVolumes.class,
-		FileSupplyFilter.class, ComposeRuns.class, ProjectBackups.class })
+		FileSupplyFilter.class, ComposeRuns.class, ProjectBackups.class, ProjectHooks.class })
 class ComposeConfiguration {
 
 	@Bean

@@ -58,6 +58,7 @@ public final class ComposeFilter implements EngineFilter {
 				.verb("up",
 						() -> lines(context,
 								() -> projects.up(project, ProjectDraft.read(request.body()), Map.of(), context)))
+				.verb(ProjectHooks.VERB, () -> json(this.self, projects.hooks(project, context)))
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))

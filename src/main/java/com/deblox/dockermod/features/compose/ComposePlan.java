@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Labels;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,8 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
  * With compose 2.26, a service with {@code volumes_from} always shows as replaced.
  */
 final class ComposePlan {
-
-	private static final String HASH = "com.docker.compose.config-hash";
 
 	private static final String SERVICE = "service:";
 
@@ -91,7 +90,7 @@ final class ComposePlan {
 			String image = (containersOf(name).isEmpty() || !service.has("image")) ? ""
 					: imageIds.apply(ComposeModel.text(service.path("image")));
 			if (containersOf(name).stream()
-				.anyMatch((container) -> !container.label(HASH).equals(hashes.get(name))
+				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
 						|| !(image.isEmpty() || container.imageId().equals(image)))) {
 				changed.add(name);
 			}

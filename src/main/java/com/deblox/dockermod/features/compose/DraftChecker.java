@@ -77,6 +77,15 @@ final class DraftChecker {
 		return loaded;
 	}
 
+	/** Loads the model of some files, without a check. */
+	ComposeModel read(ProjectId project, ProjectLayout layout, Map<String, String> texts, RequestContext context)
+			throws IOException, InterruptedException {
+		try (Workspace workspace = new Workspace()) {
+			return new ModelLoader(this.program, workspace, project, layout, this.hosts, context.caller()).load(texts,
+					Set.of());
+		}
+	}
+
 	/**
 	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
 	 * other missing ones.

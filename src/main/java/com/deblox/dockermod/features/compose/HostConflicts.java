@@ -15,14 +15,13 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Compares a project with the ports and volumes that its host has already.
  */
 final class HostConflicts {
-
-	private static final String HASH = "com.docker.compose.config-hash";
 
 	private final ProjectId project;
 
@@ -103,7 +102,8 @@ final class HostConflicts {
 			for (VolumeDetails volume : existing) {
 				String change = volume.json().path("Name").asString("").equals(name) ? changeOf(wanted, volume) : "";
 				if (!change.isEmpty()) {
-					this.findings.add(volume.hasLabel(HASH), "The volume " + name + " exists with " + change
+					this.findings.add(volume.hasLabel(Labels.CONFIG_HASH), "The volume " + name + " exists with "
+							+ change
 							+ ", and would stay as it is, because Docker cannot change a volume: give it another name "
 							+ "in the file, or remove the project and delete the volume with its data.");
 				}

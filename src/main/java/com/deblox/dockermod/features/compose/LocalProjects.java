@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -11,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,21 @@ final class LocalProjects {
 	private OpenedProject open(ProjectId project, Map<String, List<ContainerSummary>> existing, List<String> moreFiles,
 			RequestContext context) {
 		return this.files.open(project, this.files.layout(project, existing), moreFiles, context);
+	}
+
+	/** Returns the hooks of each service, from the files that have last run. */
+	Map<String, Hooks> hooks(ProjectId project, RequestContext context) throws IOException, InterruptedException {
+		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
+		ProjectLayout layout = this.files.layout(project, existing);
+		OpenedProject opened = this.files.open(project, layout, List.of(), context);
+		Map<String, String> texts = opened.previous().isEmpty() ? opened.files() : opened.previous();
+		Map<String, Hooks> hooks = new TreeMap<>();
+		if (ProjectHooks.mayHaveHooks(texts)) {
+			this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts, context)
+				.services()
+				.forEach((name, service) -> hooks.put(name, ProjectHooks.of(service)));
+		}
+		return hooks;
 	}
 
 	Checked check(ProjectId project, ProjectDraft draft, RequestContext context)

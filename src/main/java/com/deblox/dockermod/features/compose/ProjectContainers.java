@@ -94,6 +94,16 @@ final class ProjectContainers {
 			.orElse(host.value());
 	}
 
+	/** Returns the home of a container's project. */
+	NodeName homeOf(ContainerDetails container) {
+		return this.index.byId(container.id())
+			.stream()
+			.map(this::homeOf)
+			.map(NodeName::new)
+			.findFirst()
+			.orElse(this.cluster.self());
+	}
+
 	/** Returns the other homes at which a project's name has containers or volumes. */
 	Set<String> otherHomes(ProjectId project) {
 		String name = ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());

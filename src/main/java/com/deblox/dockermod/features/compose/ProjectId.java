@@ -17,9 +17,13 @@ record ProjectId(String name, String owner, String node) {
 
 	private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,99}");
 
+	static boolean isName(String name) {
+		return NAME.matcher(name).matches();
+	}
+
 	/** Returns the project that a client means. */
 	static ProjectId of(String name, Caller caller, String node) {
-		if (!NAME.matcher(name).matches()) {
+		if (!isName(name)) {
 			throw BadRequests.badRequest("The name of the project is \"" + BadRequests.shown(name)
 					+ "\": use at most 100 lower-case letters, digits, '-' and '_', and begin with a letter or a digit");
 		}

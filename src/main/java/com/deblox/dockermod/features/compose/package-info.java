@@ -21,8 +21,9 @@
  * the host.
  */
 @ApplicationModule(id = "compose",
-		allowedDependencies = { "files", "index", "placement", "provisioning", "recreation", "routing", "membership",
-				"replication", "observability", "rest", "security", "web", "client", "docker", "engine", "settings" })
+		allowedDependencies = { "projects", "traffic", "updates", "tasks", "files", "index", "placement",
+				"provisioning", "recreation", "routing", "membership", "replication", "observability", "rest",
+				"security", "web", "client", "docker", "engine", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.compose;
 

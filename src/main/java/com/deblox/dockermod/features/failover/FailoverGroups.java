@@ -4,7 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.core.projects.Project;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finds the containers that must fail over to the same host, because they reach each
@@ -30,6 +37,22 @@ final class FailoverGroups {
 			groups.add(joined);
 		}
 		return groups;
+	}
+
+	/** Sorts copies so that each comes after those that it depends on. */
+	static List<CopyRecord> inStartOrder(List<CopyRecord> copies) {
+		Map<CopyRecord, ContainerDetails> views = new IdentityHashMap<>();
+		copies.forEach((copy) -> views.put(copy,
+				new ContainerDetails(JsonNodeFactory.instance.objectNode()
+					.put("Name", copy.name())
+					.set("Config", PortableSpec.of(copy).spec()))));
+		return Project
+			.inLevels(copies,
+					(one, other) -> Project.follows(Objects.requireNonNull(views.get(one)),
+							Objects.requireNonNull(views.get(other))))
+			.stream()
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	static boolean areTied(CopyRecord one, CopyRecord other) {

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.failover;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -15,6 +14,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.core.projects.Sharing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
@@ -58,11 +58,14 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 	}
 
 	private static void checkCompanions(JsonNode hostConfig) {
-		if (!hostConfig.path("Links").isEmpty() || !hostConfig.path("VolumesFrom").isEmpty()) {
+		// in any other network, a link is only a name
+		boolean hasLinks = !hostConfig.path("Links").isEmpty()
+				&& ContainerEntry.PREDEFINED_NETWORKS.contains(hostConfig.path("NetworkMode").asString(""));
+		if (hasLinks || !hostConfig.path("VolumesFrom").isEmpty()) {
 			throw refusal("it needs another container of this host", "leave out --link and --volumes-from");
 		}
-		for (String mode : List.of("NetworkMode", "PidMode", "IpcMode")) {
-			if (hostConfig.path(mode).asString("").startsWith("container:")) {
+		for (String mode : Sharing.MODES) {
+			if (hostConfig.path(mode).asString("").startsWith(Sharing.OF_CONTAINER)) {
 				throw refusal("its " + mode + " names another container of this host",
 						"give it a namespace of its own");
 			}

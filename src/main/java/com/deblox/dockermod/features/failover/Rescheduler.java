@@ -48,7 +48,8 @@ record Rescheduler(CopyRecords copies, FailoverTargets targets, FailoverImages i
 				}
 			}
 			placeable.removeIf((copy) -> !due.containsKey(copy.lineage()));
-			return placeable.stream()
+			return FailoverGroups.inStartOrder(placeable)
+				.stream()
 				.filter((copy) -> send(copy, Objects.requireNonNull(due.get(copy.lineage())), choose(copy, common)))
 				.count() == due.size();
 		}

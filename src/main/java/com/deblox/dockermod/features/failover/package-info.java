@@ -29,9 +29,9 @@
  * {@code leftovers} are stored formats, which every later version must read.
  */
 @ApplicationModule(id = "failover",
-		allowedDependencies = { "leases", "events", "index", "networks", "placement", "provisioning", "recreation",
-				"routing", "membership", "peer", "replication", "observability", "rest", "security", "client", "docker",
-				"engine", "shutdown", "tasks" })
+		allowedDependencies = { "projects", "leases", "events", "index", "networks", "placement", "provisioning",
+				"recreation", "routing", "membership", "peer", "replication", "observability", "rest", "security",
+				"client", "docker", "engine", "shutdown", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.failover;
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.compose.Projects;
 import org.jspecify.annotations.Nullable;
 
@@ -86,13 +87,15 @@ final class Move {
 			.stream()
 			.map(builder::prepare)
 			.toList();
-		MoveJournal journal = first.with(StartOrder.of(now.containers()));
+		MoveJournal journal = first.with(MoveJournal.membersOf(now.containers()));
 		journal.write(this.source, MoveJournal.Phase.STOPPING);
 		journal.remove(this.source, MoveJournal.Phase.COPYING);
 		this.parts.hosts().checkUp(this.target.name());
 		enter(new MoveJournal.Entry(journal, MoveJournal.Phase.STOPPING));
-		this.status.beginDowntime();
-		new SourceCopy(this.source, journal).stop();
+		this.parts.traffic().withoutReplicas(now.containers(), () -> {
+			this.status.beginDowntime();
+			new SourceCopy(this.source, journal).stop();
+		});
 		if (data != null) {
 			data.finish();
 		}
@@ -240,6 +243,7 @@ final class Move {
 			.forEach((name) -> this.status.warn("Somebody has removed " + name + " on " + journal.target()
 					+ " during the move: look into the old volumes before you clean them up."));
 		copy.removeHelpers();
+		copy.findStopped().forEach(this.status::warnOfLoss);
 		return MoveJournal.Phase.FINISHING;
 	}
 
@@ -320,7 +324,8 @@ final class Move {
 	 * @param claims tells all nodes where a project is now
 	 * @param projects keeps the compose files of the web UI
 	 */
-	record Parts(MoveHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects) {
+	record Parts(MoveHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
+			Traffic traffic) {
 	}
 
 }

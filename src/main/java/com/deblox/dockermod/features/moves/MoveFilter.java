@@ -105,6 +105,7 @@ public final class MoveFilter implements EngineFilter {
 		return new NodeEndpoint(this.self).verb("preview", () -> moves.preview(MoveOrder.read(body), request.caller()))
 			.verb("start", () -> moves.start(MoveOrder.read(body), request.context()))
 			.verb("list", moves::list)
+			.verb(PortAddresses.VERB, () -> PortAddresses.findMissing(body))
 			.verb("cancel", () -> moves.cancel(body.path("id").asString(""), request.caller()))
 			.verb("tools", () -> Map.of("Id", tools.tools()))
 			.verb("survey", () -> tools.survey(JsonMapper.shared().treeToValue(body, DiskSurvey.Question.class)))

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.moves;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -21,6 +23,7 @@ import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.core.projects.Project;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -35,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param request the id of all requests of the move, which also labels what they create
  * @param subject the subject, and who moves it
- * @param members the containers, in their {@link StartOrder}
+ * @param members the containers, in their start order
  * @param volumes the volumes whose files are copied
  * @param places the volumes and networks that have no files of their own
  */
@@ -69,6 +72,20 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 	MoveJournal with(List<Member> members) {
 		return new MoveJournal(this.request, this.subject, this.target, members, this.volumes, this.folders,
 				this.places);
+	}
+
+	/** Describes containers as members, in their start order. */
+	static List<Member> membersOf(List<ContainerDetails> containers) {
+		Project project = new Project(containers);
+		List<List<ContainerDetails>> levels = project.levels();
+		List<Member> members = new ArrayList<>();
+		for (int level = 0; level < levels.size(); level++) {
+			for (ContainerDetails one : levels.get(level)) {
+				members.add(new Member(one.id(), one.name(), level, one.isRunningOrRestarting(), one.isWell(),
+						one.isWell() && project.isAwaited(one), one.restartPolicy()));
+			}
+		}
+		return members;
 	}
 
 	/** Groups the members that can start at the same time, in their start order. */

@@ -62,6 +62,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		checkProjectFiles(selection, target);
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		checkPorts(selection, residents, node);
+		PortAddresses.check(selection.containers(), target, this.hosts.nodes().get(source.name().value()).address());
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
 
 		FolderSelector folders = new FolderSelector(selection, this.projects.appliedLayout(order.name(), source.name()),
@@ -93,7 +94,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 			.forEach((volume) -> staying.put(volume.name(), "its driver keeps the data for all hosts"));
 		MoveJournal journal = new MoveJournal(context.id().value(),
 				new MoveJournal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
-				node.value(), StartOrder.of(selection.containers()), selection.copiedVolumes(), chosen,
+				node.value(), MoveJournal.membersOf(selection.containers()), selection.copiedVolumes(), chosen,
 				places(selection, project, networks, target));
 		return new MovePlan(journal, selection, networks, here, staying, folders.left(), mounts, warnings,
 				missing.isEmpty());
@@ -268,6 +269,13 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				.findFirst()
 				.ifPresent((row) -> warnings.add(row.name() + " stays, and keeps the old " + folder.path() + "."));
 		}
+		selection.containers()
+			.stream()
+			.filter((one) -> one.id().startsWith(one.config().path("Hostname").asString("-"))
+					&& one.mounts().anyMatch((mount) -> mount.source().endsWith("/docker.sock")))
+			.forEach(
+					(one) -> warnings.add(one.name() + " keeps its host name, and gets another id. If it finds its own "
+							+ "container by its host name, create it again after the move."));
 		if (selection.containers().stream().anyMatch((one) -> !one.hostConfig().path("PortBindings").isEmpty())) {
 			warnings.add("The published ports open on " + target + ": give clients its address.");
 		}

@@ -23,6 +23,8 @@ import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Sharing;
 
 /**
  * The objects of the source that move together: those that the client named, and the
@@ -123,7 +125,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			.anyMatch((name) -> this.volumes.stream()
 				.anyMatch((volume) -> volume.name().equals(name) && !HostVolumes.isShared(volume)))
 				|| this.containers.stream()
-					.anyMatch((container) -> StartOrder.needs(container, row) || StartOrder.needs(row, container));
+					.anyMatch((container) -> Sharing.isTied(container, row) || Sharing.isTied(row, container));
 	}
 
 	private void checkPlain(ContainerSummary row) {
@@ -192,6 +194,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	void checkMovable() {
 		for (ContainerDetails container : this.containers) {
 			String name = container.name();
+			new Project(this.containers).checkRestartable(container, "");
 			if (container.hasAutoRemove()) {
 				throw MoveHost.refusal(name + " was started with --rm, so Docker removes it when it stops, "
 						+ "and nothing could roll back the move: run it again without --rm");

@@ -117,6 +117,12 @@ final class MoveStatus {
 		this.warnings.add(warning);
 	}
 
+	/** Warns, and marks the move as incomplete. */
+	synchronized void warnOfLoss(String warning) {
+		warn(warning);
+		this.isComplete = false;
+	}
+
 	synchronized void kept(List<String> oldVolumes) {
 		this.oldVolumes = oldVolumes;
 	}

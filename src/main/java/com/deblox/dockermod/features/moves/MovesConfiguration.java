@@ -13,6 +13,7 @@ import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -45,8 +46,8 @@ class MovesConfiguration {
 
 	@Bean
 	LocalMoves localMoves(MovePlanner planner, ImageCopier images, NetworkSupply networks, PlaceClaims claims,
-			Projects projects) {
-		return new LocalMoves(new Move.Parts(planner.hosts(), images, networks, claims, projects), planner);
+			Projects projects, Traffic traffic) {
+		return new LocalMoves(new Move.Parts(planner.hosts(), images, networks, claims, projects, traffic), planner);
 	}
 
 	@Bean

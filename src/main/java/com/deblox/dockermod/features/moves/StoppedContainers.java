@@ -1,12 +1,18 @@
 package com.deblox.dockermod.features.moves;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 
 /**
@@ -22,19 +28,57 @@ public final class StoppedContainers {
 	/** Follows the id of a container that must be healthy before the next one starts. */
 	private static final String AWAITED = ":healthy";
 
+	private static final Duration NOTICE = Duration.ofSeconds(2);
+
 	private StoppedContainers() {
 	}
 
-	/** Returns the label's value for some inspected containers. */
+	/**
+	 * Returns the label's value for some inspected containers. Docker gives each start
+	 * the lowest free address, so those that need not wait for each other start in the
+	 * order of their addresses.
+	 */
 	public static String label(List<ContainerDetails> containers) {
-		return StartOrder.of(containers)
+		return MoveJournal
+			.membersOf(containers.stream()
+				.sorted(Comparator.comparing(StoppedContainers::address,
+						Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
+				.toList())
 			.stream()
 			.map((member) -> member.id() + (member.awaited() ? AWAITED : ""))
 			.collect(Collectors.joining(","));
 	}
 
+	private static String address(ContainerDetails container) {
+		return container.endpoints()
+			.valueStream()
+			.map((one) -> one.path("IPAddress").asString(""))
+			.findFirst()
+			.orElse("");
+	}
+
+	/**
+	 * Names the containers that ran before a backup and do not run after it, and those
+	 * whose clients may have lost their addresses.
+	 * @param stopped the containers that it has stopped
+	 * @param project these, and the others of their project
+	 */
+	public static List<String> check(MoveHost host, List<ContainerDetails> stopped, Project project) {
+		if (stopped.isEmpty()) {
+			return List.of();
+		}
+		// a program that cannot start again exits within this time
+		host.client().pause(NOTICE);
+		List<String> errors = new ArrayList<>(project.findStopped((one) -> host.client().find(one.id())));
+		Set<String> ids = stopped.stream().map(DockerObject::id).collect(Collectors.toSet());
+		stopped.forEach((before) -> Optional.ofNullable(host.client().find(before.id()))
+			.flatMap((now) -> project.describeNewAddress(before, now, (other) -> !ids.contains(other.id())))
+			.ifPresent(errors::add));
+		return errors;
+	}
+
 	public static void stop(MoveHost host, List<ContainerDetails> containers) {
-		for (MoveJournal.Member member : StartOrder.of(containers).reversed()) {
+		for (MoveJournal.Member member : MoveJournal.membersOf(containers).reversed()) {
 			containers.stream().filter((container) -> container.id().equals(member.id())).forEach(host.client()::stop);
 		}
 	}

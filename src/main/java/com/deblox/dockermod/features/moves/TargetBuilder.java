@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.core.images.SpecImages;
+import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CopiedFiles;
@@ -134,10 +135,10 @@ final class TargetBuilder {
 	private String create(PreparedContainer prepared, Map<PreparedContainer, String> created) {
 		ObjectNode spec = prepared.record().spec().deepCopy();
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
-		for (String mode : StartOrder.MODES) {
+		for (String mode : Sharing.MODES) {
 			created.forEach((other, id) -> {
-				if (StartOrder.means(hostConfig.path(mode).asString(""), other.container())) {
-					hostConfig.put(mode, StartOrder.OF_CONTAINER + id);
+				if (Sharing.means(hostConfig.path(mode).asString(""), other.container())) {
+					hostConfig.put(mode, Sharing.OF_CONTAINER + id);
 				}
 			});
 		}
@@ -159,7 +160,7 @@ final class TargetBuilder {
 			String[] parts = from.split(":", 2);
 			created.entrySet()
 				.stream()
-				.filter((other) -> StartOrder.takesVolumes(from, other.getKey().container()))
+				.filter((other) -> Sharing.takesVolumes(from, other.getKey().container()))
 				.findFirst()
 				.ifPresentOrElse(
 						(other) -> hostConfig.withArrayProperty("VolumesFrom")

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Concurrently;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 
 /**
@@ -57,6 +58,16 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 				.map(MoveJournal.Member::name)
 				.filter((name) -> this.host.client().find(name) == null),
 					this.journal.volumes().stream().filter((name) -> this.host.client().findVolume(name) == null))
+			.toList();
+	}
+
+	/** Names the containers that ran well at the source, and do not run here. */
+	List<String> findStopped() {
+		return this.journal.members()
+			.stream()
+			.filter(MoveJournal.Member::well)
+			.flatMap((member) -> Stream
+				.ofNullable(Project.describeStopped(member.name(), this.host.client().find(member.name()))))
 			.toList();
 	}
 

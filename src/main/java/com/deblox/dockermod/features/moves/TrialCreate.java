@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CreateRecord;
 import com.deblox.dockermod.core.recreation.SpecDiff;
@@ -35,8 +36,8 @@ record TrialCreate(MoveHost target, String work) {
 		ObjectNode spec = record.spec().deepCopy().remove(List.of("NetworkingConfig", "MacAddress", "Volumes"));
 		spec.putObject("Labels").put(Labels.HELPER, this.work).put(Caller.OWNER, "");
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig").remove(OF_OTHERS);
-		StartOrder.MODES.stream()
-			.filter((mode) -> hostConfig.path(mode).asString("").startsWith(StartOrder.OF_CONTAINER))
+		Sharing.MODES.stream()
+			.filter((mode) -> hostConfig.path(mode).asString("").startsWith(Sharing.OF_CONTAINER))
 			.forEach(hostConfig::remove);
 		if (!hostConfig.path("NetworkMode").asString("").equals("host")) {
 			hostConfig.put("NetworkMode", "none");

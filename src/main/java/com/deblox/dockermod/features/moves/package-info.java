@@ -20,9 +20,9 @@
  * stored formats, which every later version must read.
  */
 @ApplicationModule(id = "moves",
-		allowedDependencies = { "compose", "images", "index", "networks", "placement", "provisioning", "recreation",
-				"routing", "membership", "peer", "observability", "rest", "security", "web", "client", "docker",
-				"engine", "linux", "tasks" })
+		allowedDependencies = { "projects", "traffic", "compose", "images", "index", "networks", "placement",
+				"provisioning", "recreation", "routing", "membership", "peer", "observability", "rest", "security",
+				"web", "client", "docker", "engine", "linux", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.moves;
 

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.core.traffic.Departures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param network the overlay at whose gateway the questions arrive
  */
 record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbours, ChangeSignal signal,
-		HostResolvers resolvers) implements NameServer.Zone {
+		HostResolvers resolvers, Departures departures) implements NameServer.Zone {
 
 	private static final String REVERSE = ".in-addr.arpa";
 
@@ -88,9 +90,9 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 			.filter((endpoint) -> endpoint.names().contains(name) || endpoint.names().contains(plain))
 			.filter((endpoint) -> !this.neighbours.isSuperseded(endpoint))
 			.collect(Collectors.toCollection(ArrayList::new));
-		if (found.stream().anyMatch((endpoint) -> endpoint.state() == null)) {
-			found.removeIf((endpoint) -> endpoint.state() != null);
-		}
+		// one that leaves still answers, unlike one that starts
+		prefer(found, (endpoint) -> endpoint.state() == null);
+		prefer(found, (endpoint) -> endpoint.names().stream().noneMatch(this.departures::has));
 		Collections.shuffle(found);
 		return found.isEmpty() ? null : found.stream().map((endpoint) -> switch (question.type()) {
 			case DnsQuestion.A -> endpoint.address();
@@ -100,6 +102,13 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 			.filter((address) -> !address.isEmpty())
 			.map((address) -> InetAddress.ofLiteral(address).getAddress())
 			.toList();
+	}
+
+	private static void prefer(List<Segment.Endpoint> endpoints, Predicate<Segment.Endpoint> isBetter) {
+		List<Segment.Endpoint> better = endpoints.stream().filter(isBetter).toList();
+		if (!better.isEmpty()) {
+			endpoints.retainAll(better);
+		}
 	}
 
 	private @Nullable List<byte[]> findName(DnsQuestion question, LocalNetwork network) {

@@ -10,6 +10,7 @@ import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.networks.FreeSubnets;
 import com.deblox.dockermod.core.networks.OverlayProperties;
+import com.deblox.dockermod.core.traffic.Departures;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -45,8 +46,9 @@ class OverlayConfiguration {
 
 	@Bean(initMethod = "start")
 	Overlays overlays(LocalSegments local, Neighbours neighbours, OverlayDirectory directory, ChangeSignal signal,
-			HostResolvers resolvers) {
-		return new Overlays(local, neighbours, directory, signal, resolvers);
+			HostResolvers resolvers, Departures departures) {
+		departures.addListener((ids) -> ids.stream().anyMatch(local::has));
+		return new Overlays(local, neighbours, directory, signal, resolvers, departures);
 	}
 
 	@Bean

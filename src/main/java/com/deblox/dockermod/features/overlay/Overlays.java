@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.traffic.Departures;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +55,8 @@ final class Overlays implements AutoCloseable {
 
 	private final HostResolvers resolvers;
 
+	private final Departures departures;
+
 	/** Signals the changes of {@link #state}, which must not wake the thread itself. */
 	private final ChangeSignal published = new ChangeSignal();
 
@@ -75,7 +78,8 @@ final class Overlays implements AutoCloseable {
 	private KernelReconciler.Result result = KernelReconciler.Result.NONE;
 
 	Overlays(LocalSegments local, Neighbours neighbours, OverlayDirectory directory, ChangeSignal signal,
-			HostResolvers resolvers) {
+			HostResolvers resolvers, Departures departures) {
+		this.departures = departures;
 		this.local = local;
 		this.neighbours = neighbours;
 		this.directory = directory;
@@ -269,8 +273,10 @@ final class Overlays implements AutoCloseable {
 		for (LocalNetwork network : networks) {
 			try {
 				if (!this.servers.containsKey(network)) {
-					this.servers.put(network, NameServer.open(new InetSocketAddress(network.gateway(), NameServer.PORT),
-							new DnsRecords(network, this.local, this.neighbours, this.signal, this.resolvers)));
+					this.servers.put(network,
+							NameServer.open(new InetSocketAddress(network.gateway(), NameServer.PORT),
+									new DnsRecords(network, this.local, this.neighbours, this.signal, this.resolvers,
+											this.departures)));
 				}
 			}
 			catch (IOException ex) {

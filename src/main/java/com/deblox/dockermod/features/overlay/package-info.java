@@ -25,8 +25,8 @@
  * copy of each query for the substitute would double the traffic.
  */
 @ApplicationModule(id = "overlay",
-		allowedDependencies = { "index", "networks", "discovery", "membership", "peer", "client", "docker", "engine",
-				"linux" })
+		allowedDependencies = { "traffic", "index", "networks", "discovery", "membership", "peer", "client", "docker",
+				"engine", "linux" })
 @NullMarked
 package com.deblox.dockermod.features.overlay;
 

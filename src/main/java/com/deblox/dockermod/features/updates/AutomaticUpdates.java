@@ -120,9 +120,20 @@ final class AutomaticUpdates implements AutoCloseable {
 
 	private void updateAll(String owner, List<UpdateTarget> targets, String round) {
 		try {
-			targets.stream()
-				.takeWhile((target) -> !this.threads.isShutdown())
-				.forEach((target) -> update(target, round));
+			RequestContext context = new RequestContext(callerFor(owner.isEmpty() ? null : owner, this.people.get()),
+					RequestId.random());
+			UpdatePlan plan = this.updater.plan(targets.stream().filter((target) -> isWanted(target, context)).toList(),
+					JsonNodeFactory.instance.objectNode(), null, context, (target, update) -> this.audit.run(target,
+							context, () -> this.lock.untilFirstFailure(target, round, update)));
+			List<UpdateStep> failedJobs = new ArrayList<>();
+			for (UpdateStep step : plan.steps()) {
+				boolean isDue = !this.threads.isShutdown() && (step.kind() == UpdateStep.Kind.RESTART
+						|| failedJobs.stream().noneMatch((job) -> plan.isAfter(step, job)));
+				if (isDue && !run(step, context) && step.kind() == UpdateStep.Kind.JOB) {
+					failedJobs.add(step);
+				}
+			}
+			plan.findStopped().forEach((error) -> logger.warn("After an automatic update, {}", error));
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The automatic updates of an owner wait for their next time", ex);
@@ -137,23 +148,25 @@ final class AutomaticUpdates implements AutoCloseable {
 		this.threads.shutdownNow();
 	}
 
-	private void update(UpdateTarget target, String round) {
-		ContainerEntry entry = this.index.on(target.node(), target.id());
-		if (entry == null) {
+	private boolean isWanted(UpdateTarget target, RequestContext context) {
+		if (this.index.on(target.node(), target.id()) == null) {
 			logger.info("{} gets no automatic update, because somebody removed or replaced it meanwhile",
 					target.name());
-			return;
+			return false;
 		}
-		RequestContext context = new RequestContext(callerFor(entry.owner(), this.people.get()), RequestId.random());
 		if (this.registries.inspect(target.imageId(), List.of(target.node()), context)
 			.stream()
 			.anyMatch((image) -> image.label(Labels.UPDATE).equals(AUTO))) {
 			logger.warn("{} gets no automatic update, because its image has the label {}: set it only on the container",
 					target.name(), Labels.UPDATE);
-			return;
+			return false;
 		}
-		NodeResponse response = this.audit.run(target, context, (path) -> this.lock.untilFirstFailure(target, round,
-				() -> this.updater.update(path, JsonNodeFactory.instance.objectNode(), null, context)));
+		return true;
+	}
+
+	private static boolean run(UpdateStep step, RequestContext context) {
+		UpdateTarget target = step.target();
+		NodeResponse response = step.run();
 		if (response.isError()) {
 			// the message can have lines that the container wrote
 			logger.warn("The automatic update of {} failed: {} [{}]", target.name(),
@@ -163,6 +176,7 @@ final class AutomaticUpdates implements AutoCloseable {
 			logger.info("The automatic update gave {} the newest image of {} [{}]", target.name(), target.image(),
 					context.id());
 		}
+		return !response.isError();
 	}
 
 	/**
@@ -173,9 +187,9 @@ final class AutomaticUpdates implements AutoCloseable {
 		if (owner == null) {
 			return Caller.NODE;
 		}
-		return new Caller(owner, Caller.Role.USER,
-				owner.startsWith(Caller.GROUP) ? Set.of(owner.substring(Caller.GROUP.length()))
-						: people.stream()
+		return owner.startsWith(Caller.GROUP) ? Caller.ofOwner(owner)
+				: new Caller(owner, Caller.Role.USER,
+						people.stream()
 							.filter((person) -> person.name().equals(owner) && person.role() == Caller.Role.USER)
 							.flatMap((person) -> person.groups().stream())
 							.collect(Collectors.toSet()));

@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -16,6 +18,7 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -44,10 +47,13 @@ public final class ContainerUpdater {
 
 	private final ImageResolver names;
 
+	private final Lifecycle lifecycle;
+
 	private final Supplier<List<FailedUpdate>> failures;
 
 	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights,
-			ImageResolver names, Supplier<List<FailedUpdate>> failures) {
+			ImageResolver names, Supplier<List<FailedUpdate>> failures, Lifecycle lifecycle) {
+		this.lifecycle = lifecycle;
 		this.failures = failures;
 		this.names = names;
 		this.cluster = cluster;
@@ -68,12 +74,14 @@ public final class ContainerUpdater {
 	/** A user may have built an image under the name that the container has. */
 	private UpdateTarget resolved(UpdateTarget target, RequestContext context) {
 		String image = Objects.requireNonNullElse(this.names.find(target.image(), context.caller()), target.image());
-		return new UpdateTarget(target.node(), target.id(), target.name(), image, target.imageId(), target.service());
+		return new UpdateTarget(target.node(), target.id(), target.name(), image, target.imageId(), target.service(),
+				target.project());
 	}
 
 	/**
-	 * Updates a container, and waits until the new one runs. If it does not run, the old
-	 * one runs again, and the response says why.
+	 * Updates a container with the jobs and restarts that it needs, and waits until the
+	 * new one runs. If it does not run, the old one runs again, and the response says
+	 * why.
 	 * @param change the changes: {@code image}, {@code env}, {@code spec} and
 	 * {@code keepImage}. Without them, the container gets the newest image of its tag
 	 * @param registryAuth the credentials for the pull, or {@code null} for those of this
@@ -89,8 +97,58 @@ public final class ContainerUpdater {
 		if (json == null) {
 			return inspected;
 		}
+		UpdateTarget target = UpdateTarget.of(inspected.node(), new ContainerDetails(json));
+		UpdatePlan plan = plan(List.of(target), change, registryAuth, context, (own, update) -> update.get());
+		return plan.runAll(target);
+	}
+
+	/**
+	 * Orders the updates of some containers, and adds what their projects need.
+	 * @param around runs the update of each container
+	 */
+	UpdatePlan plan(List<UpdateTarget> targets, ObjectNode change, @Nullable String registryAuth,
+			RequestContext context, UpdatePlan.Around around) {
+		return new UpdatePlan(targets,
+				new ProjectUpdate.Order(this, this.cluster, this.lifecycle, change, registryAuth, context, around));
+	}
+
+	/**
+	 * Brings the image of an update to the host of a container.
+	 * @return whether the update will replace the container
+	 * @throws DaemonError if the image is not there
+	 */
+	boolean prepare(UpdateTarget target, ObjectNode change, @Nullable String registryAuth, RequestContext context) {
+		if (change.has("keepImage")) {
+			return true;
+		}
+		UpdateTarget old = resolved(target, context);
+		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
+		NodeResponse response = withImage(old, change, registryAuth, false, context,
+				() -> send(EngineRequest.of("GET", DockerPath.of("images", image, "json"), context.privileged(),
+						this.images.deadlines().waiting()), old.node(), "inspect images"));
+		JsonNode json = response.json();
+		if (json == null) {
+			throw new DaemonError(response.status(), "The image " + image + " is missing: " + response.errorMessage());
+		}
+		return !SpecChange.of(JsonMapper.shared().writeValueAsBytes(change)).isEmpty()
+				|| !new ImageDetails(json).id().equals(old.imageId());
+	}
+
+	/**
+	 * Lets the host of a container replace it.
+	 * @param isPrepared whether the image has been pulled
+	 */
+	NodeResponse replace(UpdateTarget target, ObjectNode change, @Nullable String registryAuth, boolean isPrepared,
+			RequestContext context) {
+		// it can have followed another container, and have another id
+		NodeResponse.Answered inspected = NodeResponse.Answered.of(this.cluster
+			.execute(UpdateTargets.inspect(target.reference(), context, this.images.deadlines().waiting())));
+		JsonNode json = inspected.json();
+		if (json == null) {
+			return inspected;
+		}
 		UpdateTarget old = resolved(UpdateTarget.of(inspected.node(), new ContainerDetails(json)), context);
-		NodeResponse response = update(old, change, registryAuth, context);
+		NodeResponse response = update(old, change, registryAuth, isPrepared, context);
 		return (response.isError() && FullDisk.isCause(response.errorMessage().split("Its last lines", 2)[0]))
 				? nameFullDisk(response, old.node(), context) : response;
 	}
@@ -108,7 +166,7 @@ public final class ContainerUpdater {
 			.of(EngineResponse.error(node, response.status(), FullDisk.explain(response.errorMessage(), node, folder)));
 	}
 
-	private NodeResponse update(UpdateTarget old, ObjectNode change, @Nullable String registryAuth,
+	private NodeResponse update(UpdateTarget old, ObjectNode change, @Nullable String registryAuth, boolean isPrepared,
 			RequestContext context) {
 		EngineRequest recreate = EngineRequest
 			.of("POST", DockerPath.of("containers", old.id(), "recreate"), context, this.images.deadlines().waiting())
@@ -118,17 +176,22 @@ public final class ContainerUpdater {
 			NodeResponse known = askForPlatform(old, "keep the image in an update", context);
 			return known.isError() ? known : send(recreate, old.node(), "update containers");
 		}
+		return withImage(old, change, registryAuth, isPrepared, context,
+				() -> send(recreate, old.node(), "update containers"));
+	}
+
+	private NodeResponse withImage(UpdateTarget old, ObjectNode change, @Nullable String registryAuth,
+			boolean isPrepared, RequestContext context, Supplier<NodeResponse> request) {
 		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
-		PullPolicy pull = (change.has("image") || !(change.has("env") || change.has("spec")))
-				? pull(image, old.node(), context) : pullIfMissing(old, context);
+		PullPolicy pull = isPrepared ? PullPolicy.NEVER
+				: (change.has("image") || !(change.has("env") || change.has("spec"))) ? pull(image, old.node(), context)
+						: pullIfMissing(old, context);
 		String login = (registryAuth == null && pull != PullPolicy.NEVER) ? login(image, old, context.caller())
 				: registryAuth;
 		JsonNode answer = (pull != PullPolicy.NEVER) ? askForPlatform(old, "tell the platform", context).json() : null;
 		String platform = (answer != null) ? answer.path("platform").stringValue(null) : null;
-		return this.images.supply(
-				new CreateOrder(JsonNodeFactory.instance.objectNode().put("Image", image), null, null, pull, old.node(),
-						null, platform, null, login, context),
-				old.node(), () -> send(recreate, old.node(), "update containers"));
+		return this.images.supply(new CreateOrder(JsonNodeFactory.instance.objectNode().put("Image", image), null, null,
+				pull, old.node(), null, platform, null, login, context), old.node(), request);
 	}
 
 	private NodeResponse askForPlatform(UpdateTarget old, String purpose, RequestContext context) {

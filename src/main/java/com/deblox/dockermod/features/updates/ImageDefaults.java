@@ -55,7 +55,8 @@ final class ImageDefaults {
 	private static String createSample(ContainerDetails container, EngineClient client) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Image", container.json().path("Image"));
 		JsonNode policy = container.restartPolicy();
-		new ReplacesLabel(container.id(), container.name(), container.isRunning(), policy, policy).write(spec);
+		new ReplacesLabel(container.id(), container.name(), container.isRunning(), policy, policy, List.of())
+			.write(spec);
 		String owner = container.owner();
 		if (!owner.isEmpty()) {
 			Provenance.writeOwner(owner, spec);

@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,10 @@ final class RecoveryTrigger implements DaemonListener, AutoCloseable {
 		.onFailure((ex) -> logger.error("Ending an interrupted update failed", ex))
 		.startIdle();
 
-	RecoveryTrigger(Engine engine, NameLocks locks) {
+	private final Lifecycle lifecycle;
+
+	RecoveryTrigger(Engine engine, NameLocks locks, Lifecycle lifecycle) {
+		this.lifecycle = lifecycle;
 		this.engine = engine;
 		this.locks = locks;
 	}
@@ -48,7 +52,8 @@ final class RecoveryTrigger implements DaemonListener, AutoCloseable {
 
 	private void repair() {
 		try {
-			new RecreationRecovery(new EngineClient(this.engine, RequestContext.ofNode())).run(this.locks);
+			new RecreationRecovery(new EngineClient(this.engine, RequestContext.ofNode()), this.lifecycle)
+				.run(this.locks);
 		}
 		catch (EngineException | DaemonError ex) {
 			logger.warn("This node cannot end an interrupted update yet, and tries it again: {}", ex.getMessage());

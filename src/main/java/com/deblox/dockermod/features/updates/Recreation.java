@@ -1,27 +1,36 @@
 package com.deblox.dockermod.features.updates;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replaces one container: creates the new one beside it, stops the old one, and starts
- * the new one under the old name. If that fails, the old one runs again. The names and
- * the label of the new container show how far it came, so {@link RecreationRecovery} can
- * continue after a crash at any step. At no time do both have a restart policy, so a
- * daemon that starts again never runs both.
+ * Replaces one container with its {@link Followers}: creates the new one beside it, stops
+ * the old one, and starts the new one under the old name. If one of them fails, all old
+ * ones run again. The names and the labels of the new containers show how far it came, so
+ * {@link RecreationRecovery} can continue after a crash at any step. At no time do both
+ * of a pair have a restart policy, so a daemon that starts again never runs both.
  */
 final class Recreation {
 
@@ -29,45 +38,56 @@ final class Recreation {
 
 	private final EngineClient client;
 
-	private final StartupCheck startup;
+	private final Lifecycle lifecycle;
 
-	Recreation(EngineClient client) {
+	Recreation(EngineClient client, Lifecycle lifecycle) {
 		// the limits of the owner also hold for an update that an administrator orders
 		this.client = client.context().caller().isAdmin() ? client.asNode() : client;
-		this.startup = new StartupCheck(this.client);
+		this.lifecycle = lifecycle;
 	}
 
 	/**
 	 * Replaces a container.
 	 * @param old the inspected container
-	 * @param dependents the containers that follow it
-	 * @param whenRolledBack gets the id of the new image and the reason if the new
+	 * @param whenRolledBack gets the id of the new image and the reason if a new
 	 * container does not run
 	 * @throws DaemonError if the update is refused or rolled back
 	 */
-	Result run(ContainerDetails old, SpecChange change, Dependents dependents,
+	Result run(ContainerDetails old, SpecChange change, Followers followers,
 			BiConsumer<String, String> whenRolledBack) {
-		check(old);
+		List<ContainerDetails> group = Stream.concat(Stream.of(old), followers.all().stream()).toList();
+		group.forEach(Recreation::check);
+		Map<String, Hooks> hooks = new HashMap<>();
+		group.stream()
+			.filter(ContainerDetails::isRunningOrRestarting)
+			.forEach((one) -> hooks.put(one.id(), this.lifecycle.hooks().find(one)));
+		List<ContainerDetails> tied = followers.tiedTo(old);
 		Replacement replacement = new Replacement(this.client, old, change);
-		Pair pair = replacement.create();
+		List<Pair> pairs = new ArrayList<>(
+				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));
+		List<String> warnings = new ArrayList<>(replacement.warnings());
+		String failed = "The new container of " + old.name() + " does not run";
 		try {
-			swap(old, pair);
+			// they keep their room in the owner's limits, for the new containers or the
+			// rollback
+			this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(), this.client.asNode());
+			swap(pairs.getFirst(), hooks.getOrDefault(old.id(), Hooks.NONE), true);
+			for (ContainerDetails follower : followers.all()) {
+				failed = follower.name() + " needs " + old.name() + ", and does not run with its new container";
+				follow(follower, follower.isRunningOrRestarting(), hooks.getOrDefault(follower.id(), Hooks.NONE), pairs,
+						warnings);
+			}
 		}
 		catch (DaemonError ex) {
-			rollBack(pair, this.client::start);
-			restart(dependents, old);
+			String error = rollBack(pairs, followers, this.client::start);
 			whenRolledBack.accept(replacement.imageId(), ex.getMessage());
 			throw new DaemonError(CONFLICT,
-					"The new container of " + pair.name() + " does not run, so the old one is back: " + ex.getMessage()
-							+ (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts()));
+					failed + ((error == null) ? ", so the old one is back: " : ": ") + ex.getMessage()
+							+ (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts())
+							+ ((error == null) ? "" : ". The rollback has failed, too: " + error));
 		}
-		return new Result(pair.id(),
-				Stream.concat(replacement.warnings().stream(), finish(pair, old, dependents).stream()).toList());
-	}
-
-	Result run(ContainerDetails old, SpecChange change, Dependents dependents) {
-		return run(old, change, dependents, (image, reason) -> {
-		});
+		finish(pairs);
+		return new Result(pairs.getFirst().id(), warnings);
 	}
 
 	/** Whether a container has the image that its tag points to on this host. */
@@ -77,6 +97,7 @@ final class Recreation {
 
 	private static void check(ContainerDetails old) {
 		String name = old.name();
+		new Project(List.of()).checkRestartable(old, "");
 		if (old.hasAutoRemove()) {
 			throw new DaemonError(CONFLICT, name
 					+ " was started with --rm, so Docker removes it when it stops, and nothing could roll back an update: run it again instead");
@@ -90,15 +111,35 @@ final class Recreation {
 		}
 	}
 
-	private void swap(ContainerDetails old, Pair pair) {
-		// it keeps its room in the owner's limits, for the new container or the rollback
-		this.client.asNode().stop(old);
+	/**
+	 * Replaces a container by one that uses the new containers of some pairs, and adds
+	 * its own pair to them. Nobody has asked for a newer image of it, and it could not
+	 * start again without the change, so a difference only warns.
+	 */
+	void follow(ContainerDetails follower, boolean runs, Hooks hooks, List<Pair> pairs, List<String> warnings) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode();
+		spec.set("HostConfig",
+				Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id))));
+		Replacement replacement = new Replacement(this.client, follower, new SpecChange(null,
+				JsonNodeFactory.instance.objectNode(), spec, !this.client.findImageOf(follower).isMissing(), true));
+		pairs.add(replacement.create(runs, List.of()));
+		warnings.addAll(replacement.warnings());
+		this.client.asNode().stop(follower);
+		swap(pairs.getLast(), hooks, follower.isWell());
+	}
+
+	/** Gives the place of a stopped container to the new one. */
+	private void swap(Pair pair, Hooks hooks, boolean mustBeWell) {
 		// the daemon can refuse this while a container restarts
 		this.client.setRestartPolicy(pair.oldId(), noRestart());
 		this.client.rename(pair.oldId(), TemporaryName.OLD.of(pair.name()));
 		this.client.rename(pair.id(), pair.name());
 		if (pair.record().runs()) {
-			this.startup.run(pair.id());
+			this.client.start(pair.id());
+			Lifecycle.run(hooks.postStart(), pair.id(), this.client);
+			if (mustBeWell) {
+				new StartupCheck(this.client).await(pair.id());
+			}
 		}
 		this.client.setRestartPolicy(pair.id(), pair.record().newPolicy());
 	}
@@ -108,11 +149,40 @@ final class Recreation {
 	}
 
 	/**
-	 * Removes the new container, and brings the old one back. Each step can be repeated
-	 * after a crash. The new one goes last, because its label holds the recovery record.
-	 * @param starter starts the old container
+	 * Removes the new containers, and brings the old ones back. It goes on after a step
+	 * that the daemon refuses. Each step can be repeated after a crash. A new container
+	 * goes last, because its label holds the recovery record.
+	 * @param pairs the pair of the updated container, and those of its followers
+	 * @param starter starts an old container
+	 * @return the first error, or {@code null}
 	 */
-	void rollBack(Pair pair, Consumer<String> starter) {
+	@Nullable String rollBack(List<Pair> pairs, Followers followers, Consumer<String> starter) {
+		List<String> errors = new ArrayList<>();
+		// the recovery takes the first pair for the sign of a rollback
+		List<Pair> halted = pairs.stream().filter((pair) -> attempt(pair.name(), errors, () -> halt(pair))).toList();
+		List<Pair> restored = new ArrayList<>();
+		for (Pair pair : halted) {
+			if (attempt(pair.name(), errors, () -> restore(pair))) {
+				restored.add(pair);
+			}
+			if (pair.record().runs()) {
+				attempt(pair.name(), errors, () -> starter.accept(pair.oldId()));
+			}
+		}
+		followers.all()
+			.stream()
+			.filter((one) -> pairs.getFirst().record().followers().contains(one.id())
+					&& pairs.stream().noneMatch((pair) -> pair.oldId().equals(one.id())))
+			.forEach((one) -> attempt(one.name(), errors, () -> {
+				// a start after a crash can have joined the namespace from before
+				this.client.asNode().stop(one);
+				starter.accept(one.id());
+			}));
+		restored.reversed().forEach((pair) -> attempt(pair.name(), errors, () -> this.client.remove(pair.id(), true)));
+		return errors.isEmpty() ? null : errors.getFirst();
+	}
+
+	private void halt(Pair pair) {
 		ContainerDetails created = this.client.find(pair.id());
 		// "docker compose up" removes the new container
 		if (created != null) {
@@ -122,55 +192,37 @@ final class Recreation {
 			this.client.stop(created);
 			this.client.setRestartPolicy(pair.id(), noRestart());
 		}
-		ContainerDetails old = this.client.inspect(pair.oldId());
-		if (!old.name().equals(pair.name())) {
+	}
+
+	private void restore(Pair pair) {
+		if (!this.client.inspect(pair.oldId()).name().equals(pair.name())) {
 			this.client.rename(pair.oldId(), pair.name());
 		}
-		if (pair.record().runs()) {
-			starter.accept(pair.oldId());
-		}
 		this.client.setRestartPolicy(pair.oldId(), pair.record().oldPolicy());
-		this.client.remove(pair.id(), true);
+	}
+
+	private static boolean attempt(String name, List<String> errors, Runnable step) {
+		try {
+			step.run();
+			return true;
+		}
+		catch (DaemonError ex) {
+			errors.add(name + ": " + ex.getMessage());
+			return false;
+		}
 	}
 
 	/**
-	 * Keeps the new container, and removes the old one. From the first step on, no
+	 * Keeps the new containers, and removes the old ones. From the first step on, no
 	 * rollback is possible: a half-removed container may not start again.
-	 * @return the errors of the dependents
 	 */
-	List<String> finish(Pair pair, ContainerDetails replaced, Dependents dependents) {
-		ContainerDetails old = this.client.find(pair.oldId());
-		if (old != null && !old.name().equals(TemporaryName.DONE.of(pair.name()))) {
-			this.client.rename(pair.oldId(), TemporaryName.DONE.of(pair.name()));
+	void finish(List<Pair> pairs) {
+		Pair first = pairs.getFirst();
+		ContainerDetails old = this.client.find(first.oldId());
+		if (old != null && !old.name().equals(TemporaryName.DONE.of(first.name()))) {
+			this.client.rename(first.oldId(), TemporaryName.DONE.of(first.name()));
 		}
-		List<String> warnings = new ArrayList<>();
-		for (ContainerDetails dependent : dependents.of(replaced)) {
-			try {
-				ContainerDetails now = this.client.inspect(dependent.name());
-				// nobody has asked for a newer image of this one
-				boolean keepsImage = !this.client.findImageOf(now).isMissing();
-				warnings.addAll(
-						run(now, Dependents.change(now, pair.oldId(), pair.id(), keepsImage), dependents).warnings());
-			}
-			catch (DaemonError ex) {
-				warnings.add(dependent.name() + " depends on " + pair.name() + ", and could not follow it: "
-						+ ex.getMessage());
-			}
-		}
-		this.client.remove(pair.oldId(), false);
-		return warnings;
-	}
-
-	/**
-	 * Restarts the dependents that share a namespace with the old container or link to
-	 * it, because its restart has given it a new network.
-	 */
-	void restart(Dependents dependents, ContainerDetails old) {
-		for (ContainerDetails dependent : dependents.of(old)) {
-			if (dependent.isRunning() && Dependents.isTied(dependent, old)) {
-				this.client.restart(dependent.id());
-			}
-		}
+		pairs.reversed().forEach((pair) -> this.client.remove(pair.oldId(), false));
 	}
 
 	/**
@@ -193,9 +245,10 @@ final class Recreation {
 	/**
 	 * The new container of a finished recreation.
 	 *
-	 * @param warnings its differences, and the errors of the containers that depend on it
+	 * @param warnings its differences, and those of its followers
 	 */
 	record Result(String id, List<String> warnings) {
+
 	}
 
 }

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
@@ -61,6 +62,8 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 
 	private final Supplier<UpdateListener> listener;
 
+	private final Supplier<Lifecycle> lifecycle;
+
 	/** An update holds a thread for its peer while it waits for the new container. */
 	private final PermitPool permits = new PermitPool(null, "This host runs too many updates", 128, 16);
 
@@ -70,8 +73,9 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	private volatile Runnable onInterrupted = () -> {
 	};
 
-	RecreationFilter(NodeName self, NameLocks locks, Supplier<UpdateLock> updateLock,
-			Supplier<UpdateListener> listener) {
+	RecreationFilter(NodeName self, NameLocks locks, Supplier<UpdateLock> updateLock, Supplier<UpdateListener> listener,
+			Supplier<Lifecycle> lifecycle) {
+		this.lifecycle = lifecycle;
 		this.self = self;
 		this.locks = locks;
 		this.updateLock = updateLock;
@@ -128,7 +132,8 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 				throw new DaemonError(CONFLICT, name + " is part of an update that goes on: wait for its end");
 			}
 			if (isUnfinished(name, client)) {
-				new RecreationRecovery(new EngineClient(next, RequestContext.ofNode())).run(this.locks);
+				new RecreationRecovery(new EngineClient(next, RequestContext.ofNode()), this.lifecycle.get())
+					.run(this.locks);
 			}
 			return locked(name, Set.of(name), () -> recreate(name, SpecChange.of(request.body()), client));
 		}
@@ -148,7 +153,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	}
 
 	private EngineResponse recreate(String name, SpecChange change, EngineClient client) {
-		Recreation recreation = new Recreation(client);
+		Recreation recreation = new Recreation(client, this.lifecycle.get());
 		ContainerDetails found = client.inspect(name);
 		if (change.isEmpty() && recreation.isNewest(found)) {
 			this.listener.get().succeeded(found, false);
@@ -157,15 +162,15 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		return this.updateLock.get().take(found, client.context(), () -> {
 			// its state can change while it waits
 			ContainerDetails old = client.inspect(found.id());
-			Dependents dependents = new Dependents(old, client);
-			return locked("A container that needs " + name, dependents.namesOf(old),
-					() -> respond(interruptible(() -> replace(recreation, old, change, dependents)), CREATED));
+			Followers followers = Followers.of(old, client);
+			return locked("A container that needs " + name, followers.names(),
+					() -> respond(interruptible(() -> replace(recreation, old, change, followers)), CREATED));
 		});
 	}
 
 	private Recreation.Result replace(Recreation recreation, ContainerDetails old, SpecChange change,
-			Dependents dependents) {
-		Recreation.Result result = recreation.run(old, change, dependents, (image, reason) -> {
+			Followers followers) {
+		Recreation.Result result = recreation.run(old, change, followers, (image, reason) -> {
 			// any other change could be the cause, too
 			if (change.isEmpty() && !FullDisk.isCause(reason)) {
 				this.listener.get().failed(old, image, reason);

@@ -1,12 +1,17 @@
 package com.deblox.dockermod.features.updates;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -15,8 +20,11 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Concurrently;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.slf4j.Logger;
@@ -26,7 +34,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /**
  * Finishes or rolls back the recreations that a crash of the node or of the daemon
  * interrupted. Afterwards, only one of the two containers is left, and runs if the old
- * one ran: the new one if it had got the name and runs, else the old one.
+ * one ran: the new one if it had got the name and runs, else the old one. A container
+ * with {@link Followers} goes back with them, unless all of them had proved that they
+ * run.
  */
 final class RecreationRecovery {
 
@@ -38,9 +48,12 @@ final class RecreationRecovery {
 
 	private final StartupCheck startup;
 
-	RecreationRecovery(EngineClient client) {
+	private final Hooks.Source hooks;
+
+	RecreationRecovery(EngineClient client, Lifecycle lifecycle) {
+		this.hooks = lifecycle.hooks();
 		this.client = client;
-		this.recreation = new Recreation(client);
+		this.recreation = new Recreation(client, lifecycle);
 		this.startup = new StartupCheck(client);
 	}
 
@@ -65,8 +78,7 @@ final class RecreationRecovery {
 		Map<String, List<ContainerSummary>> ofOwners = list.stream()
 			.filter((row) -> row.hasLabel(Labels.REPLACES) && interrupted.contains(TemporaryName.original(row.name())))
 			.collect(Collectors.groupingBy((row) -> row.label(Caller.OWNER)));
-		Concurrently.forEach(List.copyOf(ofOwners.values()),
-				(rows) -> rows.forEach((row) -> attempt(() -> repair(row.id(), paired, locks), errors)));
+		Concurrently.forEach(List.copyOf(ofOwners.values()), (rows) -> repair(rows, paired, locks, errors));
 		for (ContainerSummary row : list) {
 			String name = row.name();
 			String original = TemporaryName.original(name);
@@ -88,49 +100,96 @@ final class RecreationRecovery {
 		}
 	}
 
-	private void repair(String id, Set<String> paired, NameLocks locks) {
-		ContainerDetails container = this.client.find(id);
-		ReplacesLabel record = (container != null) ? ReplacesLabel.of(container, this.client) : null;
-		if (record != null) {
-			paired.add(record.id());
-			locks.tryRun(Set.of(record.name()), () -> repair(new Recreation.Pair(id, record)));
+	/** A container gets its successor before its followers do, and decides for them. */
+	private void repair(List<ContainerSummary> rows, Set<String> paired, NameLocks locks, List<DaemonError> errors) {
+		List<Recreation.Pair> pairs = rows.stream()
+			.flatMap((row) -> Stream.ofNullable(this.client.find(row.id())))
+			.sorted(Comparator.comparing(ContainerDetails::created))
+			.flatMap((container) -> Stream.ofNullable(ReplacesLabel.of(container, this.client))
+				.map((record) -> new Recreation.Pair(container.id(), record)))
+			.toList();
+		pairs.forEach((pair) -> paired.add(pair.oldId()));
+		Set<String> followers = new HashSet<>();
+		for (Recreation.Pair pair : pairs) {
+			if (!followers.contains(pair.oldId())) {
+				attempt(() -> locks.tryRun(Set.of(pair.name()), () -> repair(pair, pairs, followers)), errors);
+			}
 		}
 	}
 
-	private void repair(Recreation.Pair pair) {
+	private void repair(Recreation.Pair pair, List<Recreation.Pair> all, Set<String> settled) {
 		ContainerDetails created = this.client.find(pair.id());
 		ContainerDetails old = this.client.find(pair.oldId());
 		if (created == null || old == null) {
 			return;
 		}
-		String name = pair.name();
-		boolean hasName = created.name().equals(name);
-		logger.info("The update of {} was interrupted, and this node {} it", name, hasName ? "goes on with" : "undoes");
-		if (!hasName) {
-			if (mayBeStopping(old, created)) {
-				this.client.stop(old);
-			}
-			rollBack(pair, this.client.inspect(pair.oldId()));
+		Followers followers = Followers.of(old, this.client);
+		List<Recreation.Pair> pairs = new ArrayList<>(List.of(pair));
+		followers.all()
+			.forEach((one) -> all.stream().filter((other) -> other.oldId().equals(one.id())).forEach(pairs::add));
+		pairs.forEach((one) -> settled.add(one.oldId()));
+		boolean isDecided = old.name().equals(TemporaryName.DONE.of(pair.name()));
+		boolean goesOn = created.name().equals(pair.name()) && (isDecided || followers.all().isEmpty());
+		logger.info("The update of {} was interrupted, and this node {} it", pair.name(),
+				goesOn ? "goes on with" : "undoes");
+		if (goesOn && (runs(pair, created, isDecided) || isDecided)) {
+			finish(pairs, followers);
 			return;
 		}
-		boolean isDecided = old.name().equals(TemporaryName.DONE.of(name));
+		if (mayBeStopping(old, created)) {
+			this.client.stop(old);
+		}
+		String error = this.recreation.rollBack(pairs, followers, this.startup::runAfterCrash);
+		if (error != null) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(), error);
+		}
+	}
+
+	private boolean runs(Recreation.Pair pair, ContainerDetails created, boolean isDecided) {
 		try {
 			if (pair.record().runs()) {
 				this.startup.runAfterCrash(pair.id());
 				if (!isDecided) {
+					Lifecycle.run(this.hooks.find(created).postStart(), pair.id(), this.client);
 					this.startup.await(pair.id());
 				}
 			}
 			this.client.setRestartPolicy(pair.id(), pair.record().newPolicy());
+			return true;
 		}
 		catch (DaemonError ex) {
-			logger.warn("The new container of {} does not run: {}", name, ex.getMessage());
-			if (!isDecided) {
-				rollBack(pair, old);
-				return;
+			logger.warn("The new container of {} does not run: {}", pair.name(), ex.getMessage());
+			return false;
+		}
+	}
+
+	/** An older node replaced the followers only after its decision. */
+	private void finish(List<Recreation.Pair> pairs, Followers followers) {
+		for (ContainerDetails follower : followers.all()) {
+			Optional<Recreation.Pair> own = pairs.stream().filter((one) -> one.oldId().equals(follower.id())).findAny();
+			try {
+				if (own.isEmpty()) {
+					this.recreation.follow(follower, follower.isRunningOrRestarting(), Hooks.NONE, pairs,
+							new ArrayList<>());
+				}
+				else {
+					adopt(own.get());
+				}
+			}
+			catch (DaemonError ex) {
+				logger.warn("{} could not follow {}: {}", follower.name(), pairs.getFirst().name(), ex.getMessage());
 			}
 		}
-		this.recreation.finish(pair, old, new Dependents(old, this.client)).forEach(logger::warn);
+		this.recreation.finish(pairs);
+	}
+
+	private void adopt(Recreation.Pair pair) {
+		ContainerDetails created = this.client.inspect(pair.id());
+		if (!created.name().equals(pair.name())) {
+			this.client.remove(pair.oldId(), false);
+			this.client.rename(pair.id(), pair.name());
+		}
+		runs(pair, created, true);
 	}
 
 	/**
@@ -139,13 +198,6 @@ final class RecreationRecovery {
 	 */
 	private static boolean mayBeStopping(ContainerDetails old, ContainerDetails created) {
 		return old.hasProcess() && Instant.parse(old.startedAt()).isBefore(created.created());
-	}
-
-	private void rollBack(Recreation.Pair pair, ContainerDetails old) {
-		this.recreation.rollBack(pair, this.startup::runAfterCrash);
-		if (!old.isRunning()) {
-			this.recreation.restart(new Dependents(old, this.client), old);
-		}
 	}
 
 	/**

@@ -69,9 +69,11 @@ final class Replacement {
 
 	/**
 	 * Creates the container, and compares it with the old one.
+	 * @param runs whether the old one ran when the update began
+	 * @param followers as in {@link ReplacesLabel}
 	 * @throws DaemonError if there is no new container
 	 */
-	Recreation.Pair create() {
+	Recreation.Pair create(boolean runs, List<String> followers) {
 		CreateRecord before = this.builder.describe(this.old, () -> ImageDefaults.of(this.old, this.client));
 		ObjectNode spec = before.spec();
 		ObjectNode asked = spec.deepCopy();
@@ -90,7 +92,7 @@ final class Replacement {
 			followImageOfCompose(spec, image);
 		}
 		this.doubts = settled.describe(this.name, spec);
-		ReplacesLabel record = prepare(spec.put(IMAGE, reference));
+		ReplacesLabel record = prepare(spec.put(IMAGE, reference), runs, followers);
 		CreateRecord after = before.withImage(imageName, settled.open());
 		String id = this.builder.create(TemporaryName.NEW.of(this.name), after);
 		try {
@@ -145,7 +147,8 @@ final class Replacement {
 				boolean isLost = this.client.find(source) == null;
 				if (isLost) {
 					this.warnings.add(this.name + " keeps the mounts of " + source
-							+ ", but no longer names that container in VolumesFrom, because it is gone.");
+							+ ", but no longer names that container in VolumesFrom, because it is gone. "
+							+ "Where that one mounted a subpath, this one now sees the whole volume.");
 				}
 				return isLost;
 			});
@@ -178,15 +181,15 @@ final class Replacement {
 	}
 
 	/** Writes what {@link RecreationRecovery} needs into the spec. */
-	private ReplacesLabel prepare(ObjectNode spec) {
+	private ReplacesLabel prepare(ObjectNode spec, boolean runs, List<String> followers) {
 		CreateSpec.exposeBoundPorts(spec);
 		ObjectNode hostConfig = spec.withObjectProperty(HOST_CONFIG);
 		if (hostConfig.path("AutoRemove").asBoolean()) {
 			throw new DaemonError(ErrorCode.BAD_REQUEST.status(),
 					"A container with AutoRemove cannot be updated: leave the field out, or run the container anew");
 		}
-		ReplacesLabel record = new ReplacesLabel(this.old.id(), this.name, this.old.isRunningOrRestarting(),
-				this.old.restartPolicy(), hostConfig.path(RESTART_POLICY).deepCopy());
+		ReplacesLabel record = new ReplacesLabel(this.old.id(), this.name, runs, this.old.restartPolicy(),
+				hostConfig.path(RESTART_POLICY).deepCopy(), followers);
 		record.write(spec);
 		spec.withObjectProperty(SpecValue.LABELS).put(RequestId.LABEL, this.client.context().id().value());
 		if (!this.client.context().caller().isAdmin()) {

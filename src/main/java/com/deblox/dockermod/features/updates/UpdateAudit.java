@@ -1,9 +1,8 @@
 package com.deblox.dockermod.features.updates;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.NodeResponse;
@@ -24,17 +23,17 @@ record UpdateAudit(Observations observations, EntryPoint entryPoint, String from
 
 	/**
 	 * Runs an update, and audits it.
-	 * @param update updates the container with this path
+	 * @param update updates the container
 	 * @return its response, or its failure
 	 */
-	NodeResponse run(UpdateTarget target, RequestContext context, Function<DockerPath, NodeResponse> update) {
+	NodeResponse run(UpdateTarget target, RequestContext context, Supplier<NodeResponse> update) {
 		try (LogContext _ = LogContext.of(context.id());
 				RequestObservation observation = this.observations.begin(this.entryPoint, context, this.from)) {
 			observation.setOperation(OPERATION, true);
 			observation.setRequest(() -> OPERATION);
 			observation.setContainer(target.name());
 			try {
-				NodeResponse response = update.apply(DockerPath.of("containers", target.reference()));
+				NodeResponse response = update.get();
 				String id = (response instanceof NodeResponse.Answered answered) ? answered.createdId() : null;
 				if (id != null) {
 					observation.setCreated(List.of(id));

@@ -20,12 +20,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param image its image as the create spec names it
  * @param service the same string for all containers of one service: those of one owner
  * with the same service of a compose project, or else with the same name of the image
+ * @param project the name of its compose project, or an empty string
  */
-record UpdateTarget(NodeName node, String id, String name, String image, String imageId, String service) {
+record UpdateTarget(NodeName node, String id, String name, String image, String imageId, String service,
+		String project) {
 
 	static UpdateTarget of(NodeName node, ContainerView container) {
 		return new UpdateTarget(node, container.id(), container.name(), container.imageName(), container.imageId(),
-				service(container.labels(), container.imageName()));
+				service(container.labels(), container.imageName()), container.label(Labels.PROJECT));
 	}
 
 	/** The tag does not count, because an update can change it. */

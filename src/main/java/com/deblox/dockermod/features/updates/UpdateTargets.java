@@ -8,23 +8,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Finds the containers for an update or a check, with the rights of the client. It asks
@@ -118,6 +124,49 @@ final class UpdateTargets {
 		}
 		return Optional.ofNullable(response.json())
 			.map((container) -> UpdateTarget.of(listed.node(), new ContainerDetails(container)));
+	}
+
+	/**
+	 * Inspects a container, and all others of its compose project by their names. Other
+	 * owners and other homes can have a project of the same name.
+	 * @throws EngineException if the container is gone, or its host does not answer
+	 */
+	Map<UpdateTarget, ContainerDetails> findProject(UpdateTarget target, RequestContext context) {
+		NodeResponse own = this.cluster
+			.executeOn(List.of(target.node()), inspect(target.name(), context, Deadline.in(TIME)))
+			.getFirst();
+		ContainerDetails first = new ContainerDetails(
+				Objects.requireNonNullElse(own.json(), MissingNode.getInstance()));
+		if (target.project().isEmpty() || own.isError()) {
+			// the update itself reports the error
+			return Map.of(target, first);
+		}
+		Map<UpdateTarget, ContainerDetails> found = new TreeMap<>(
+				Comparator.comparing(UpdateTarget::name).thenComparing(UpdateTarget::node));
+		found.put(target, first);
+		for (NodeResponse response : this.cluster.executeOnAll(EngineRequest.of("GET",
+				DockerPath.of("containers", "json")
+					.with("all", 1)
+					.withFilter("label", List.of(Labels.PROJECT + "=" + target.project())),
+				context, Deadline.in(TIME).skippable()))) {
+			NodeName node = Objects.requireNonNull(response.node());
+			Stream.ofNullable(response.json())
+				.flatMap((rows) -> ContainerSummary.allOf(rows).stream())
+				.filter((row) -> homeOf(row, node).equals(homeOf(first, target.node())) || node.equals(target.node()))
+				.flatMap((row) -> Stream
+					.ofNullable(this.cluster.executeOn(List.of(node), inspect(row.id(), context, Deadline.in(TIME)))
+						.getFirst()
+						.json()))
+				.map(ContainerDetails::new)
+				.filter((other) -> other.owner().equals(first.owner())
+						&& TemporaryName.original(other.name()).equals(other.name()))
+				.forEach((other) -> found.putIfAbsent(UpdateTarget.of(node, other), other));
+		}
+		return found;
+	}
+
+	private static String homeOf(ContainerView container, NodeName node) {
+		return container.hasLabel(Labels.HOME) ? container.label(Labels.HOME) : node.value();
 	}
 
 	static EngineRequest inspect(String reference, RequestContext context, Deadline deadline) {

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -40,8 +41,8 @@ class UpdatesConfiguration {
 
 	@Bean
 	ContainerUpdater containerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries,
-			RoleRights rights, ImageResolver names, FailedUpdates failures) {
-		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad);
+			RoleRights rights, ImageResolver names, FailedUpdates failures, Lifecycle lifecycle) {
+		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad, lifecycle);
 	}
 
 	@Bean
@@ -88,14 +89,14 @@ class UpdatesConfiguration {
 	/** The lock and the listener need the cluster, which needs this filter. */
 	@Bean
 	RecreationFilter recreationFilter(NodeName self, NameLocks locks, ObjectProvider<UpdateLock> updateLock,
-			ObjectProvider<UpdateListener> listener) {
-		return new RecreationFilter(self, locks, updateLock::getObject, listener::getObject);
+			ObjectProvider<UpdateListener> listener, ObjectProvider<Lifecycle> lifecycle) {
+		return new RecreationFilter(self, locks, updateLock::getObject, listener::getObject, lifecycle::getObject);
 	}
 
 	@Bean
 	RecoveryTrigger recoveryTrigger(@Qualifier("hostEngine") Engine engine, NameLocks locks, RecreationFilter filter,
-			DaemonMonitor monitor) {
-		RecoveryTrigger trigger = new RecoveryTrigger(engine, locks);
+			DaemonMonitor monitor, Lifecycle lifecycle) {
+		RecoveryTrigger trigger = new RecoveryTrigger(engine, locks, lifecycle);
 		filter.onInterrupted(trigger::repairSoon);
 		monitor.addListener(trigger);
 		return trigger;

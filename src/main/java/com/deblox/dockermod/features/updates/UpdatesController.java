@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeResponse;
@@ -67,6 +66,14 @@ class UpdatesController {
 			response.setContentType("application/json");
 			List<ImageVersion> versions = await(() -> this.updater.check(found.targets(), context), response);
 			ObjectNode body = summary(found);
+			if (!choice.isEmpty()) {
+				await(() -> this.updater.plan(found.targets(), body.objectNode(), null, context,
+						(target, update) -> update.get()), response)
+					.steps()
+					.stream()
+					.filter((step) -> step.kind() != UpdateStep.Kind.UPDATE)
+					.forEach((step) -> body.withArrayProperty("steps").add(step.toJson()));
+			}
 			body.putArray("images").addAll(versions.stream().map(ImageVersion::toJson).toList());
 			write(body, response);
 		}
@@ -85,8 +92,10 @@ class UpdatesController {
 			boolean keepsGoing = change.remove(UpdateFields.KEEP_GOING) != null;
 			String login = request.getHeader(EngineRequest.REGISTRY_AUTH);
 			UpdateAudit audit = new UpdateAudit(this.observations, EntryPoint.API, CurrentCaller.from(request));
-			updateEach(this.targets.find(choice, context),
-					(target) -> audit.run(target, context, (path) -> this.updater.update(path, change, login, context)),
+			UpdateTargets.Found found = this.targets.find(choice, context);
+			updateEach(found,
+					this.updater.plan(found.targets(), change, login, context,
+							(target, update) -> audit.run(target, context, update)),
 					keepsGoing && !change.has("image"), response);
 		}
 	}
@@ -114,46 +123,64 @@ class UpdatesController {
 	}
 
 	/**
-	 * Updates the containers one at a time, and stops when the client disconnects.
+	 * Does the steps one at a time, and stops when the client disconnects. The restarts
+	 * for a replaced container follow whatever has failed.
 	 * @param keepsGoing whether a failure stops only the containers of the same image or
-	 * service, and not all. With another image, all get the same one
+	 * service and their dependents, and not all. With another image, all get the same one
 	 */
-	private static void updateEach(UpdateTargets.Found found, Function<UpdateTarget, NodeResponse> update,
-			boolean keepsGoing, HttpServletResponse response) throws IOException {
+	private static void updateEach(UpdateTargets.Found found, UpdatePlan plan, boolean keepsGoing,
+			HttpServletResponse response) throws IOException {
 		response.setContentType("application/x-ndjson");
-		List<UpdateTarget> failed = new ArrayList<>();
+		List<UpdateStep> failed = new ArrayList<>();
 		int done = 0;
-		for (UpdateTarget target : found.targets()) {
-			UpdateTarget cause = failed.stream().filter(target::sharesFateWith).findFirst().orElse(null);
-			if (cause != null) {
-				write(target.toJson().put("status", "skipped").put("after", cause.name()), response);
-				continue;
+		int total = 0;
+		for (UpdateStep step : plan.steps()) {
+			boolean isRestart = step.kind() == UpdateStep.Kind.RESTART;
+			UpdateStep cause = failed.stream()
+				.filter((first) -> !isRestart && (!keepsGoing || plan.isAfter(step, first)))
+				.findFirst()
+				.orElse(null);
+			boolean succeeded = cause == null && run(step, response);
+			if (cause != null && keepsGoing) {
+				write(step.toJson().put("status", "skipped").put("after", cause.target().name()), response);
 			}
-			write(target.toJson().put("status", "updating"), response);
-			NodeResponse result = await(() -> update.apply(target), response);
-			write(describe(target, result), response);
-			if (!result.isError()) {
-				done++;
+			else if (cause == null && !succeeded) {
+				failed.add(step);
 			}
-			else if (keepsGoing) {
-				failed.add(target);
-			}
-			else {
-				break;
-			}
+			// a restart counts only as a failure
+			done += (succeeded && !isRestart) ? 1 : 0;
+			total += (succeeded && isRestart) ? 0 : 1;
 		}
-		write(summary(found).put("done", done).put("total", found.targets().size()), response);
+		write(await(() -> end(found, plan), response).put("done", done).put("total", total), response);
 	}
 
-	private static ObjectNode describe(UpdateTarget target, NodeResponse result) {
-		ObjectNode line = target.toJson().put("statusCode", result.status());
+	private static boolean run(UpdateStep step, HttpServletResponse response) throws IOException {
+		if (step.kind() == UpdateStep.Kind.UPDATE) {
+			write(step.toJson().put("status", "updating"), response);
+		}
+		NodeResponse result = await(step::run, response);
+		if (step.kind() != UpdateStep.Kind.RESTART || result.status() != HttpServletResponse.SC_OK) {
+			write(describe(step, result), response);
+		}
+		return !result.isError();
+	}
+
+	private static ObjectNode end(UpdateTargets.Found found, UpdatePlan plan) {
+		ObjectNode summary = summary(found);
+		plan.findStopped().forEach((error) -> summary.put("complete", false).withArrayProperty("stopped").add(error));
+		plan.warnings().forEach((warning) -> summary.withArrayProperty("warnings").add(warning));
+		return summary;
+	}
+
+	private static ObjectNode describe(UpdateStep step, NodeResponse result) {
+		ObjectNode line = step.toJson().put("statusCode", result.status());
 		if (result instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			return line.put("status", "updated")
 				.put("containerId", answered.createdId())
 				.set("warnings", JsonMapper.shared().readTree(answered.body()).path("Warnings"));
 		}
 		if (!result.isError()) {
-			return line.put("status", "unchanged");
+			return line.put("status", (result.status() == HttpServletResponse.SC_NO_CONTENT) ? "done" : "unchanged");
 		}
 		boolean isOpen = result instanceof NodeResponse.Failed failed && failed.failure().errorCode().mayHaveHappened();
 		return line.put("status", isOpen ? "interrupted" : "failed").put("error", result.errorMessage());

@@ -10,6 +10,7 @@ import com.deblox.dockermod.core.routing.NodeAdministration;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.SharedProjects;
+import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.failover.FailoverJson;
 import com.deblox.dockermod.features.failover.Failovers;
 import com.deblox.dockermod.features.moves.Evacuation;
@@ -40,10 +41,10 @@ class ApiConfiguration {
 
 	@Bean
 	DrainController drainController(Cluster cluster, NodeAdministration administration, OperationDeadlines deadlines,
-			Evacuation evacuation, RoleRights rights) {
+			Evacuation evacuation, RoleRights rights, Traffic traffic) {
 		return new DrainController(cluster, administration,
 				new DrainedContainers((node, request) -> cluster.executeOn(List.of(node), request).getFirst(),
-						deadlines),
+						deadlines, traffic),
 				(node, request, response) -> evacuation.run(node, ObservedRequests.context(request),
 						MovesController.lines(request, response)),
 				evacuation::preview, rights);

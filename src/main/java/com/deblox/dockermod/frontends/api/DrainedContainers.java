@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.UserWaits;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -19,6 +20,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
+import com.deblox.dockermod.core.traffic.Traffic;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -43,7 +45,11 @@ final class DrainedContainers {
 
 	private final OperationDeadlines deadlines;
 
-	DrainedContainers(BiFunction<NodeName, EngineRequest, NodeResponse> execute, OperationDeadlines deadlines) {
+	private final Traffic traffic;
+
+	DrainedContainers(BiFunction<NodeName, EngineRequest, NodeResponse> execute, OperationDeadlines deadlines,
+			Traffic traffic) {
+		this.traffic = traffic;
 		this.execute = execute;
 		this.deadlines = deadlines;
 	}
@@ -75,17 +81,20 @@ final class DrainedContainers {
 	 */
 	@Nullable String stop(NodeName node, Running container, @Nullable Integer timeout, RequestContext context) {
 		try {
-			ContainerDetails shown = new ContainerDetails(
-					(timeout != null) ? MissingNode.getInstance() : inspect(node, container, context));
+			ContainerDetails shown = new ContainerDetails(inspect(node, container, context));
 			Integer limit = (timeout != null) ? timeout : UserWaits.stopTimeout(shown);
 			int seconds = (limit != null) ? limit : ownTimeout(shown);
-			NodeResponse response = execute(node, "POST",
-					DockerPath.of("containers", container.id(), "stop").with("t", limit), context,
-					Duration.ofSeconds(seconds).plus(KILL));
-			return (!response.isError() || response.status() == NOT_FOUND) ? null : response.errorMessage();
+			this.traffic.withoutReplicas(List.of(shown), () -> {
+				NodeResponse response = execute(node, "POST",
+						DockerPath.of("containers", container.id(), "stop").with("t", limit), context,
+						Duration.ofSeconds(seconds).plus(KILL));
+				if (response.isError() && response.status() != NOT_FOUND) {
+					throw new DaemonError(response.status(), response.errorMessage());
+				}
+			});
+			return null;
 		}
-		catch (EngineException ex) {
-			// this node must not serve any more
+		catch (DaemonError | EngineException ex) {
 			return ex.getMessage();
 		}
 	}

@@ -9,8 +9,8 @@
  * otherwise have to find it and stop it.
  */
 @ApplicationModule(id = "api",
-		allowedDependencies = { "actions", "doctor", "failover", "moves", "events", "index", "routing", "templates",
-				"tokens", "membership", "observability", "rest", "security", "web", "client", "engine" })
+		allowedDependencies = { "traffic", "actions", "doctor", "failover", "moves", "events", "index", "routing",
+				"templates", "tokens", "membership", "observability", "rest", "security", "web", "client", "engine" })
 @NullMarked
 package com.deblox.dockermod.frontends.api;
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.rights.UserImageNames;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
+import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.builds.UserBuilds;
 import com.deblox.dockermod.features.failover.ComposeDeploys;
 import com.deblox.dockermod.server.observability.Observations;
@@ -48,9 +49,11 @@ class DockerApiConfiguration {
 
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
-			Locations locations, NetworkSupply networks, SupportedVersions versions, UserBuilds builds) {
+			Locations locations, NetworkSupply networks, SupportedVersions versions, UserBuilds builds,
+			Departures departures) {
 		return RouteTable
-			.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations, networks, versions)
+			.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations, networks, versions,
+					departures)
 			.withBuildsOfUsers(builds::execute);
 	}
 

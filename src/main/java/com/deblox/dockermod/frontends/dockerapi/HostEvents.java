@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -37,6 +39,10 @@ final class HostEvents {
 	 */
 	static final Duration RESTART_TIME = Duration.ofSeconds(60);
 
+	static final String LEAVING = "health_status: leaving";
+
+	static final String STAYING = "health_status: staying";
+
 	private static final String HEALTH_STATUS = "health_status";
 
 	private static final String LOST = HEALTH_STATUS + ": node-lost";
@@ -47,7 +53,7 @@ final class HostEvents {
 
 	private final Caller caller;
 
-	private final JsonNode filters;
+	private final Filter filter;
 
 	private final Clock clock;
 
@@ -61,7 +67,7 @@ final class HostEvents {
 	HostEvents(Locations locations, EngineRequest request, Clock clock, List<Node> nodes) {
 		this.locations = locations;
 		this.caller = request.caller();
-		this.filters = DaemonJson.readParameter(request, "filters");
+		this.filter = new Filter(request);
 		this.clock = clock;
 		nodes.stream().filter(Node::registered).forEach((node) -> this.known.put(node.name(), presence(node, true)));
 	}
@@ -96,10 +102,27 @@ final class HostEvents {
 	}
 
 	private void send(NodeName node, String action, Consumer<DockerEvent> receiver) {
-		ContainerEntry container = isWanted(action) ? this.locations.anyContainer(node, this.caller) : null;
-		if (container == null) {
-			return;
+		ContainerEntry container = this.filter.wants(action) ? this.locations.anyContainer(node, this.caller) : null;
+		if (container != null) {
+			receiver.accept(event(container, action));
 		}
+	}
+
+	/**
+	 * Sends an event for the first of some containers that the caller sees, and returns
+	 * whether it did. Any thread may call this.
+	 */
+	boolean announce(List<String> ids, String action, Consumer<DockerEvent> receiver) {
+		Optional<DockerEvent> event = ids.stream()
+			.filter((id) -> this.filter.wants(action))
+			.flatMap((id) -> Stream.ofNullable(this.locations.container(id, this.caller)))
+			.findFirst()
+			.map((container) -> event(container, action));
+		event.ifPresent(receiver);
+		return event.isPresent();
+	}
+
+	private DockerEvent event(ContainerEntry container, String action) {
 		long time = DockerEvent.now(this.clock);
 		ObjectNode event = JsonNodeFactory.instance.objectNode()
 			.put("status", action)
@@ -114,21 +137,29 @@ final class HostEvents {
 			.put("name", container.name())
 			.put(Labels.OMITTED, "labels");
 		event.put("scope", "local").put("time", Duration.ofNanos(time).toSeconds()).put("timeNano", time);
-		receiver.accept(DockerEvent.of(node, event));
+		return DockerEvent.of(container.node(), event);
 	}
 
 	/**
-	 * A client that selects containers, as compose does, gets no such event: the index
-	 * lacks the labels that its filter needs.
+	 * The filters of a stream. A client that selects containers, as compose does, gets no
+	 * such event: the index lacks the labels that its filter needs.
 	 */
-	private boolean isWanted(String action) {
-		Map<String, Set<String>> matching = Map.of("type", Set.of("container"), "scope", Set.of("local"), "event",
-				Set.of(HEALTH_STATUS, action));
-		return this.filters.properties().stream().allMatch((filter) -> {
-			List<String> values = DaemonJson.names(filter.getValue());
-			return values.isEmpty()
-					|| values.stream().anyMatch(matching.getOrDefault(filter.getKey(), Set.of())::contains);
-		});
+	record Filter(JsonNode filters) {
+
+		Filter(EngineRequest request) {
+			this(DaemonJson.readParameter(request, "filters"));
+		}
+
+		boolean wants(String action) {
+			Map<String, Set<String>> matching = Map.of("type", Set.of("container"), "scope", Set.of("local"), "event",
+					Set.of(HEALTH_STATUS, action));
+			return this.filters.properties().stream().allMatch((filter) -> {
+				List<String> values = DaemonJson.names(filter.getValue());
+				return values.isEmpty()
+						|| values.stream().anyMatch(matching.getOrDefault(filter.getKey(), Set.of())::contains);
+			});
+		}
+
 	}
 
 	/** Whether the lists have the containers of a host. */

@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -117,6 +119,21 @@ final class MergedEvents implements Engine {
 		return (!errors.isEmpty() && errors.size() == past.responses().size()) ? this.merger.failure(errors)
 				: EngineResponse.of(this.cluster.self(), 200, headers(errors),
 						DockerEvent.merge(past.responses(), this.projects.of(request)));
+	}
+
+	/** Adds an event about some containers, and returns the callers who got it. */
+	Set<Caller> announce(List<String> ids, String action) {
+		this.lock.lock();
+		try {
+			return this.streams.entrySet()
+				.stream()
+				.filter((open) -> open.getValue().stream().announce(ids, action))
+				.map((open) -> open.getKey().caller())
+				.collect(Collectors.toSet());
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	private Past readPast(EngineRequest request, @Nullable Long since, @Nullable Long until, long now) {

@@ -3,6 +3,7 @@ package com.deblox.dockermod.frontends.dockerapi;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -11,9 +12,11 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.NetworkUse;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -72,7 +75,8 @@ record NetworkConnect(ClusterRequests requests, NetworkNames names, NetworkUse u
 	private void checkReach(NetworkNames.Network network, String container, NodeName node, EngineRequest request) {
 		List<String> hosts = this.use.users(network.name()).stream().map(NodeName::value).sorted().toList();
 		if (hosts.isEmpty() || hosts.contains(node.value()) || Overlay.of(network.inspected()) != null
-				|| !network.inspected().path("Driver").asString("").equals("bridge") || isOn(node, network, request)) {
+				|| !network.inspected().path("Driver").asString("").equals("bridge")
+				|| hasOwn(node, network, request)) {
 			return;
 		}
 		throw new EngineException(ErrorCode.CONFLICT, node,
@@ -84,11 +88,14 @@ record NetworkConnect(ClusterRequests requests, NetworkNames names, NetworkUse u
 	}
 
 	/**
-	 * The index can lack a network that somebody has just created directly at the daemon.
+	 * Whether a host has a network of the name that somebody created directly at its
+	 * daemon. A copy of the cluster's network has its id as a label.
 	 */
-	private boolean isOn(NodeName node, NetworkNames.Network network, EngineRequest request) {
+	private boolean hasOwn(NodeName node, NetworkNames.Network network, EngineRequest request) {
 		EngineRequest inspect = this.requests.create("GET", NetworkNames.path(network.name()), request);
-		return this.requests.cluster().executeOn(List.of(node), inspect).getFirst().status() != 404;
+		NodeResponse response = this.requests.cluster().executeOn(List.of(node), inspect).getFirst();
+		JsonNode there = response.json();
+		return (there != null) ? !new NetworkDetails(there).hasLabel(Labels.NETWORK_ID) : response.status() != 404;
 	}
 
 	/**

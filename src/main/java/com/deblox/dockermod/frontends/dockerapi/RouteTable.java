@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.Operations;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Locations;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
+import com.deblox.dockermod.core.traffic.Departures;
 
 /**
  * The handler of each operation of the Docker Engine API. Most operations need none of
@@ -53,14 +54,18 @@ final class RouteTable {
 	 * Creates the table for the whole API.
 	 */
 	static RouteTable of(ClusterRequests requests, Function<CreateOrder, List<NodeResponse>> creator,
-			ImageRoutes images, Locations locations, NetworkSupply networks, SupportedVersions versions) {
+			ImageRoutes images, Locations locations, NetworkSupply networks, SupportedVersions versions,
+			Departures departures) {
+		SystemRoutes system = new SystemRoutes(requests.cluster(), locations, versions);
+		Proxies proxies = new Proxies(system.events(), departures);
+		departures.addListener(proxies);
 		return new RouteTable(List.of(
 				new ContainerRoutes(requests, creator, locations, new NetworkNames(requests, networks.use()))
 					.handlers(),
 				images.handlers(),
 				new NetworkRoutes(requests, networks.use(), locations, networks.overlays()).handlers(),
-				new VolumeRoutes(requests, locations).handlers(),
-				new SystemRoutes(requests.cluster(), locations, versions).handlers()), requests.cluster());
+				new VolumeRoutes(requests, locations).handlers(), system.handlers()), requests.cluster())
+			.behind(proxies);
 	}
 
 	/**

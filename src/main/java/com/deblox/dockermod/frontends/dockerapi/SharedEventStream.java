@@ -174,6 +174,11 @@ final class SharedEventStream implements AutoCloseable {
 		}
 	}
 
+	/** Adds an event about some containers, and returns whether the clients want it. */
+	boolean announce(List<String> ids, String action) {
+		return this.hosts.announce(ids, action, this::deliver);
+	}
+
 	int nodeCount() {
 		return this.nodes.size();
 	}

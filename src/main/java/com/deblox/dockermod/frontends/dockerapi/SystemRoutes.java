@@ -37,21 +37,25 @@ final class SystemRoutes {
 
 	private final Cluster cluster;
 
-	private final Locations locations;
+	private final MergedEvents events;
 
 	private final SupportedVersions versions;
 
 	SystemRoutes(Cluster cluster, Locations locations, SupportedVersions versions) {
 		this.cluster = cluster;
-		this.locations = locations;
+		this.events = new MergedEvents(cluster, locations);
 		this.versions = versions;
+	}
+
+	MergedEvents events() {
+		return this.events;
 	}
 
 	Map<String, Engine> handlers() {
 		return Map.of("GET /_ping", this::ping, "GET /version", this::version, "GET /info",
 				(request) -> new ResponseMerger(this.cluster).merge(request, this::mergeInfo), "GET /events",
-				new MergedEvents(this.cluster, this.locations), "GET /system/df", SumHandler.diskUsage(this.cluster),
-				"POST /swarm/leave", (request) -> leaveSwarm());
+				this.events, "GET /system/df", SumHandler.diskUsage(this.cluster), "POST /swarm/leave",
+				(request) -> leaveSwarm());
 	}
 
 	/**

@@ -12,8 +12,9 @@
  * filters and events.
  */
 @ApplicationModule(id = "dockerapi",
-		allowedDependencies = { "builds", "failover", "images", "index", "networks", "placement", "provisioning",
-				"rights", "routing", "membership", "observability", "security", "web", "docker", "engine", "tasks" })
+		allowedDependencies = { "traffic", "builds", "failover", "images", "index", "networks", "placement",
+				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "docker",
+				"engine", "tasks" })
 @NullMarked
 package com.deblox.dockermod.frontends.dockerapi;
 

@@ -134,7 +134,8 @@ public final class RoutingCluster {
 	public Placement placement(Nodes nodes) {
 		return new Placement(nodes, this.resolver, this.fanOut, this.deadlines, this.index,
 				IndexFixtures.resourceIndex(this.resources), this.places,
-				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of("/mnt/shared"),
+				new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE,
+						PlacementProperties.NewNetworks.LEAST_LOADED, List.of("/mnt/shared"),
 						List.of("org.testcontainers", "app=k3d")));
 	}
 

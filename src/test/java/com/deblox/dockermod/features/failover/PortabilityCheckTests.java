@@ -29,7 +29,8 @@ class PortabilityCheckTests {
 				.formatted(Labels.NETWORK_ID, "a".repeat(64), Labels.OVERLAY));
 
 	private final PortabilityCheck portability = new PortabilityCheck(
-			new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of("/mnt/shared"), List.of()),
+			new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE,
+					PlacementProperties.NewNetworks.LEAST_LOADED, List.of("/mnt/shared"), List.of()),
 			(path) -> OF_HOST.containsKey(path.toString()) ? json(OF_HOST.get(path.toString())) : null);
 
 	@ParameterizedTest

@@ -99,8 +99,8 @@ final class TestHost {
 				beans.failoverServices(takeover, this.reconciler,
 						new ReconcileTrigger(this.reconciler, local, guarded, locks, rescheduler.pending(),
 								cluster.nodeA.identity),
-						locks, rescheduler,
-						new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE, List.of(), List.of())));
+						locks, rescheduler, new PlacementProperties(PlacementProperties.NewProjects.ASKED_NODE,
+								PlacementProperties.NewNetworks.LEAST_LOADED, List.of(), List.of())));
 	}
 
 	private Lease lease() {

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for what moves, and in which order: {@link MoveOrder}, {@link FolderSelector},
- * {@link ChangedFiles} and {@link StartOrder}.
+ * {@link ChangedFiles} and {@link MoveJournal#membersOf}.
  */
 class ChoicesTests {
 
@@ -178,7 +178,7 @@ class ChoicesTests {
 
 	@Test
 	void containersStartAfterThoseThatTheyNeed() {
-		List<MoveJournal.Member> members = StartOrder.of(List.of(container("side", "", "container:id-web"),
+		List<MoveJournal.Member> members = MoveJournal.membersOf(List.of(container("side", "", "container:id-web"),
 				container("web", "db:service_healthy:false,cache:service_started:true", ""), container("db", "", ""),
 				container("cache", "", ""), container("d", "", "")));
 		assertThat(members).map((member) -> member.level() + member.name() + (member.awaited() ? "!" : ""))
@@ -187,7 +187,7 @@ class ChoicesTests {
 
 	@Test
 	void containersThatNeedEachOtherStartTogether() {
-		assertThat(StartOrder.of(List.of(container("a", "b", ""), container("b", "a", ""))))
+		assertThat(MoveJournal.membersOf(List.of(container("a", "b", ""), container("b", "a", ""))))
 			.map(MoveJournal.Member::level)
 			.containsExactly(0, 0);
 	}

@@ -40,7 +40,7 @@ class DnsRecordsTests {
 		OverlayDirectory directory = new OverlayDirectory(mock(),
 				IndexFixtures.resourceIndex(IndexFixtures.resources("a")), this.index);
 		try (Neighbours neighbours = new Neighbours(directory, mock(), new ChangeSignal(), new CacheFile(null))) {
-			DnsRecords names = new DnsRecords(NETWORK, local, neighbours, new ChangeSignal(), mock());
+			DnsRecords names = new DnsRecords(NETWORK, local, neighbours, new ChangeSignal(), mock(), mock());
 			assertThat(find(names, "web")).hasSize(2);
 			this.index.setSuperseded((node, id) -> id.equals(OLD.substring(0, 12)));
 			assertThat(find(names, "web")).containsExactly(new byte[] { 10, 9, 0, 3 });
@@ -55,7 +55,7 @@ class DnsRecordsTests {
 		LocalSegments local = mock();
 		given(local.endpoints("1"))
 			.willReturn(List.of(endpoint(OLD, "10.9.0.2", first), endpoint("b".repeat(64), "10.9.0.3", second)));
-		DnsRecords names = new DnsRecords(NETWORK, local, mock(), new ChangeSignal(), mock());
+		DnsRecords names = new DnsRecords(NETWORK, local, mock(), new ChangeSignal(), mock(), mock());
 		assertThat(find(names, "web")).extracting((address) -> Byte.toString(address[3]))
 			.containsExactlyInAnyOrder(expected.split(" ", -1));
 		assertThat(find(names, OLD.substring(0, 12))).as("a name of its own").hasSize(1);
@@ -70,7 +70,7 @@ class DnsRecordsTests {
 		HostResolvers resolvers = mock();
 		given(resolvers.findForNode()).willReturn(List.of(InetAddress.getLoopbackAddress()));
 		DnsRecords names = new DnsRecords(new LocalNetwork("wide", "1", 1400, "", isInternal, NETWORK.overlay()), local,
-				mock(), new ChangeSignal(), resolvers);
+				mock(), new ChangeSignal(), resolvers, mock());
 		assertThat(names.forwarders("10.9.0.9")).hasSize(expected);
 		assertThat(names.forwarders("10.9.1.1")).as("a neighbour").isEmpty();
 	}
@@ -89,7 +89,7 @@ class DnsRecordsTests {
 		given(local.containerAt("1", "10.9.0.9")).willReturn(LocalContainer.of(asker, List.of(NETWORK, other)));
 		given(local.endpoints("1")).willReturn(List.of(endpoint(OLD, "10.9.0.2", "")));
 		given(local.endpoints("2")).willReturn(List.of(endpoint(OLD, "10.9.0.3", "")));
-		assertThat(find(new DnsRecords(NETWORK, local, mock(), new ChangeSignal(), mock()), "web"))
+		assertThat(find(new DnsRecords(NETWORK, local, mock(), new ChangeSignal(), mock(), mock()), "web"))
 			.containsExactly(new byte[] { 10, 9, 0, expected });
 	}
 

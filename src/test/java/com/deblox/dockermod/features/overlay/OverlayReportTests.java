@@ -118,7 +118,7 @@ class OverlayReportTests {
 		try (Neighbours neighbours = load(STORED)) {
 			Neighbour neighbour = neighbours.of(NETWORK).getFirst();
 			await().until(() -> neighbour.state() == Neighbour.State.SILENT);
-			DnsRecords names = new DnsRecords(NETWORK, mock(), neighbours, new ChangeSignal(), mock());
+			DnsRecords names = new DnsRecords(NETWORK, mock(), neighbours, new ChangeSignal(), mock(), mock());
 			DnsQuestion question = new DnsQuestion("db.shop", DnsQuestion.A, new byte[0]);
 			assertThat(names.find(question, "10.208.0.2")).isNull();
 			this.kernelAnswers = true;

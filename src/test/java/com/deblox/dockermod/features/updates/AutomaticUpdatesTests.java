@@ -49,15 +49,19 @@ class AutomaticUpdatesTests {
 		CompletableFuture<NodeResponse> healthy = new CompletableFuture<>();
 		NodeResponse done = NodeResponse.Answered.of(new FakeEngine("node1").answer(200, "{}"));
 		List<String> updated = new CopyOnWriteArrayList<>();
-		UpdateAudit audit = mock();
-		given(audit.run(any(), any(), any())).willAnswer((call) -> {
-			String name = call.<UpdateTarget>getArgument(0).name();
-			updated.add(name);
-			return name.equals("ada") ? healthy.join() : done;
+		ContainerUpdater updater = mock();
+		given(updater.plan(any(), any(), any(), any(), any())).willAnswer((call) -> {
+			UpdateTarget target = call.<List<UpdateTarget>>getArgument(0).getFirst();
+			UpdatePlan plan = mock();
+			given(plan.steps()).willReturn(List.of(new UpdateStep(target, UpdateStep.Kind.UPDATE, () -> {
+				updated.add(target.name());
+				return target.name().equals("ada") ? healthy.join() : done;
+			})));
+			return plan;
 		});
 		ContainerIndex index = mock();
 		List<UpdateTarget> outdated = List.of(containerOf("ada", index), containerOf("bob", index));
-		try (AutomaticUpdates updates = new AutomaticUpdates(mock(), mock(), mock(), index, List::of, audit)) {
+		try (AutomaticUpdates updates = new AutomaticUpdates(mock(), updater, mock(), index, List::of, mock())) {
 			await().untilAsserted(() -> {
 				updates.start(outdated, "round");
 				assertThat(updated).filteredOn("bob"::equals).hasSizeGreaterThan(1);
@@ -70,7 +74,7 @@ class AutomaticUpdatesTests {
 	}
 
 	private static UpdateTarget containerOf(String owner, ContainerIndex index) {
-		UpdateTarget target = new UpdateTarget(new NodeName("node1"), owner, owner, "shop", "sha256:1", owner);
+		UpdateTarget target = new UpdateTarget(new NodeName("node1"), owner, owner, "shop", "sha256:1", owner, "");
 		ContainerEntry entry = mock();
 		given(entry.owner()).willReturn(owner);
 		given(index.on(target.node(), target.id())).willReturn(entry);

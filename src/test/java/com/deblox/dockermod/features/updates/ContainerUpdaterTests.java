@@ -24,6 +24,7 @@ import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.RoutingCluster;
 import com.deblox.dockermod.core.routing.SharedCluster;
+import com.deblox.dockermod.core.traffic.NoTraffic;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,7 +134,7 @@ class ContainerUpdaterTests {
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),
 				new RoleRights(), (name, caller) -> name.equals("own") ? "user.localhost/alice/own:latest" : name,
-				List::of);
+				List::of, NoTraffic.LIFECYCLE);
 	}
 
 	private EngineResponse recreate(EngineRequest request) {

@@ -52,7 +52,7 @@ class ImageCheckTests {
 	@Test
 	void runMarksABadImageOnlyForItsServiceAndUntilTheRegistryHasAnother() {
 		runs("a", "api", "1", "shop@sha256:old");
-		this.targets.add(new UpdateTarget(new NodeName("a"), "worker", "worker", TAG, "api", "other"));
+		this.targets.add(new UpdateTarget(new NodeName("a"), "worker", "worker", TAG, "api", "other", ""));
 		this.failures.add(new FailedUpdate("a", "api", "", "", TAG, "bad", "it ended", true, 0));
 		runs("a", "bad", "2", "shop@sha256:new");
 		this.targets.removeLast();
@@ -97,7 +97,7 @@ class ImageCheckTests {
 		given(this.index.isOnlyInCluster("shop", "1")).willReturn(true);
 		runs("a", "old", "1");
 		runs("a", "new", "2");
-		this.targets.add(new UpdateTarget(new NodeName("a"), "", "pinned", "shop:1@sha256:old", "", ""));
+		this.targets.add(new UpdateTarget(new NodeName("a"), "", "pinned", "shop:1@sha256:old", "", "", ""));
 		assertThat(check()).containsExactly("OUTDATED [old]", "LOCAL [new]", "PINNED [pinned]");
 		assertThat(this.questions).isEmpty();
 	}
@@ -115,7 +115,8 @@ class ImageCheckTests {
 	void runWhenARegistryHangsGivesUpItsOtherTags() {
 		this.hangs = true;
 		IntStream.range(0, 50)
-			.forEach((i) -> this.targets.add(new UpdateTarget(new NodeName("a"), "", "web", "shop:" + i, "id", "")));
+			.forEach(
+					(i) -> this.targets.add(new UpdateTarget(new NodeName("a"), "", "web", "shop:" + i, "id", "", "")));
 		assertThat(check()).hasSize(50).containsOnly("UNKNOWN [web]");
 		assertThat(this.questions).hasSizeBetween(1, UpdateTargets.AT_ONCE);
 	}
@@ -127,7 +128,7 @@ class ImageCheckTests {
 		Stream.of(digests).forEach(image.putArray("RepoDigests")::add);
 		this.images.put(node + name, image);
 		this.images.put(node + TAG, image);
-		this.targets.add(new UpdateTarget(new NodeName(node), name, name, TAG, name, ""));
+		this.targets.add(new UpdateTarget(new NodeName(node), name, name, TAG, name, "", ""));
 	}
 
 	private List<String> check() {

@@ -6,18 +6,21 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.recreation.RecreationDaemon;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
+import com.deblox.dockermod.core.traffic.NoTraffic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,10 +65,9 @@ class RecreationTests {
 		EngineClient client = containers();
 		SpecChange change = SpecChange.of("{\"spec\": {\"HostConfig\": {\"RestartPolicy\": {\"Name\": \"allways\"}}}}"
 			.getBytes(StandardCharsets.UTF_8));
-		assertThatExceptionOfType(DaemonError.class)
-			.isThrownBy(() -> new Recreation(client).run(client.inspect("web"), change,
-					new Dependents(client.inspect("web"), client)))
-			.withMessageContaining("invalid restart policy");
+		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE)
+			.run(client.inspect("web"), change, Followers.of(client.inspect("web"), client), (image, reason) -> {
+			})).withMessageContaining("invalid restart policy");
 		checkOneRuns("OLD");
 	}
 
@@ -120,6 +122,76 @@ class RecreationTests {
 	}
 
 	@Test
+	void recreationWhenAFollowerFailsBringsBackAllOldContainers() {
+		String web = runWeb();
+		String side = runSide(web, "BAD");
+		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> recreate("GOOD"))
+			.withMessageContaining("side needs web, and does not run with its new container, so the old one is back")
+			.withMessageContaining("its health check fails");
+		assertThat(checkBothRun()).containsExactly(web, side);
+	}
+
+	@Test
+	void recreationWhenAFollowerWasUnhealthyBeforeKeepsTheNewContainers() {
+		String side = runSide(runWeb(), "BAD");
+		containers().start(side);
+		recreate("GOOD");
+		assertThat(checkBothRun()).doesNotContain(side);
+	}
+
+	@Test
+	void rollbackWhenTheOldContainerDoesNotStartGoesOnAndNamesBothErrors() {
+		String old = runWeb();
+		EngineClient client = new EngineClient(
+				(request) -> (request.path().segments().equals(List.of("containers", old, "start")))
+						? EngineResponse.error(new NodeName("a"), 500, "port is taken") : this.daemon.execute(request),
+				RequestContext.ofNode());
+		ContainerDetails web = client.inspect("web");
+		assertThatExceptionOfType(DaemonError.class)
+			.isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE).run(web,
+					SpecChange.of(Requests.bytes("{\"env\": {\"A\": \"BAD\"}}")), Followers.of(web, client),
+					(image, reason) -> {
+					}))
+			.withMessageMatching(".*health check fails.*The rollback has failed, too: web: port is taken");
+		assertThat(client.list()).map(DockerObject::name).containsExactly("web");
+		assertThat(client.inspect(old).restartPolicy().path("Name").asString()).isEqualTo("always");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "GOOD", "BAD" })
+	void repairAfterACrashAtAnyStepLeavesAFollowerInTheNamespaceOfTheContainer(String quality) {
+		for (int step = 1;; step++) {
+			this.daemon = new RecreationDaemon();
+			runSide(runWeb(), quality);
+			this.daemon.crashAfter(step);
+			if (!crashes(() -> recreate("GOOD"))) {
+				assertThat(step).isGreaterThan(15);
+				return;
+			}
+			this.daemon.crashAfter(Integer.MAX_VALUE);
+			repair();
+			checkBothRun();
+		}
+	}
+
+	private String runSide(String web, String quality) {
+		return this.daemon.run("side", (ObjectNode) JsonMapper.shared().readTree("""
+				{"Image": "shop:1", "Env": ["A=%s"], "Labels": {},
+				 "HostConfig": {"NetworkMode": "container:%s", "RestartPolicy": {"Name": "always"}}}
+				""".formatted(quality, web)));
+	}
+
+	/** Returns the ids of web and side. */
+	private List<String> checkBothRun() {
+		List<ContainerDetails> both = List.of(containers().inspect("web"), containers().inspect("side"));
+		assertThat(this.daemon.containers()).hasSize(2);
+		assertThat(both)
+			.allMatch((one) -> one.isRunning() && one.restartPolicy().path("Name").asString().equals("always"));
+		assertThat(both.getLast().networkMode()).isEqualTo("container:" + both.getFirst().id());
+		return both.stream().map(DockerObject::id).toList();
+	}
+
+	@Test
 	void repairWhenTheOldContainerMayHaveGotItsSignalEndsTheStopFirst() {
 		String old = runWeb();
 		this.daemon.crashAfter(1);
@@ -141,9 +213,9 @@ class RecreationTests {
 			return this.daemon.execute(request);
 		}, RequestContext.ofNode());
 		ContainerDetails web = client.inspect("web");
-		assertThatExceptionOfType(DaemonError.class)
-			.isThrownBy(() -> new Recreation(client).run(web, SpecChange.of(null), new Dependents(web, client)))
-			.withMessageContaining("the old one is back");
+		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE)
+			.run(web, SpecChange.of(null), Followers.of(web, client), (image, reason) -> {
+			})).withMessageContaining("the old one is back");
 		checkOneRuns("OLD");
 	}
 
@@ -152,7 +224,7 @@ class RecreationTests {
 		String stopped = run("big", "{}");
 		containers().stop(containers().inspect(stopped));
 		ObjectNode spec = JsonMapper.shared().createObjectNode();
-		new ReplacesLabel(stopped, "big", true, Recreation.noRestart(), Recreation.noRestart()).write(spec);
+		new ReplacesLabel(stopped, "big", true, Recreation.noRestart(), Recreation.noRestart(), List.of()).write(spec);
 		spec.putObject("HostConfig");
 		this.daemon.run("web", spec);
 		run(TemporaryName.NEW.of("web"), "{}");
@@ -180,7 +252,7 @@ class RecreationTests {
 					Deadline.untilCallerLeaves())
 			.withBody(Requests.bytes("{\"image\": \"shop:2\"}"));
 		try (RecreationFilter filter = new RecreationFilter(new NodeName("a"), new NameLocks(), () -> atOnce,
-				() -> mock(UpdateListener.class))) {
+				() -> mock(UpdateListener.class), () -> NoTraffic.LIFECYCLE)) {
 			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> filter.execute(request, (step) -> {
 				if (step.path().segments().getLast().equals("start")) {
 					this.daemon.crashAfter(0);
@@ -219,13 +291,14 @@ class RecreationTests {
 
 	private Recreation.Result recreate(String quality) {
 		EngineClient client = containers();
-		return new Recreation(client).run(client.inspect("web"),
+		return new Recreation(client, NoTraffic.LIFECYCLE).run(client.inspect("web"),
 				SpecChange.of(("{\"env\": {\"A\": \"" + quality + "\"}}").getBytes(StandardCharsets.UTF_8)),
-				new Dependents(client.inspect("web"), client));
+				Followers.of(client.inspect("web"), client), (image, reason) -> {
+				});
 	}
 
 	private void repair() {
-		new RecreationRecovery(containers()).run(new NameLocks());
+		new RecreationRecovery(containers(), NoTraffic.LIFECYCLE).run(new NameLocks());
 	}
 
 	private EngineClient containers() {

@@ -11,6 +11,8 @@ import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.routing.RoutingFixtures;
+import com.deblox.dockermod.core.traffic.NoTraffic;
+import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.context.annotation.Bean;
 
@@ -18,6 +20,11 @@ import org.springframework.context.annotation.Bean;
  * The beans of this package that the API needs, for a cluster of one node.
  */
 public class UpdateBeans {
+
+	@Bean
+	Traffic traffic() {
+		return new NoTraffic();
+	}
 
 	@Bean
 	UpdateTargets targets(Cluster cluster) {
@@ -31,7 +38,7 @@ public class UpdateBeans {
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
-				(name, caller) -> name, List::of);
+				(name, caller) -> name, List::of, NoTraffic.LIFECYCLE);
 	}
 
 }

@@ -16,6 +16,7 @@ import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import jakarta.servlet.ServletInputStream;
 import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
 import org.springframework.mock.web.DelegatingServletInputStream;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -41,7 +42,7 @@ class UpdatesControllerTests {
 	void updateWhoseBodyDoesNotComeHoldsNoPermit() throws IOException {
 		UpdateTargets targets = mock();
 		given(targets.find(any(), any())).willReturn(new UpdateTargets.Found(List.of(), List.of()));
-		UpdatesController controller = new UpdatesController(targets, mock(), mock(), mock());
+		UpdatesController controller = new UpdatesController(targets, mock(Answers.RETURNS_MOCKS), mock(), mock());
 		try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
 			try {
 				for (int i = 0; i < 32; i++) {

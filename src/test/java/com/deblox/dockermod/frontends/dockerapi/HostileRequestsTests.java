@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.tasks.TaskClock;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -222,9 +223,10 @@ class HostileRequestsTests {
 			cluster.engine(SELF.value()).answers(SecuredApplication::answer);
 			ClusterRequests requests = new ClusterRequests(cluster, Deadline::untilCallerLeaves);
 			RouteTable routes = RouteTable.of(requests, (order) -> List.of(), ThreeNodes.imageRoutes(requests),
-					new FakeLocations(), new NetworkSupply(requests.cluster()::executeOn, new FakeNetworkUse(),
-							requests.quick(), OverlayPlanners.idle()),
-					new SupportedVersions(new FakeCluster("a")));
+					new FakeLocations(),
+					new NetworkSupply(requests.cluster()::executeOn, new FakeNetworkUse(), requests.quick(),
+							OverlayPlanners.idle()),
+					new SupportedVersions(new FakeCluster("a")), new Departures(requests.cluster().self()));
 			FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(new DockerApiFilter(
 					new DockerPathReader("node1"::equals), routes, new SupportedVersions(new FakeCluster("a")),
 					new RequestReader(), new RoleRights(), new OpenStreams(), new WaitingClients(new TaskClock()),

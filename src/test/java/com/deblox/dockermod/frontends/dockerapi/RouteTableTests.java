@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.FakeCluster;
+import com.deblox.dockermod.core.traffic.Departures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +42,7 @@ class RouteTableTests {
 	private static final RouteTable TABLE = RouteTable.of(REQUESTS, (order) -> List.of(),
 			ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
 			new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
-			new SupportedVersions(CLUSTER));
+			new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()));
 
 	@Test
 	void pageHasTheRuleOfEveryOperation() throws IOException {

@@ -1,0 +1,95 @@
+package com.deblox.dockermod.core.projects;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.UserWaits;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.core.traffic.Traffic;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Stops and starts containers as their project wants it: with their hooks, and only after
+ * they have left the traffic.
+ */
+public record Lifecycle(Hooks.Source hooks, Traffic traffic) {
+
+	/** The longest wait for a job or a hook of the administrators. */
+	private static final Duration LONGEST = Duration.ofHours(1);
+
+	private static final Duration INTERVAL = Duration.ofMillis(250);
+
+	/** Stops containers one after the other. */
+	public void stop(List<ContainerDetails> containers, EngineClient client) {
+		this.traffic.withoutReplicas(containers, () -> containers.forEach(client::stop));
+	}
+
+	/**
+	 * Restarts a container as {@code docker compose restart} does, and waits until it
+	 * runs as well as before.
+	 */
+	public void restart(ContainerDetails container, Hooks hooks, EngineClient client) {
+		this.traffic.withoutReplicas(List.of(container), () -> {
+			run(hooks.preStop(), container.id(), client);
+			client.stop(container);
+		});
+		client.start(container.id());
+		run(hooks.postStart(), container.id(), client);
+		if (container.isWell()) {
+			new StartupCheck(client).await(container.id());
+		}
+	}
+
+	/**
+	 * Runs hooks in a container, with the rights of its owner, who has written them.
+	 * @throws DaemonError if one fails
+	 */
+	public static void run(List<JsonNode> hooks, String id, EngineClient client) {
+		for (JsonNode hook : hooks) {
+			ContainerDetails container = client.inspect(id);
+			EngineClient owner = (container.owner().isEmpty() || !client.context().caller().isAdmin()) ? client
+					: client.as(new RequestContext(Caller.ofOwner(container.owner()), client.context().id()));
+			String exec = owner.post(DockerPath.of("containers", id, "exec"), hook).path("Id").asString("");
+			owner.post(DockerPath.of("exec", exec, "start"), JsonNodeFactory.instance.objectNode().put("Detach", true));
+			int code = await(() -> owner.get(DockerPath.of("exec", exec, "json")),
+					(state) -> !state.path("Running").asBoolean(false) && state.path("ExitCode").isNumber(), container,
+					client)
+				.path("ExitCode")
+				.asInt();
+			if (code != 0) {
+				throw new DaemonError(ErrorCode.CONFLICT.status(),
+						"its hook " + hook.path("Cmd").path(0).asString("") + " ended with exit code " + code);
+			}
+		}
+	}
+
+	/** Waits until a job has ended, and returns it. Its restart policy can repeat it. */
+	public static ContainerDetails awaitEnd(ContainerDetails job, EngineClient client) {
+		return await(() -> client.inspect(job.id()), (now) -> !now.isRunningOrRestarting(), job, client);
+	}
+
+	private static <T> T await(Supplier<T> ask, Predicate<T> isOver, ContainerDetails container, EngineClient client) {
+		Duration limit = UserWaits.applyTo(container) ? UserWaits.LONGEST : LONGEST;
+		Deadline deadline = Deadline.in(limit);
+		for (T state = ask.get(); !deadline.isExpired(); state = ask.get()) {
+			if (isOver.test(state)) {
+				return state;
+			}
+			client.pause(INTERVAL);
+		}
+		throw new DaemonError(ErrorCode.CONFLICT.status(), "a command in " + container.name() + " has not ended after "
+				+ limit.toMinutes() + " minutes, the longest that a node waits");
+	}
+
+}

@@ -1,0 +1,10 @@
+package com.deblox.dockermod.core.projects;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@Import(Lifecycle.class)
+class ProjectsConfiguration {
+
+}

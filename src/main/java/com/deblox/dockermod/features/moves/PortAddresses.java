@@ -1,0 +1,67 @@
+package com.deblox.dockermod.features.moves;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Refuses a move of a container that publishes a port at an address which the target
+ * lacks.
+ */
+final class PortAddresses {
+
+	/** The verb with which a node tells which of some addresses its host lacks. */
+	static final String VERB = "addresses";
+
+	private PortAddresses() {
+	}
+
+	/**
+	 * Asks the target.
+	 * @param ofSource the address of the source, which is all that an older target cannot
+	 * have for certain
+	 */
+	static void check(List<ContainerDetails> containers, MoveHost target, String ofSource) {
+		for (ContainerDetails container : containers) {
+			List<String> addresses = container.hostConfig()
+				.path("PortBindings")
+				.valueStream()
+				.flatMap(JsonNode::valueStream)
+				.map((binding) -> binding.path("HostIp").asString(""))
+				.filter((address) -> !List.of("", "0.0.0.0", "::").contains(address))
+				.toList();
+			List<String> missing = addresses.isEmpty() ? addresses : ask(target, addresses, ofSource);
+			if (!missing.isEmpty()) {
+				throw MoveHost.refusal(container.name() + " publishes a port at " + missing.getFirst() + ", and "
+						+ target.name() + " does not have this address: publish the port without an address first");
+			}
+		}
+	}
+
+	private static List<String> ask(MoveHost target, List<String> addresses, String ofSource) {
+		try {
+			return target.ask(VERB, addresses).valueStream().map(JsonNode::asString).toList();
+		}
+		catch (DaemonError ex) {
+			return addresses.stream().filter((address) -> (ofSource + ":").startsWith(address + ":")).toList();
+		}
+	}
+
+	/** Returns those of some addresses at which no program of this host can listen. */
+	static List<String> findMissing(JsonNode addresses) {
+		return addresses.valueStream().map(JsonNode::asString).filter((address) -> {
+			try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
+				return false;
+			}
+			catch (IOException | IllegalArgumentException ex) {
+				return true;
+			}
+		}).toList();
+	}
+
+}

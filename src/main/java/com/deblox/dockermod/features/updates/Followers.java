@@ -1,0 +1,58 @@
+package com.deblox.dockermod.features.updates;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Sharing;
+
+/**
+ * The containers that are replaced together with one, because they need it by its id:
+ * they use its namespaces or its volumes, or are linked to it.
+ *
+ * @param all the inspected containers, in their start order
+ */
+record Followers(List<ContainerDetails> all) {
+
+	/**
+	 * Finds those that use an inspected container, also indirectly. The list of a daemon
+	 * shows only the network mode, so this inspects the containers that are not older: an
+	 * older one cannot know its id.
+	 */
+	static Followers of(ContainerDetails container, EngineClient client) {
+		long created = container.created().getEpochSecond();
+		List<ContainerDetails> candidates = client.list()
+			.stream()
+			.filter((row) -> row.json().path("Created").asLong(created) >= created || Sharing.usesAnother(row))
+			.flatMap((row) -> Stream.ofNullable(client.find(row.id())))
+			.filter(Sharing::usesAnother)
+			.toList();
+		List<ContainerDetails> users = new Project(candidates).usersOf(container);
+		// a command that only has the volumes can go on with them
+		return new Followers(users.stream()
+			.filter((user) -> !(Project.isOneOff(user) || user.hasAutoRemove())
+					|| (user.isRunning() && isTied(user, container, users)))
+			.toList());
+	}
+
+	private static boolean isTied(ContainerDetails user, ContainerDetails first, List<ContainerDetails> others) {
+		return Stream.concat(Stream.of(first), others.stream()).anyMatch((other) -> Sharing.isTied(user, other));
+	}
+
+	/** Returns the running ones that lose something when a container stops. */
+	List<ContainerDetails> tiedTo(ContainerDetails container) {
+		return this.all.stream()
+			.filter((user) -> user.isRunningOrRestarting() && isTied(user, container, this.all))
+			.toList();
+	}
+
+	Set<String> names() {
+		return this.all.stream().map(DockerObject::name).collect(Collectors.toSet());
+	}
+
+}

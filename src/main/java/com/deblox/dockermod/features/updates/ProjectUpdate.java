@@ -1,0 +1,288 @@
+package com.deblox.dockermod.features.updates;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.core.routing.Cluster;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Updates the chosen containers of one compose project as {@code docker compose up}
+ * would: in the order of their dependencies, after their jobs, and with the restarts that
+ * the file asks for. A standalone container is a project of its own. For one thread at a
+ * time.
+ */
+final class ProjectUpdate {
+
+	private static final int NO_CONTENT = 204;
+
+	private final Order order;
+
+	private final Project project;
+
+	/** Each container of the project as a target, by its id. */
+	private final Map<String, UpdateTarget> targets;
+
+	private final Set<String> chosen = new HashSet<>();
+
+	private final List<String> notes = new ArrayList<>();
+
+	/** The containers that will change, once their images are pulled. */
+	private @Nullable Set<String> changing;
+
+	/**
+	 * The start time of each container that must restart, unless it has done so since.
+	 */
+	private final Map<String, String> restarts = new HashMap<>();
+
+	private boolean hasChanged;
+
+	private ProjectUpdate(Order order, List<ContainerDetails> containers, Map<String, UpdateTarget> targets) {
+		this.order = order;
+		this.project = new Project(containers);
+		this.targets = targets;
+	}
+
+	/**
+	 * Removes the first of some targets, and the others of its project.
+	 * @param isOneOfSeveral whether the client has chosen several containers
+	 */
+	static ProjectUpdate take(List<UpdateTarget> left, Order order, boolean isOneOfSeveral) {
+		UpdateTarget first = left.getFirst();
+		Map<String, UpdateTarget> targets = new HashMap<>();
+		List<ContainerDetails> containers = new ArrayList<>();
+		new UpdateTargets(order.cluster()).findProject(first, order.context()).forEach((target, container) -> {
+			targets.put(container.id(), target);
+			containers.add(container);
+		});
+		ProjectUpdate update = new ProjectUpdate(order, containers, targets);
+		for (ContainerDetails container : containers) {
+			String reference = update.target(container).reference();
+			if (!left.removeIf((target) -> target.reference().equals(reference))) {
+				continue;
+			}
+			if (isOneOfSeveral && Project.isOneOff(container)) {
+				update.notes.add(container.name() + " is a one-off command of compose, and is left alone.");
+			}
+			else {
+				update.chosen.add(container.id());
+			}
+		}
+		left.remove(first);
+		return update;
+	}
+
+	private UpdateTarget target(ContainerDetails container) {
+		return Objects.requireNonNull(this.targets.get(container.id()));
+	}
+
+	private boolean isChosen(ContainerDetails container) {
+		return this.chosen.contains(container.id());
+	}
+
+	private boolean isNeededJob(ContainerDetails container) {
+		return this.project.isJob(container)
+				&& ((isChosen(container) && container.isRunningOrRestarting()) || this.project.after(container)
+					.stream()
+					.anyMatch((one) -> isChosen(one) && one.isRunningOrRestarting()));
+	}
+
+	List<UpdateStep> steps() {
+		List<UpdateStep> steps = new ArrayList<>();
+		for (ContainerDetails container : this.project.inStartOrder()) {
+			if (isNeededJob(container)) {
+				steps.add(new UpdateStep(target(container), UpdateStep.Kind.JOB, () -> runJob(container)));
+				continue;
+			}
+			if (isChosen(container)) {
+				steps.add(new UpdateStep(target(container), UpdateStep.Kind.UPDATE,
+						() -> replace(container, this.order.change())));
+			}
+			if (container.isRunning() && this.project.containers()
+				.stream()
+				.anyMatch(
+						(other) -> (isChosen(other) || isNeededJob(other)) && Project.restartsWith(container, other))) {
+				steps.add(new UpdateStep(target(container), UpdateStep.Kind.RESTART, () -> restart(container)));
+			}
+		}
+		return steps;
+	}
+
+	private NodeResponse replace(ContainerDetails container, ObjectNode change) {
+		Map<String, String> started = new HashMap<>();
+		this.project.containers()
+			.stream()
+			.filter((other) -> Project.restartsWith(other, container))
+			.forEach((other) -> Stream.ofNullable(find(other))
+				.forEach((now) -> started.put(other.id(), now.startedAt())));
+		NodeResponse response = this.order.around()
+			.run(target(container), () -> this.order.updater()
+				.replace(target(container), change, this.order.login(), this.changing != null, this.order.context()));
+		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
+			this.hasChanged = true;
+			this.restarts.putAll(started);
+		}
+		return response;
+	}
+
+	/**
+	 * All images come first, so that no migration runs for a version that cannot follow.
+	 * The job runs if it changes, or a container that starts after it.
+	 */
+	private NodeResponse runJob(ContainerDetails job) {
+		if (this.changing == null) {
+			this.changing = this.project.containers()
+				.stream()
+				.filter((one) -> (isChosen(one) || isNeededJob(one)) && this.order.updater()
+					.prepare(target(one), changeOf(one), this.order.login(), this.order.context()))
+				.map(DockerObject::id)
+				.collect(Collectors.toSet());
+		}
+		Set<String> changing = this.changing;
+		if (!changing.contains(job.id())
+				&& this.project.after(job).stream().noneMatch((one) -> changing.contains(one.id()))) {
+			return NodeResponse.Answered.of(EngineResponse.json(target(job).node(), Map.of("Id", job.id())));
+		}
+		EngineClient client = client(job);
+		Lifecycle.awaitEnd(client.inspect(job.name()), client);
+		NodeResponse replaced = changing.contains(job.id()) ? replace(job, changeOf(job)) : null;
+		if (replaced != null && replaced.isError()) {
+			return replaced;
+		}
+		ContainerDetails now = client.inspect(job.name());
+		client.start(now.id());
+		if (Lifecycle.awaitEnd(now, client).state().path("ExitCode").asInt(1) != 0) {
+			try {
+				new StartupCheck(client).await(now.id());
+			}
+			catch (DaemonError ex) {
+				throw new DaemonError(ex.status(), "The job " + job.name()
+						+ " has failed, so what depends on it stays as it is: " + ex.getMessage());
+			}
+		}
+		return done(job);
+	}
+
+	/**
+	 * A job that nobody has chosen gets a new image if it has the image of a chosen
+	 * container, and new variables if the whole project gets them.
+	 */
+	private ObjectNode changeOf(ContainerDetails container) {
+		ObjectNode change = this.order.change().deepCopy();
+		if (isChosen(container) || change.isEmpty()) {
+			return change;
+		}
+		List<ContainerDetails> all = this.project.containers();
+		if (all.stream().noneMatch((one) -> isChosen(one) && one.imageName().equals(container.imageName()))) {
+			change.remove("image");
+		}
+		if (all.stream().anyMatch((one) -> one.isRunning() && !Project.isOneOff(one) && !isChosen(one))) {
+			change.remove("env");
+		}
+		if (Stream.of("image", "env", "spec").anyMatch(this.order.change()::has)) {
+			// with this field, even an empty one, an update pulls only another image
+			change.withObjectProperty("env");
+		}
+		return change.without("spec");
+	}
+
+	private NodeResponse restart(ContainerDetails container) {
+		ContainerDetails now = this.restarts.containsKey(container.id()) ? find(container) : null;
+		if (now == null || !now.isRunning() || !now.startedAt().equals(this.restarts.get(container.id()))) {
+			return NodeResponse.Answered
+				.of(EngineResponse.json(target(container).node(), Map.of("Id", container.id())));
+		}
+		try {
+			this.order.lifecycle().restart(now, this.order.lifecycle().hooks().find(now), client(container));
+			return done(container);
+		}
+		catch (DaemonError ex) {
+			throw new DaemonError(ex.status(),
+					container.name() + " does not run after its restart: " + ex.getMessage());
+		}
+	}
+
+	private NodeResponse done(ContainerDetails container) {
+		this.hasChanged = true;
+		return NodeResponse.Answered.of(EngineResponse.of(target(container).node(), NO_CONTENT, Map.of(), new byte[0]));
+	}
+
+	boolean isAfter(UpdateTarget target, UpdateTarget first) {
+		return this.project.containers()
+			.stream()
+			.filter((one) -> target(one).equals(first))
+			.flatMap((one) -> this.project.after(one).stream())
+			.anyMatch((one) -> target(one).equals(target));
+	}
+
+	List<String> findStopped() {
+		try {
+			return this.hasChanged ? this.project.findStopped(this::find) : List.of();
+		}
+		catch (DaemonError | EngineException ex) {
+			return List.of("It is not known whether all containers still run: " + ex.getMessage());
+		}
+	}
+
+	List<String> warnings() {
+		List<String> warnings = new ArrayList<>(this.notes);
+		try {
+			for (ContainerDetails before : this.project.containers()) {
+				ContainerDetails now = (this.hasChanged && isChosen(before)) ? find(before) : null;
+				if (now != null) {
+					this.project
+						.describeNewAddress(before, now,
+								(other) -> Stream.ofNullable(find(other))
+									.anyMatch((same) -> same.startedAt().equals(other.startedAt())))
+						.ifPresent(warnings::add);
+				}
+			}
+		}
+		catch (DaemonError | EngineException ex) {
+			// findStopped reports a host that does not answer
+		}
+		return warnings;
+	}
+
+	private @Nullable ContainerDetails find(ContainerDetails container) {
+		return client(container).find(container.name());
+	}
+
+	/** The limits of the owner also hold for an update that an administrator orders. */
+	private EngineClient client(ContainerDetails container) {
+		EngineClient client = new EngineClient(
+				(request) -> this.order.cluster().execute(request.withNode(target(container).node())),
+				this.order.context());
+		return this.order.context().caller().isAdmin() ? client.asNode() : client;
+	}
+
+	/**
+	 * A client's request for an update, and what serves it.
+	 *
+	 * @param login the credentials for the pulls, or {@code null} for those of this host
+	 */
+	record Order(ContainerUpdater updater, Cluster cluster, Lifecycle lifecycle, ObjectNode change,
+			@Nullable String login, RequestContext context, UpdatePlan.Around around) {
+
+	}
+
+}

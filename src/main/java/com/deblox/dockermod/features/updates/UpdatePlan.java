@@ -1,0 +1,85 @@
+package com.deblox.dockermod.features.updates;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeResponse;
+
+/**
+ * The steps that update some containers. Those of a compose project stand together, at
+ * the place of its first container.
+ */
+final class UpdatePlan {
+
+	private final List<UpdateStep> steps = new ArrayList<>();
+
+	private final List<ProjectUpdate> projects = new ArrayList<>();
+
+	UpdatePlan(List<UpdateTarget> targets, ProjectUpdate.Order order) {
+		List<UpdateTarget> left = new ArrayList<>(targets);
+		while (!left.isEmpty()) {
+			ProjectUpdate project = ProjectUpdate.take(left, order, targets.size() > 1);
+			this.projects.add(project);
+			this.steps.addAll(project.steps());
+		}
+	}
+
+	List<UpdateStep> steps() {
+		return this.steps;
+	}
+
+	/** Whether a step must be left out after another one has failed. */
+	boolean isAfter(UpdateStep step, UpdateStep failed) {
+		return step.target().sharesFateWith(failed.target())
+				|| this.projects.stream().anyMatch((project) -> project.isAfter(step.target(), failed.target()));
+	}
+
+	/** Says what the update leaves alone, and what its new addresses can break. */
+	List<String> warnings() {
+		return this.projects.stream().flatMap((project) -> project.warnings().stream()).toList();
+	}
+
+	/** Names the containers that ran before the update, and do not run now. */
+	List<String> findStopped() {
+		return this.projects.stream().flatMap((project) -> project.findStopped().stream()).toList();
+	}
+
+	/**
+	 * Does all steps, and returns the first error, or else the response for one target.
+	 */
+	NodeResponse runAll(UpdateTarget target) {
+		NodeResponse own = NodeResponse.Answered.of(EngineResponse.json(target.node(), Map.of("Id", target.id())));
+		for (UpdateStep step : this.steps) {
+			NodeResponse response = step.run();
+			if (response.isError()) {
+				return response;
+			}
+			boolean isOwn = step.kind() == UpdateStep.Kind.UPDATE
+					&& step.target().reference().equals(target.reference());
+			own = isOwn ? response : own;
+		}
+		List<String> stopped = findStopped();
+		if (!stopped.isEmpty()) {
+			return NodeResponse.Answered.of(EngineResponse.error(target.node(), ErrorCode.CONFLICT.status(),
+					target.name() + " is updated, but " + String.join(" ", stopped)));
+		}
+		List<String> warnings = warnings();
+		return (warnings.isEmpty() || !(own instanceof NodeResponse.Answered answered)) ? own
+				: NodeResponse.Answered.of(EngineResponse.of(answered.node(), answered.status(), Map.of(),
+						DockerFormat.withWarnings(answered.body(), warnings)));
+	}
+
+	/** Runs the replacement of one container, for example to audit it. */
+	@FunctionalInterface
+	interface Around {
+
+		NodeResponse run(UpdateTarget target, Supplier<NodeResponse> update);
+
+	}
+
+}

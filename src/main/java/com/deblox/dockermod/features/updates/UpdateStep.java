@@ -1,0 +1,51 @@
+package com.deblox.dockermod.features.updates;
+
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.NodeResponse;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One step of an update.
+ *
+ * @param work does it, and answers with 201 for a new container, with 200 if nothing had
+ * to change, and with 204 for a job that has run or a container that has restarted
+ */
+record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
+
+	/** Does the step, and returns its failure as a response. */
+	NodeResponse run() {
+		try {
+			return this.work.get();
+		}
+		catch (DaemonError ex) {
+			return NodeResponse.Answered.of(EngineResponse.error(this.target.node(), ex.status(), ex.getMessage()));
+		}
+		catch (EngineException ex) {
+			return new NodeResponse.Failed(this.target.node(), ex);
+		}
+	}
+
+	ObjectNode toJson() {
+		ObjectNode json = this.target.toJson();
+		return (this.kind == Kind.UPDATE) ? json : json.put("step", this.kind.name().toLowerCase(Locale.ROOT));
+	}
+
+	enum Kind {
+
+		/** Replaces a chosen container. */
+		UPDATE,
+
+		/** Updates a job, and runs it to its end. */
+		JOB,
+
+		/** Restarts a container if one that it depends on was replaced. */
+		RESTART
+
+	}
+
+}

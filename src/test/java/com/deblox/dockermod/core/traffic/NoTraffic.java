@@ -1,0 +1,27 @@
+package com.deblox.dockermod.core.traffic;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
+
+/**
+ * The traffic of a cluster without clients: containers stop at once.
+ */
+public class NoTraffic implements Traffic {
+
+	/** For containers without hooks. */
+	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic());
+
+	@Override
+	public void without(List<? extends ContainerView> containers, Runnable stop) {
+		stop.run();
+	}
+
+	@Override
+	public void withoutReplicas(List<? extends ContainerView> containers, Runnable stop) {
+		stop.run();
+	}
+
+}
