@@ -74,7 +74,7 @@ public final class IdField {
 	}
 
 	/** Returns the index of the next id, or -1. Empty fields are skipped. */
-	private int next(byte[] json, int from, int to) {
+	public int next(byte[] json, int from, int to) {
 		for (int at = this.name.find(json, from, to); at >= 0; at = this.name.find(json, at + 1, to)) {
 			int separator = at + this.name.length();
 			int id = separator + this.separator.length;

@@ -168,6 +168,12 @@ public final class ImageIdFilter implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
+		if (request.operation().isContainerList() && this.isMixed.getAsBoolean()) {
+			return translate(request, (own) -> {
+				EngineResponse list = next.execute(own);
+				return list.isError() ? list : IdField.replaceIn(list, own, new ManifestLabels());
+			});
+		}
 		return translate(
 				isInspect(request) && request.path().parameter(MANIFESTS) != null && this.isMixed.getAsBoolean()
 						? request.withPath(request.path().without(MANIFESTS)) : request,

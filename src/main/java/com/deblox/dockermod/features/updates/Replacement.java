@@ -164,6 +164,8 @@ final class Replacement {
 			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
 		}
 		else if (label.isString() && label.equals(manifest.path("digest"))) {
+			// compose expects the id where a node shows no manifests
+			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
 			DockerPath path = DockerPath.of("images", image.id(), "json").with("manifests", 1);
 			this.client.privileged()
 				.get(path)

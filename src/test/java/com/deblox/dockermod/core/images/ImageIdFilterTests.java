@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.images;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.FakeEngine;
@@ -31,6 +32,8 @@ class ImageIdFilterTests {
 	private static final String SECOND = "sha256:" + "2".repeat(64);
 
 	private static final String OWN = "sha256:" + "3".repeat(64);
+
+	private static final String MANIFEST = "sha256:" + "5".repeat(64);
 
 	private static TestNode node;
 
@@ -80,6 +83,27 @@ class ImageIdFilterTests {
 	}
 
 	@Test
+	void labelOfComposeWithTheDigestOfAManifestHasTheIdWhereManifestsAreHidden() {
+		own("live:1");
+		String listed = "[" + row(OWN, MANIFEST, MANIFEST) + "," + row(SECOND, FIRST, MANIFEST) + "]";
+		this.daemon.answers(200, listed);
+		assertThat(list()).isEqualTo("[" + row(OWN, MANIFEST, OWN) + "," + row(SECOND, FIRST, MANIFEST) + "]");
+		this.isMixed = false;
+		assertThat(list()).isEqualTo(listed);
+		this.isMixed = true;
+		onAnotherNode("live:1", FIRST);
+		assertThat(list()).startsWith("[" + row(FIRST, MANIFEST, FIRST));
+	}
+
+	@Test
+	void labelOfComposeWhenItsRowIsCutIntoPiecesHasTheId() {
+		ManifestLabels labels = new ManifestLabels();
+		List<byte[]> pieces = Stream.of(row(OWN, MANIFEST, MANIFEST).split("(?<=,)", -1)).map(Requests::bytes).toList();
+		pieces.forEach(labels);
+		assertThat(pieces.getLast()).asString().contains(OWN);
+	}
+
+	@Test
 	void idWhenTheDaemonHasOneImageForTwoBuildsIsThatOfTheTag() {
 		onAnotherNode("x:1", FIRST);
 		onAnotherNode("x:2", SECOND);
@@ -115,6 +139,16 @@ class ImageIdFilterTests {
 	private void own(String... names) {
 		this.ids.set(
 				Map.of(OWN, Set.copyOf(List.of(names).stream().map((name) -> ImageTag.image(name, CONTENT)).toList())));
+	}
+
+	private static String row(String image, String manifest, String label) {
+		return """
+				{"ImageID":"%s","ImageManifestDescriptor":{"digest":"%s"},"Labels":{"com.docker.compose.image":"%s"}}"""
+			.formatted(image, manifest, label);
+	}
+
+	private String list() {
+		return Requests.text(this.ids.before(this.daemon).execute(Requests.get("containers", "json")));
 	}
 
 	private String inspect(String reference) {
