@@ -29,10 +29,12 @@ record NetworkEndpoints(ObjectNode others) {
 				boolean isLater = !isFirst && !endpoint.getValue().has(CreateSpec.MAC_ADDRESS);
 				if (isLater) {
 					others.set(endpoint.getKey(), endpoint.getValue());
-				}
-				if (isLater || endpoint.getValue().isEmpty()) {
 					endpoints.remove(endpoint.getKey());
 				}
+			}
+			// a daemon adds the first network itself only if the request has no endpoint
+			if (endpoints.valueStream().allMatch(JsonNode::isEmpty)) {
+				endpoints.removeAll();
 			}
 		}
 		return new NetworkEndpoints(others);
