@@ -65,6 +65,7 @@ public final class RecordInference {
 		RecordInference guess = new RecordInference(container, image);
 		guess.sortValues();
 		guess.findHostname(client);
+		guess.findMacAddresses(client.privileged());
 		guess.spec.set("HostConfig", container.hostConfig());
 		return new CreateRecord(guess.spec, guess.config.path("Image").asString(""), platform(container, image, client),
 				guess.doubts, null, false);
@@ -91,6 +92,10 @@ public final class RecordInference {
 			.limit(1)
 			.filter((first) -> !first.key().equals("PATH"))
 			.collect(Collectors.toSet());
+		if (this.container.networkMode().startsWith("container:")) {
+			// a daemon refuses such ports in the request, so they are those of the image
+			values.keySet().removeIf((setting) -> setting.field().equals("ExposedPorts"));
+		}
 		values.forEach((setting, value) -> {
 			if (chosen.contains(setting) || isChosen(setting, value)) {
 				setting.add(value, this.spec);
@@ -152,6 +157,17 @@ public final class RecordInference {
 		if (!isGiven) {
 			this.spec.put(CreateSpec.HOSTNAME, name);
 		}
+	}
+
+	/** The configuration already has the address of the first network. */
+	private void findMacAddresses(EngineClient client) {
+		String first = this.config.path(CreateSpec.MAC_ADDRESS).asString("");
+		this.container.endpoints().properties().forEach((network) -> {
+			String address = network.getValue().path(CreateSpec.MAC_ADDRESS).asString("");
+			if (!Addresses.areSame(address, first) && Addresses.isMacFixed(network.getValue(), client)) {
+				this.spec.setAll(CreateSpec.withAddress(this.spec, network.getKey(), address));
+			}
+		});
 	}
 
 	/** Returns the platform of a container if it is not that of its daemon. */

@@ -149,7 +149,7 @@ public final class SpecDiff {
 	}
 
 	private static boolean contains(JsonNode now, JsonNode before) {
-		if (before.equals(now)) {
+		if (before.equals(now) || (before.isString() && Addresses.areSame(before.asString(), now.asString("")))) {
 			return true;
 		}
 		if (ClientJson.isZero(before)) {

@@ -36,6 +36,9 @@ class CreateSpecTests {
 
 	private final ObjectNode image = read("{\"Config\": {}}");
 
+	/** The daemon's answer to any request. */
+	private final ObjectNode answer = read("{\"Name\": \"server\"}");
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			Env          | ["A=1", "OFF", "PATH=/bin"]      | ["PATH=/bin", "A=2"]             | ["A=1", "OFF"]
@@ -141,6 +144,44 @@ class CreateSpecTests {
 				"""));
 	}
 
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			02:42:0a:01:00:09, 1,  26.1.5, macvlan, false
+			02:00:00:00:00:07, 1,  26.1.5, bridge,  true
+			7e:11:22:33:44:55, 1,  28.2.2, bridge,  false
+			7e:11:22:33:44:55, 1,  28.2.2, macvlan, true
+			7e:11:22:33:44:55, '', 28.2.2, bridge,  true
+			00:16:3e:33:44:55, 1,  29.0.0, bridge,  true
+			""")
+	void macAddressOfAFurtherNetworkStaysUnlessTheDaemonHasGeneratedIt(String address, String endpoint, String version,
+			String driver, boolean isKept) {
+		this.answer.put("Version", version).put("Driver", driver);
+		this.container.withObject("/NetworkSettings/Networks/lan")
+			.put("MacAddress", address)
+			.put("EndpointID", endpoint)
+			.put("NetworkID", ID)
+			.put("IPAddress", "10.1.0.9");
+		assertThat(spec().at("/NetworkingConfig/EndpointsConfig/lan/MacAddress").asString(""))
+			.isEqualTo(isKept ? address : "");
+	}
+
+	/** A daemon before version 29 refuses two spellings of the address. */
+	@Test
+	void macAddressOfTheFirstNetworkIsWrittenOnce() {
+		this.container.withObject("/Config").put("MacAddress", "00:16:3E:33:44:55");
+		this.container.withObject("/NetworkSettings/Networks/bridge").put("MacAddress", "00:16:3e:33:44:55");
+		assertThat(spec().findValuesAsString("MacAddress")).containsExactly("00:16:3E:33:44:55");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "bridge, true", "container:vpn, false" })
+	void portsOfALostImageStayUnlessTheNetworkIsThatOfAContainer(String mode, boolean areKept) {
+		this.image.removeAll();
+		this.container.withObject("/Config/ExposedPorts").putObject("80/tcp");
+		this.container.withObject("/HostConfig").put("NetworkMode", mode);
+		assertThat(spec().has("ExposedPorts")).isEqualTo(areKept);
+	}
+
 	@Test
 	void anonymousVolumesKeepTheirData() {
 		// a path alone stands for a new volume
@@ -163,7 +204,7 @@ class CreateSpecTests {
 
 	private ObjectNode spec() {
 		Engine daemon = (request) -> EngineResponse.of(new NodeName("a"), 200, Map.of(),
-				Requests.bytes("{\"Name\": \"server\"}"));
+				Requests.bytes(this.answer.toString()));
 		return CreateSpec.of(new ContainerDetails(this.container),
 				RecordInference
 					.of(new ContainerDetails(this.container), new ImageDetails(this.image),

@@ -76,6 +76,19 @@ class SpecDiffTests {
 			.isEqualTo(Objects.requireNonNullElse(named, ""));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			02:ab:00:00:00:07 | fd00::a |
+			''                | fd00::a | MacAddress
+			02:ab:00:00:00:08 | fd00::b | MacAddress, Networks shop
+			""")
+	void findWhenADaemonSpellsAnAddressDifferentlyComparesItsValue(String mac, String ip, @Nullable String named) {
+		ObjectNode source = withAddresses("02-AB-00-00-00-07", "FD00:0::A");
+		ObjectNode created = withAddresses(mac, ip);
+		assertThat(new SpecDiff(new ContainerDetails(source), this.spec).find(new ContainerDetails(created)))
+			.isEqualTo(Objects.requireNonNullElse(named, ""));
+	}
+
 	@Test
 	void findLeavesOutWhatTheCallerAskedFor() {
 		String patch = "{\"HostConfig\": {\"Memory\": 1}}";
@@ -92,6 +105,13 @@ class SpecDiffTests {
 			.withMessageContainingAll("ShmSize", "--accept-differences");
 		SpecDiff.judge("web", "ShmSize", true, warnings::add);
 		assertThat(warnings).containsExactly("web differs from the old container in ShmSize.");
+	}
+
+	private ObjectNode withAddresses(String mac, String ip) {
+		return patched(this.old, """
+				{"Config": {"MacAddress": "%s"},
+				 "NetworkSettings": {"Networks": {"shop": {"IPAMConfig": {"IPv6Address": "%s"}}}}}
+				""".formatted(mac, ip));
 	}
 
 	private static ObjectNode patched(ObjectNode json, String patch) {
