@@ -33,6 +33,10 @@ public final class SubnetFilter implements EngineFilter {
 
 	private static final Set<String> BRIDGE = Set.of("", "bridge");
 
+	/** The subnets of a spec that leave the choice open, as {@code 0.0.0.0/24} does. */
+	private static final Set<List<Subnet>> ANY_SUBNET = Set.of(List.of(), List.of(new Subnet(0, 0)),
+			List.of(new Subnet(0, NetworksProperties.LENGTH)));
+
 	/** Each attempt but the first follows a subnet that the daemon refused. */
 	private static final int MOST_ATTEMPTS = 10;
 
@@ -64,7 +68,8 @@ public final class SubnetFilter implements EngineFilter {
 	/** Returns the spec, unless the client itself has chosen a subnet. */
 	private static @Nullable ObjectNode readSpec(byte @Nullable [] body) {
 		return (DockerFormat.readLeniently(body) instanceof ObjectNode spec
-				&& BRIDGE.contains(spec.path("Driver").asString("")) && Subnet.of(spec).isEmpty()) ? spec : null;
+				&& BRIDGE.contains(spec.path("Driver").asString("")) && ANY_SUBNET.contains(Subnet.of(spec))) ? spec
+						: null;
 	}
 
 	private EngineResponse createWithSubnet(ObjectNode spec, EngineRequest request, EngineResponse refusal,
@@ -80,6 +85,7 @@ public final class SubnetFilter implements EngineFilter {
 				ObjectNode withSubnet = spec.deepCopy();
 				withSubnet.withObjectProperty("IPAM")
 					.withArrayProperty("Config")
+					.removeIf((config) -> Subnet.parse(config.path("Subnet").asString("")) != null)
 					.addObject()
 					.put("Subnet", subnet.toString());
 				EngineResponse response = next

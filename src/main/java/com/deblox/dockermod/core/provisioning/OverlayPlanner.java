@@ -157,11 +157,14 @@ public final class OverlayPlanner {
 			List<Subnet> taken = new ArrayList<>(this.hosts.addresses());
 			hosts.forEach((host) -> taken.addAll(host.subnets()));
 			networks.forEach((network) -> taken.addAll(Subnet.of(network.json())));
-			subnet = findSubnet(this.properties.ranges(), taken, Overlay.number(id));
+			subnet = findSubnet(this.properties.ranges(),
+					(chosen.length() > 0) ? chosen.length() : OverlayProperties.LENGTH, taken, Overlay.number(id));
 		}
-		String subnet6 = (chosen.subnet6().isEmpty() && spec.path("EnableIPv6").asBoolean(false))
-				? "fd" + id.substring(0, 2) + ":" + id.substring(2, 6) + ":" + id.substring(6, 10) + "::/64"
+		String subnet6 = (chosen.subnet6().isEmpty() && spec.path("EnableIPv6").asBoolean(false)) ? "::/64"
 				: chosen.subnet6();
+		if (subnet6.startsWith("::/")) {
+			subnet6 = "fd" + id.substring(0, 2) + ":" + id.substring(2, 6) + ":" + id.substring(6, 10) + subnet6;
+		}
 		boolean encrypted = this.properties.encrypted();
 		int mtu = hosts.stream().mapToInt(OverlayHost::mtu).min().orElseThrow() - Overlay.VXLAN_BYTES
 				- (encrypted ? Overlay.WIREGUARD_BYTES : 0);
@@ -173,9 +176,9 @@ public final class OverlayPlanner {
 	 * Chooses a free subnet.
 	 * @param random any number, so that the two sides of a split seldom choose the same
 	 */
-	static Subnet findSubnet(List<Subnet> ranges, List<Subnet> taken, int random) {
+	static Subnet findSubnet(List<Subnet> ranges, int length, List<Subnet> taken, int random) {
 		List<Subnet> free = ranges.stream()
-			.flatMap((range) -> range.divide(OverlayProperties.LENGTH))
+			.flatMap((range) -> range.divide(length))
 			.filter((subnet) -> taken.stream().noneMatch(subnet::overlaps))
 			.limit(4096)
 			.toList();

@@ -50,7 +50,7 @@ class SubnetFilterTests {
 							.collect(Collectors.joining(",", "[", "]")));
 			}
 			String subnet = subnetOf(request);
-			if (subnet.isEmpty()) {
+			if (subnet.isEmpty() || subnet.startsWith("0.0.0.0/")) {
 				return this.daemon.answer(404, NO_POOL);
 			}
 			return this.subnets.add(subnet) ? this.daemon.answer(201, "{}")
@@ -73,6 +73,13 @@ class SubnetFilterTests {
 			.isEqualTo(201);
 		assertThat(this.subnets).as("198.18.2.0/23 is behind wg0")
 			.containsExactly("198.18.0.0/24", "198.18.1.0/24", "198.18.4.0/24");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.0.0.0/24, 198.18.0.0/24", "0.0.0.0/16, ''" })
+	void createWhenTheClientAsksOnlyForASizeTakesASubnetOfThatSize(String asked, String taken) throws IOException {
+		create(engine("", "198.18.0.0/15"), "{\"IPAM\":{\"Config\":[{\"Subnet\":\"" + asked + "\"}]}}").close();
+		assertThat(String.join(" ", this.subnets)).isEqualTo(taken);
 	}
 
 	@Test

@@ -60,6 +60,10 @@ class OverlayPlannerTests {
 			"IPAM": {"Config": [{"Subnet": "10.1.0.0/24"}, {"Subnet": "10.2.0.0/24"}]} | one IPv4 subnet
 			"IPAM": {"Config": [{"Subnet": "ten"}]} | write it as in
 			"IPAM": {"Config": [{"Subnet": "fd00::/112"}]} | use a /64
+			"IPAM": {"Config": [{"Subnet": "::/32"}]} | use a /64
+			"IPAM": {"Config": [{"Subnet": "0.0.0.0/28"}]} | use a /27 at least
+			"IPAM": {"Config": [{"Subnet": "0.0.0.0/24", "IPRange": "0.0.0.0/25"}]} | remove the range
+			"IPAM": {"Config": [{"Subnet": "0.0.0.0/24"}, {"Subnet": "10.2.0.0/24"}]} | one IPv4 subnet
 			""")
 	void createWhenTheNetworkCannotSpanHostsNamesTheRemedy(String field, String remedy) {
 		assertThatThrownBy(() -> create(spec(SPREAD + ", " + field))).hasMessageContaining(remedy);
@@ -90,6 +94,18 @@ class OverlayPlannerTests {
 		assertThat(create(spec).second()).isEqualTo(B);
 		assertThat(Overlay.of(spec)).isEqualTo(new Overlay("1".repeat(64), subnet("10.208.16.0/20"),
 				subnet("10.208.16.0/20"), "fd11:1111:1111::/64", 0, true, 1330));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.0.0.0/24, ::/56, 10.208.17.0/24, fd11:1111:1111::/56",
+			"0.0.0.0/0, ::/0, 10.208.16.0/20, fd11:1111:1111::/64" })
+	void createWhenASubnetHasOnlyASizeChoosesAFreeOne(String asked, String asked6, String chosen, String chosen6) {
+		this.hosts.put(B, new OverlayHost("", "", true, 1460, List.of("10.208.0.0/20"), List.of()));
+		ObjectNode spec = spec(SPREAD + ", \"IPAM\": {\"Config\": [{\"Subnet\": \"" + asked + "\"}, {\"Subnet\": \""
+				+ asked6 + "\"}]}");
+		create(spec);
+		assertThat(Overlay.of(spec))
+			.isEqualTo(new Overlay("1".repeat(64), subnet(chosen), subnet(chosen), chosen6, 0, true, 1330));
 	}
 
 	@Test
