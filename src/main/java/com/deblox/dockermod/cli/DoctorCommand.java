@@ -47,8 +47,8 @@ import tools.jackson.databind.node.ObjectNode;
 				"- hosts without userns-remap, where root in a user's container is root on the host",
 				"- hosts that cannot run the builder of a user, or whose builders lack a proxy, a CA or their node",
 				"- hosts where overlay networks do not work: a missing capability, program or kernel "
-						+ "module, a route that overlaps a subnet, a closed UDP port, ndots with a search domain, "
-						+ "or a name that the wrong network answers",
+						+ "module, a route that overlaps a subnet, a closed UDP port, a forward policy that drops, "
+						+ "ndots with a search domain, or a name that the wrong network answers",
 				"- containers that wait for their failover, and witnesses that are lost or unknown",
 				"- a webhook whose receiver does not take the problems",
 				"- tags that stand for an older image on some hosts" })

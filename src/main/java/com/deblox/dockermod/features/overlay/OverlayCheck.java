@@ -141,6 +141,7 @@ public final class OverlayCheck {
 			problems.addAll(this.overlays.failures().values());
 			List<String> unreached = probeNeighbours();
 			problems.addAll(findMissingRules());
+			problems.addAll(ForwardPolicy.findProblems(this.subnets.daemon()));
 			problems.addAll(unreached);
 			problems.addAll(this.masks.findCollisions(Deadline.in(PROBE_TIME)));
 		}
