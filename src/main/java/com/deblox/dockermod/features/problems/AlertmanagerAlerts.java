@@ -20,6 +20,13 @@ final class AlertmanagerAlerts {
 	/** An alert ends by itself unless a call repeats it within this time. */
 	private static final Duration LIFETIME = Duration.ofMinutes(5);
 
+	/**
+	 * Alertmanager ignores an end that is in the future by its own clock, and keeps the
+	 * one of the last call. So an alert ends this much earlier, for a clock that is
+	 * ahead.
+	 */
+	private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
+
 	private static final int MOST = 1000;
 
 	private AlertmanagerAlerts() {
@@ -35,7 +42,7 @@ final class AlertmanagerAlerts {
 			.stream()
 			.filter((problem) -> changed.contains(problem.key()))
 			.limit(MOST)
-			.forEach((problem) -> alerts.add(alert(problem, now, now)));
+			.forEach((problem) -> alerts.add(alert(problem, now, now.minus(CLOCK_MARGIN))));
 		Stream
 			.concat(changes.begun().stream(),
 					changes.known().stream().filter((problem) -> !changed.contains(problem.key())))
@@ -60,7 +67,7 @@ final class AlertmanagerAlerts {
 		Instant start = Instant.ofEpochSecond(Math.min(problem.since(), now.getEpochSecond()));
 		ObjectNode alert = JsonNodeFactory.instance.objectNode()
 			.put("startsAt", start.toString())
-			.put("endsAt", end.toString());
+			.put("endsAt", (end.isBefore(start) ? start : end).toString());
 		ObjectNode labels = alert.putObject("labels")
 			.put("alertname", "DockerModProblem")
 			.put("kind", problem.kind().label())

@@ -89,12 +89,22 @@ class WebhookFormatTests {
 		assertThat(alerts.valueStream()
 			.map((alert) -> alert.at("/labels/name").asString() + " " + alert.at("/labels/kind").asString() + " "
 					+ Duration.between(NOW, Instant.parse(alert.path("endsAt").asString())).toMinutes()))
-			.containsExactly("ended failed 0", "worse failed 0", "worse restart-loop 5", "lasting failed 5");
+			.containsExactly("ended failed -1", "worse failed -1", "worse restart-loop 5", "lasting failed 5");
 		assertThat(alerts.get(3)).isEqualTo(JsonMapper.shared().readTree("""
 				{"startsAt": "2026-01-02T03:04:05Z", "endsAt": "2026-01-02T03:09:05Z",
 				 "labels": {"alertname": "DockerModProblem", "kind": "failed", "node": "node1", "name": "lasting",
 				            "container_id": "id-lasting", "owner": "ann"},
 				 "annotations": {"summary": "`lasting` on node1 has failed", "description": "`it ended`"}}"""));
+	}
+
+	/** Alertmanager's clock can be behind, and it refuses an end before the start. */
+	@ParameterizedTest
+	@CsvSource({ "3600, 60", "20, 20", "-30, 0" })
+	void bodyOfAlertmanagerEndsAnAlertInThePastButNotBeforeItsStart(long age, long secondsAgo) {
+		List<Problem> ended = List.of(problem(Kind.FAILED, "ended", NOW.getEpochSecond() - age));
+		JsonNode alerts = JsonMapper.shared()
+			.readTree(WebhookFormat.ALERTMANAGER.body(new ProblemChanges(List.of(), ended, ended, 0), SELF, NOW));
+		assertThat(Instant.parse(alerts.at("/0/endsAt").asString())).isEqualTo(NOW.minusSeconds(secondsAgo));
 	}
 
 	@ParameterizedTest
