@@ -41,7 +41,8 @@ public record ImageReference(String name, String tag) {
 
 	/**
 	 * Writes a reference as daemons list it: {@code docker.io/library/ubuntu} is
-	 * {@code ubuntu:latest}.
+	 * {@code ubuntu:latest}. They list {@code docker.io/reg.example/app} without its
+	 * registry, too, so only the reference itself tells where a pull or a push goes.
 	 * @return the repository and the tag, or {@code null} if the reference is an id or a
 	 * digest, which always means the same image
 	 */
@@ -55,7 +56,7 @@ public record ImageReference(String name, String tag) {
 		if (isOnHub) {
 			name = name.substring(name.indexOf('/') + 1);
 		}
-		if (name.startsWith(OFFICIAL)) {
+		if (name.startsWith(OFFICIAL) && name.indexOf('/', OFFICIAL.length()) < 0) {
 			name = name.substring(OFFICIAL.length());
 		}
 		return name + ":" + reference.tag();

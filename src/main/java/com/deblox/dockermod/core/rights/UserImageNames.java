@@ -97,7 +97,7 @@ public final class UserImageNames {
 			throw new EngineException(ErrorCode.BAD_REQUEST, null,
 					"The name of the image is not valid: use lower-case letters and digits, as in web:1.2");
 		}
-		if (!isOwn(full, caller) && !mayPush(full, caller)) {
+		if (!isOwn(full, caller) && !mayPush(name, caller)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null, "You may not use the name " + name
 					+ ": use one without a registry" + pushHint(", or one that begins with ", caller));
 		}
@@ -110,7 +110,7 @@ public final class UserImageNames {
 	 */
 	public void checkPush(String name, Caller caller) {
 		String tag = (name.length() <= LONGEST + LONGEST_TAG) ? ImageReference.toTag(name) : null;
-		if (tag == null || !TAG.matcher(tag).matches() || !mayPush(tag, caller)) {
+		if (tag == null || !TAG.matcher(tag).matches() || !mayPush(name, caller)) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,
 					"You may not push " + name + ": "
 							+ (this.settings.pushRegistries().isEmpty()
@@ -171,8 +171,11 @@ public final class UserImageNames {
 		return List.of("docker.io", "localhost").contains(ImageReference.registry(tag));
 	}
 
-	private boolean mayPush(String tag, Caller caller) {
-		return pushPrefixes(caller).anyMatch(tag::startsWith);
+	/**
+	 * Takes the name as it is written: {@code docker.io/reg.example/…} is at Docker Hub.
+	 */
+	private boolean mayPush(String name, Caller caller) {
+		return pushPrefixes(caller).anyMatch(name::startsWith);
 	}
 
 	private Stream<String> pushPrefixes(Caller caller) {

@@ -15,4 +15,11 @@ class ImageReferenceTests {
 		assertThat(ImageReference.parse(text)).isEqualTo(new ImageReference(name, tag));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "docker.io/library/ubuntu, ubuntu:latest", "index.docker.io/shop/web:1, shop/web:1",
+			"docker.io/library/shop/web:1, library/shop/web:1", "docker.io/reg.example/web:1, reg.example/web:1" })
+	void toTagWritesTheNameAsDaemonsListIt(String text, String listed) {
+		assertThat(ImageReference.toTag(text)).isEqualTo(listed);
+	}
+
 }

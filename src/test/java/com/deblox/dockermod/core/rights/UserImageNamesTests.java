@@ -11,8 +11,11 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Requests;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests that owners never share a name, whatever they are called and whatever they write.
@@ -57,6 +60,21 @@ class UserImageNamesTests {
 				assertThat(owners).filteredOn((other) -> this.names.isOf(name, other)).containsExactly(owner);
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "docker.io/", "index.docker.io/", "library/", "docker.io/library/" })
+	void checkPushWhenANameAtDockerHubEndsLikeAnOwnOneRefuses(String hub) {
+		Caller ada = Requests.ofUser("ada").caller();
+		this.names.checkPush("reg.example/ada/b:1", ada);
+		assertThatThrownBy(() -> this.names.checkPush(hub + "reg.example/ada/b:1", ada))
+			.hasMessageContaining("You may not push");
+	}
+
+	@Test
+	void ofNewWhenANameAtDockerHubEndsLikeAnOwnOneRefuses() {
+		assertThatThrownBy(() -> this.names.ofNew("docker.io/reg.example/ada/b:1", Requests.ofUser("ada").caller()))
+			.hasMessageContaining("You may not use the name");
 	}
 
 	@Test
