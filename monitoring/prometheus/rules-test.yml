@@ -21,6 +21,44 @@ tests:
         alertname: DockerModNodeLost
         exp_alerts: []
   - interval: 15s
+    name: a node that somebody has stopped, and later a second one that fails
+    input_series:
+      - series: 'dockermod_nodes{instance="node1", state="lost"}'
+        values: '0 1x24 2x10'
+      - series: 'dockermod_nodes_stopped{instance="node1"}'
+        values: '0 1x35'
+      - series: 'up{job="dockermod", instance="node2"}'
+        values: '1 0x35'
+      - series: 'up{job="dockermod", instance="node3"}'
+        values: '1x25 0x10'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: DockerModNodeLost
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: DockerModNotScraped
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: DockerModNodeStopped
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: DockerModNodeStopped
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: '1 of the nodes were stopped, and have not returned: their containers answer 503'}
+      - eval_time: 7m
+        alertname: DockerModNodeLost
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: '1 of the nodes are lost: their containers answer 503'}
+      - eval_time: 8m
+        alertname: DockerModNotScraped
+        exp_alerts:
+          - exp_labels: {severity: critical, job: dockermod, instance: node2}
+            exp_annotations: {summary: 'node2 does not give its metrics'}
+          - exp_labels: {severity: critical, job: dockermod, instance: node3}
+            exp_annotations: {summary: 'node3 does not give its metrics'}
+  - interval: 15s
     name: a node that is not scraped, and one whose engine is down
     input_series:
       - series: 'up{job="dockermod", instance="node1"}'

@@ -4,13 +4,22 @@ groups:
   - name: dockermod
     rules:
       - alert: DockerModNodeLost
-        expr: max(dockermod_nodes{state="lost"}) > 0
+        # An older node does not count the stopped ones.
+        expr: >-
+          max(dockermod_nodes{state="lost"} - ignoring(state) dockermod_nodes_stopped
+          or ignoring(state) dockermod_nodes{state="lost"}) > 0
         for: 15s
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} of the nodes are lost: their containers answer 503'
+      - alert: DockerModNodeStopped
+        expr: max(dockermod_nodes_stopped) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} of the nodes were stopped, and have not returned: their containers answer 503'
       - alert: DockerModNotScraped
-        expr: up{job="dockermod"} == 0
+        expr: up{job="dockermod"} == 0 unless on() count(up{job="dockermod"} == 0) <= max(dockermod_nodes_stopped)
         for: 1m
         labels: {severity: critical}
         annotations:

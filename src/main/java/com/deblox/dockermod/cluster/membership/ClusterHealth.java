@@ -59,6 +59,9 @@ final class ClusterHealth implements HealthIndicator, MeterBinder {
 				.tag("state", state.name().toLowerCase(Locale.ROOT).replace('_', '-'))
 				.register(registry);
 		}
+		Gauge.builder("dockermod.nodes.stopped", () -> count((node) -> node.isLost() && node.leaving()))
+			.description("Lost nodes that somebody has stopped, as for a restart")
+			.register(registry);
 		Gauge.builder("dockermod.nodes.unregistered", () -> count((node) -> !node.registered()))
 			.description("Nodes that were removed with `unregister`")
 			.register(registry);
