@@ -34,6 +34,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class ImageCheck {
 
+	/** An image gets a further digest with each pull, and a registry can forget some. */
+	private static final int MOST_INDEXES = 3;
+
 	private final Registries registries;
 
 	private final RequestContext context;
@@ -43,6 +46,8 @@ final class ImageCheck {
 	 * for each tag.
 	 */
 	private final Set<String> silent = ConcurrentHashMap.newKeySet();
+
+	private final RegistryIndexes indexes = new RegistryIndexes();
 
 	private final List<FailedUpdate> failures;
 
@@ -83,6 +88,12 @@ final class ImageCheck {
 						.map((image) -> compare(image, newest, tagged, known))
 						.findFirst()
 						.orElseGet(() -> compareIds(target, tagged)));
+			if (status == Status.OUTDATED && newest.isIndex()
+					&& used.getOrDefault(key(target), List.of())
+						.stream()
+						.anyMatch((image) -> hasNewestManifest(target, image, tag, newest, known))) {
+				status = Status.CURRENT;
+			}
 			byStatus.computeIfAbsent(status, (key) -> new ArrayList<>()).add(target);
 		}
 		String error = Objects.requireNonNullElse(newest.error(),
@@ -94,6 +105,29 @@ final class ImageCheck {
 			.flatMap((version) -> (version.status() == Status.OUTDATED) ? byFailure(version, newest, tagged)
 					: Stream.of(version))
 			.toList();
+	}
+
+	/** Whether the registry has changed only the other platforms of an image. */
+	private boolean hasNewestManifest(UpdateTarget target, ImageDetails image, String tag, Newest newest,
+			List<ImageDetails> known) {
+		String platform = this.registries.platformOf(target, image, this.context);
+		if (platform == null) {
+			return false;
+		}
+		String repository = ImageReference.parse(tag).name() + "@";
+		String login = this.registries.logins().find(tag);
+		List<String> manifests = this.indexes.manifests(repository + newest.digest(), platform, login);
+		return !manifests.isEmpty() && digestsOf(image, known).filter((name) -> name.startsWith(repository))
+			.distinct()
+			.limit(MOST_INDEXES)
+			.anyMatch((name) -> this.indexes.manifests(name, platform, login).equals(manifests));
+	}
+
+	private static Stream<String> digestsOf(ImageDetails image, List<ImageDetails> known) {
+		String content = ImageContent.of(image.json());
+		return known.stream()
+			.filter((other) -> ImageContent.of(other.json()).equals(content))
+			.flatMap(ImageDetails::digests);
 	}
 
 	/** The failure of one service says nothing about the others with the same image. */
@@ -139,10 +173,7 @@ final class ImageCheck {
 	private static Status compare(ImageDetails image, Newest newest, List<ImageDetails> tagged,
 			List<ImageDetails> known) {
 		String content = ImageContent.of(image.json());
-		Set<String> digests = known.stream()
-			.filter((other) -> ImageContent.of(other.json()).equals(content))
-			.flatMap(ImageDetails::digests)
-			.map((name) -> ImageReference.parse(name).tag())
+		Set<String> digests = digestsOf(image, known).map((name) -> ImageReference.parse(name).tag())
 			.collect(Collectors.toSet());
 		if (newest.digest() != null && !digests.isEmpty()) {
 			return digests.contains(newest.digest()) ? Status.CURRENT : Status.OUTDATED;
@@ -157,16 +188,17 @@ final class ImageCheck {
 	private Newest findNewest(String tag, NodeName node) {
 		try {
 			if (this.registries.isLocal(tag, this.context, (image) -> ask(image, node))) {
-				return new Newest(true, null, null);
+				return new Newest(true, null, false, null);
 			}
 			NodeResponse response = ask(tag, node);
 			JsonNode manifest = response.json();
 			return (manifest != null)
-					? new Newest(false, manifest.path("Descriptor").path("digest").asString(null), null)
-					: new Newest(false, null, explain(response));
+					? new Newest(false, manifest.path("Descriptor").path("digest").asString(null),
+							RegistryIndexes.TYPES.contains(manifest.at("/Descriptor/mediaType").asString("")), null)
+					: new Newest(false, null, false, explain(response));
 		}
 		catch (EngineException ex) {
-			return new Newest(false, null, ex.getMessage());
+			return new Newest(false, null, false, ex.getMessage());
 		}
 	}
 
@@ -198,9 +230,10 @@ final class ImageCheck {
 	 * @param isLocal whether it comes from a host, and not from a registry
 	 * @param digest its digest in the registry. For several platforms, it is that of
 	 * their index, which daemons store, too
+	 * @param isIndex whether the digest is that of an index
 	 * @param error why the registry did not tell the digest
 	 */
-	private record Newest(boolean isLocal, @Nullable String digest, @Nullable String error) {
+	private record Newest(boolean isLocal, @Nullable String digest, boolean isIndex, @Nullable String error) {
 	}
 
 }

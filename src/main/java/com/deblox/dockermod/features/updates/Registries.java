@@ -19,6 +19,8 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks registries through the daemons, which know their certificates, mirrors and
@@ -40,6 +42,21 @@ record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
 			.executeOn(List.of(node),
 					(login != null) ? request.withHeader(EngineRequest.REGISTRY_AUTH, login) : request)
 			.getFirst();
+	}
+
+	/**
+	 * Returns the platform that a container runs, or {@code null} if its node does not
+	 * tell it. With the containerd store, its image can have further ones.
+	 */
+	@Nullable String platformOf(UpdateTarget target, ImageDetails image, RequestContext context) {
+		JsonNode answer = this.cluster
+			.executeOn(List.of(target.node()), EngineRequest.of("GET",
+					DockerPath.of("containers", target.id(), "platform"), context.privileged(), Deadline.in(TIME)))
+			.getFirst()
+			.json();
+		String variant = image.json().path("Variant").asString("");
+		return (answer == null) ? null
+				: answer.path("platform").stringValue(image.platform() + (variant.isEmpty() ? "" : "/" + variant));
 	}
 
 	/** Returns an image as each of the nodes that have it shows it. */

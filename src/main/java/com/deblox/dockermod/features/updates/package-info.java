@@ -14,7 +14,7 @@
 @ApplicationModule(id = "updates",
 		allowedDependencies = { "images", "index", "placement", "provisioning", "recreation", "rights", "routing",
 				"tokens", "membership", "replication", "observability", "rest", "security", "web", "client", "docker",
-				"engine", "settings", "tasks" })
+				"engine", "outgoing", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.updates;
 

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.updates;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,10 @@ class ImageCheckTests {
 
 	private boolean hangs;
 
+	private String tag = TAG;
+
+	private String descriptor = "{\"digest\": \"sha256:new\"}";
+
 	@Test
 	void runMarksABadImageOnlyForItsServiceAndUntilTheRegistryHasAnother() {
 		runs("a", "api", "1", "shop@sha256:old");
@@ -87,6 +92,26 @@ class ImageCheckTests {
 	}
 
 	@Test
+	void runWhenOnlyAnotherPlatformHasChangedComparesTheOwnManifest() throws IOException {
+		try (IndexRegistry registry = new IndexRegistry()) {
+			String repository = registry.address() + "/shop";
+			String old = repository + "@" + registry.add("amd64", "a1", "arm64", "b1");
+			this.tag = repository + ":1";
+			this.descriptor = "{\"mediaType\": \"%s\", \"digest\": \"%s\"}".formatted(RegistryIndexes.TYPES.getFirst(),
+					registry.add("amd64", "a1", "arm64", "b2"));
+			runs("a", "amd", "amd64", old);
+			runs("a", "emulated", "amd64", old);
+			runs("b", "copy", "amd64");
+			runs("b", "arm", "arm64", old);
+			runs("c", "unlisted", "riscv64", old);
+			assertThat(check()).containsExactly("OUTDATED [emulated, arm, unlisted]", "CURRENT [amd, copy]");
+			registry.answerEachWith(registry.add("amd64", "a1"));
+			assertThat(check()).as("the indexes do not match their digests")
+				.containsExactly("OUTDATED [amd, emulated, copy, arm, unlisted]");
+		}
+	}
+
+	@Test
 	void runWhenOnlyACopyIsLeftDoesNotGuess() {
 		runs("b", "copy", "2");
 		assertThat(check()).containsExactly("UNKNOWN [copy]");
@@ -122,12 +147,15 @@ class ImageCheckTests {
 
 	/** Gives the tag to a new image on a node, and runs a container of it. */
 	private void runs(String node, String name, String layer, String... digests) {
-		ObjectNode image = JsonNodeFactory.instance.objectNode().put("Id", name);
+		ObjectNode image = JsonNodeFactory.instance.objectNode()
+			.put("Id", name)
+			.put("Os", "linux")
+			.put("Architecture", layer);
 		image.putObject("RootFS").putArray("Layers").add(layer);
 		Stream.of(digests).forEach(image.putArray("RepoDigests")::add);
 		this.images.put(node + name, image);
-		this.images.put(node + TAG, image);
-		this.targets.add(new UpdateTarget(new NodeName(node), name, name, TAG, name, ""));
+		this.images.put(node + this.tag, image);
+		this.targets.add(new UpdateTarget(new NodeName(node), name, name, this.tag, name, ""));
 	}
 
 	private List<String> check() {
@@ -147,12 +175,16 @@ class ImageCheckTests {
 			JsonNode image = this.images.get(node + name);
 			return this.cluster.engine(node).answer((image != null) ? 200 : 404, String.valueOf(image));
 		}
+		if (request.path().segments().getLast().equals("platform")) {
+			return this.cluster.engine(node)
+				.answer(200, name.equals("emulated") ? "{\"platform\": \"linux/arm64\"}" : "{\"platform\": null}");
+		}
 		this.questions.add(name);
 		if (this.hangs) {
 			throw new EngineException(ErrorCode.TIMEOUT, null, "too late");
 		}
 		return this.cluster.engine(node)
-			.answer(name.endsWith("own") ? 404 : 200, "{\"Descriptor\": {\"digest\": \"sha256:new\"}}");
+			.answer(name.endsWith("own") ? 404 : 200, "{\"Descriptor\": " + this.descriptor + "}");
 	}
 
 }
