@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out, OutputStream err, boolean terminal,
 		Path socket, Clock clock) {
 
+	static final boolean IS_WINDOWS = File.separatorChar == '\\';
+
 	private static final Path SOCKET = Path.of("/run/dockermod/docker.sock");
 
 	static CliEnvironment ofProcess() {
@@ -63,9 +65,9 @@ record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out,
 
 	/** Finds a program in {@code PATH}. */
 	@Nullable Path program(String name) {
-		String path = variable("PATH");
+		String path = variable(this.env.containsKey("Path") && IS_WINDOWS ? "Path" : "PATH");
 		for (String folder : (path != null) ? path.split(File.pathSeparator, -1) : new String[0]) {
-			Path program = Path.of(folder, name);
+			Path program = IS_WINDOWS ? Path.of(folder.replace("\"", ""), name + ".exe") : Path.of(folder, name);
 			if (!folder.isEmpty() && Files.isExecutable(program)) {
 				return program;
 			}

@@ -100,6 +100,11 @@ record DockerFolder(Path path) {
 		change(Function.identity());
 	}
 
+	/** Returns a copy of {@code config.json}, which is empty if there is none. */
+	ObjectNode config() {
+		return change(ObjectNode::deepCopy);
+	}
+
 	/** The context that the docker command uses, or an empty string for its default. */
 	String currentContext() {
 		return change((config) -> config.path(CURRENT).asString(""));

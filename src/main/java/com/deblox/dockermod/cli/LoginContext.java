@@ -24,9 +24,9 @@ record LoginContext(CliEnvironment environment) {
 	/** The folder that the docker command uses in this process. */
 	Path dockerConfig() {
 		String folder = this.environment.variable("DOCKER_CONFIG");
-		return ((folder != null) ? Path.of(folder)
-				: Path.of(String.valueOf(this.environment.variable("HOME")), ".docker"))
-			.toAbsolutePath();
+		// Windows has no HOME
+		String home = this.environment.variable(CliEnvironment.IS_WINDOWS ? "USERPROFILE" : "HOME");
+		return ((folder != null) ? Path.of(folder) : Path.of(String.valueOf(home), ".docker")).toAbsolutePath();
 	}
 
 	/** Writes the context, and returns whether it has a certificate. */
