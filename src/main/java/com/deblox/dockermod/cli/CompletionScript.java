@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
 final class CompletionScript {
 
 	/** The argument labels for which the script looks up names. */
-	private static final Set<String> NAMES = Set.of("NODE", "CONTAINER", "INTERFACE");
+	private static final Set<String> NAMES = Set.of("NODE", "CONTAINER", "PROJECT", "INTERFACE");
 
 	private final StringBuilder table = new StringBuilder();
 
@@ -68,7 +68,7 @@ final class CompletionScript {
 		if (argument.completionCandidates() != null) {
 			return String.join(" ", argument.completionCandidates());
 		}
-		if (argument.type() == Path.class) {
+		if (argument.type() == Path.class || (argument.isOption() && argument.auxiliaryTypes()[0] == Path.class)) {
 			return "FILE";
 		}
 		return NAMES.contains(argument.paramLabel()) ? argument.paramLabel() : "TEXT";

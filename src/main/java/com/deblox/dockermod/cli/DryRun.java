@@ -34,9 +34,12 @@ record DryRun(DockerModCommand command) {
 			return this.command.node().exchange("POST", path, body, MoveCommand.PLANNING_TIME);
 		}
 		catch (CommandException ex) {
-			throw UNKNOWN_ROUTE.stream().noneMatch(ex.getMessage()::startsWith) ? ex
-					: older("The node at " + this.command.node().address(), ex);
+			throw !isUnknownRoute(ex) ? ex : older("The node at " + this.command.node().address(), ex);
 		}
+	}
+
+	static boolean isUnknownRoute(CommandException refusal) {
+		return UNKNOWN_ROUTE.stream().anyMatch(refusal.getMessage()::startsWith);
 	}
 
 	static CommandException older(String node, @Nullable Exception cause) {

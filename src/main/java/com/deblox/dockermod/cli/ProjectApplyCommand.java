@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,10 +38,6 @@ import static com.deblox.dockermod.cli.CliJson.text;
 				+ "needs a compose.yaml. Ctrl-C leaves compose running." })
 final class ProjectApplyCommand implements Callable<Integer> {
 
-	/** Compose reads only one of these. */
-	private static final List<String> COMPOSE_FILES = List.of("compose.yaml", "compose.yml", "docker-compose.yml",
-			"docker-compose.yaml");
-
 	/** More than a node accepts, which then names its limit. */
 	private static final int MOST_BYTES = 1024 * 1024;
 
@@ -57,9 +52,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 			description = "Its new or changed files, such as compose.yaml and .env")
 	private List<Path> files = new ArrayList<>();
 
-	@Option(names = "--on", paramLabel = "NODE",
-			description = "The home of the project, if it is new or several nodes have the name "
-					+ "(default: the node that has it, else the one that you are connected to)")
+	@Option(names = "--on", paramLabel = "NODE", description = ProjectRun.HOME_HELP)
 	private @Nullable String node;
 
 	@Option(names = "--force-recreate", description = "Also replace the containers that have not changed")
@@ -79,20 +72,18 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		String home = text(opened, "dockerInstance");
 		CliJson.texts(opened, "warnings").forEach((warning) -> command.err().printNow("Warning: " + warning));
 		ObjectNode draft = draft(opened, given);
-		JsonNode check = command.node()
-			.exchange("POST", ProjectsCommand.path(this.name, "check", home), draft, MoveCommand.PLANNING_TIME);
+		ProjectRun run = new ProjectRun(command, this.name);
+		JsonNode check = command.node().exchange("POST", run.path("check", home), draft, MoveCommand.PLANNING_TIME);
 		printPlan(opened, draft, check, command.out());
 		checkObjections(opened, check);
 		if (this.dryRun) {
-			// a run prints them itself
-			Stream.concat(CliJson.texts(check, "objections").stream(), CliJson.texts(check, "warnings").stream())
-				.forEach((warning) -> command.err().printNow("Warning: " + warning));
+			run.printWarnings(check);
 			return ExitStatus.SUCCESS;
 		}
 		if (!check.path("objections").isEmpty()) {
 			draft.put("accept", true);
 		}
-		this.projects.run(ProjectsCommand.path(this.name, "up", home), draft);
+		run.follow("up", home, draft);
 		command.out().printNow("The project " + this.name + " is applied on " + home + ".");
 		return ExitStatus.SUCCESS;
 	}
@@ -133,8 +124,9 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		ObjectNode draft = JsonNodeFactory.instance.objectNode();
 		ObjectNode files = draft.putObject("files");
 		opened.path("files").properties().forEach((file) -> files.set(file.getKey(), file.getValue()));
-		Optional<String> composeFile = COMPOSE_FILES.stream().filter(files::has).findFirst();
-		given.forEach((name, text) -> files.put(COMPOSE_FILES.contains(name) ? composeFile.orElse(name) : name, text));
+		Optional<String> composeFile = ComposeOptions.FILES.stream().filter(files::has).findFirst();
+		given.forEach(
+				(name, text) -> files.put(ComposeOptions.FILES.contains(name) ? composeFile.orElse(name) : name, text));
 		if (files.isEmpty()) {
 			throw new CommandException(ExitStatus.FAILED, "The cluster has no files of the project " + this.name
 					+ ": name them, as in 'dockermod projects apply " + this.name + " compose.yaml'");
@@ -144,20 +136,15 @@ final class ProjectApplyCommand implements Callable<Integer> {
 	}
 
 	private void printPlan(JsonNode opened, JsonNode draft, JsonNode check, LinePrinter out) {
-		out.print("The plan for the project " + this.name + " on " + text(opened, "dockerInstance") + ":");
-		// the empty first column indents the rows
-		Table plan = Table.withoutHeadings(5);
+		ProjectPlan plan = new ProjectPlan(this.name, text(opened, "dockerInstance"));
 		for (Map.Entry<String, JsonNode> file : draft.path("files").properties()) {
 			JsonNode before = opened.path("files").path(file.getKey());
 			if (!before.equals(file.getValue())) {
-				plan.row("", "file", file.getKey(), before.isMissingNode() ? "add" : "replace",
+				plan.addFile(file.getKey(), before.isMissingNode() ? "add" : "replace",
 						opened.path("onHost").asBoolean() ? "in " + text(opened, "folder") : "");
 			}
 		}
-		check.path("services")
-			.forEach((step) -> plan.row("", "service", text(step, "service"), text(step, "action"),
-					text(step, "image")));
-		plan.print(out);
+		plan.print(check.path("services"), out);
 	}
 
 	private void checkObjections(JsonNode opened, JsonNode check) {
@@ -167,10 +154,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 			.anyMatch((step) -> List.of("remove", "recreate").contains(text(step, "action")))) {
 			objections.add("A project " + this.name + " runs already, from files that the cluster does not have.");
 		}
-		if (!objections.isEmpty() && !this.force) {
-			throw new CommandException(ExitStatus.FAILED,
-					String.join(" ", objections) + " Nothing has changed. To go on all the same, add --force");
-		}
+		ProjectRun.checkObjections(objections, this.force);
 	}
 
 }

@@ -1,10 +1,5 @@
 package com.deblox.dockermod.cli;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,22 +11,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import static com.deblox.dockermod.cli.CliJson.text;
 
 /**
- * {@code dockermod projects}: lists, applies and removes the compose projects whose files
- * the cluster keeps.
+ * {@code dockermod projects}: lists, applies and removes compose projects.
  */
 @Command(name = "projects", synopsisSubcommandLabel = "[COMMAND]", subcommands = ProjectApplyCommand.class,
-		description = "Lists, applies and removes the compose projects of the web UI. Without a command, it lists them.")
+		description = "Lists, applies and removes compose projects. Without a command, it lists them.")
 final class ProjectsCommand implements Callable<Integer> {
-
-	/** Several times the interval at which a node sends an empty line as a keep-alive. */
-	private static final Duration SILENCE = Duration.ofMinutes(1);
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -49,14 +39,14 @@ final class ProjectsCommand implements Callable<Integer> {
 	}
 
 	@Command(aliases = "ls",
-			description = "Lists the projects whose files the cluster keeps for you and your groups, the newest first.")
+			description = "Lists the projects of you and your groups, also those that compose has started.")
 	int list(@Mixin ListOptions output,
 			@Option(names = "--json", description = "Print the response of GET /cluster/projects") boolean json) {
 		// the options can also stand before the word
 		boolean printsJson = json || this.json;
 		Listing listing = (this.output.isSet() ? this.output : output).listing(printsJson, "Name",
 				List.of("Name", "Node", "Applied", "By"));
-		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects"));
+		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects").with("all", 1));
 		if (printsJson) {
 			this.parent.out().printNow(CliJson.pretty(response));
 			return ExitStatus.SUCCESS;
@@ -92,7 +82,7 @@ final class ProjectsCommand implements Callable<Integer> {
 						+ (names.isEmpty() ? "." : ", and these containers: " + String.join(", ", names)));
 			return ExitStatus.SUCCESS;
 		}
-		run(path(name, "down", home), JsonNodeFactory.instance.objectNode());
+		new ProjectRun(this.parent, name).follow("down", home, JsonNodeFactory.instance.objectNode());
 		this.parent.out().printNow("The project " + name + " is removed from " + home + ".");
 		return ExitStatus.SUCCESS;
 	}
@@ -103,35 +93,8 @@ final class ProjectsCommand implements Callable<Integer> {
 
 	/** Returns the home and the files of a project. A new one has no files. */
 	JsonNode open(String name, @Nullable String node) {
-		return this.parent.node().exchange("GET", path(name, "files", node), null, MoveCommand.PLANNING_TIME);
-	}
-
-	static DockerPath path(String name, String verb, @Nullable String node) {
-		return DockerPath.of("cluster", "projects", name, verb).with("node", node);
-	}
-
-	/** Starts a run of compose, and prints its output until it ends. */
-	void run(DockerPath path, JsonNode body) {
-		String brokeOff = "The response broke off, and compose goes on: 'dockermod ps -a' shows the containers";
-		try (BufferedReader lines = new BufferedReader(new InputStreamReader(
-				this.parent.node().download(path, body, MoveCommand.PLANNING_TIME, SILENCE), StandardCharsets.UTF_8))) {
-			for (String next = lines.readLine(); next != null; next = lines.readLine()) {
-				JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
-				if (line.has("line")) {
-					this.parent.out().printNow(text(line, "line"));
-				}
-				if (line.has("error")) {
-					throw new CommandException(ExitStatus.FAILED, text(line, "error"));
-				}
-				if (line.has("done")) {
-					return;
-				}
-			}
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff);
-		}
-		catch (IOException | JacksonException ex) {
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff, ex);
-		}
+		return this.parent.node()
+			.exchange("GET", new ProjectRun(this.parent, name).path("files", node), null, MoveCommand.PLANNING_TIME);
 	}
 
 }

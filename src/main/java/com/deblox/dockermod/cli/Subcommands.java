@@ -12,12 +12,12 @@ import picocli.CommandLine;
  */
 final class Subcommands {
 
-	private static final List<Group> GROUPS = List.of(
-			new Group("Containers and projects", List.of(
-					new Entry("ps", "List the containers of all nodes", PsCommand::new),
+	private static final List<Group> GROUPS = List.of(new Group("Containers and projects",
+			List.of(new Entry("ps", "List the containers of all nodes", PsCommand::new),
 					new Entry("problems", "List the containers and nodes that have a problem", ProblemsCommand::new),
-					new Entry("projects", "List, apply and remove the compose projects of the web UI",
-							ProjectsCommand::new),
+					new Entry("deploy", "Deploy the compose project of this folder", DeployCommand::new),
+					new Entry("rollback", "Return a project to an earlier deploy", RollbackCommand::new),
+					new Entry("projects", "List, apply and remove compose projects", ProjectsCommand::new),
 					new Entry("logs", "Print the logs of containers, merged by time", LogsCommand::new),
 					new Entry("events", "Follow the events of containers and nodes", EventsCommand::new),
 					new Entry("update", "Replace containers, with a newer image or other settings", UpdateCommand::new),
@@ -54,6 +54,7 @@ final class Subcommands {
 
 			Examples:
 			  dockermod context                    Let 'docker' work on the whole cluster
+			  dockermod deploy                     Deploy the compose.yaml of this folder
 			  dockermod ps -a -f node=host-b       List all containers of one node
 			  dockermod logs -f web db             Follow two logs, on any nodes
 			  dockermod move shop host-b           Move a compose project with its data

@@ -35,11 +35,12 @@ class CompletionScriptTests {
 
 	@Test
 	void completesCommandsAndOptions() throws Exception {
-		assertThat(complete("d")).containsExactly("drain", "doctor");
+		assertThat(complete("d")).containsExactly("deploy", "drain", "doctor");
 		assertThat(complete("cluster ")).containsExactly("create", "join", "address", "invite", "leave");
 		assertThat(complete("help cluster j")).containsExactly("join");
 		assertThat(complete("drain --t")).containsExactly("--timeout", "--token-file");
 		assertThat(complete("token create anna --role ")).containsExactly("admin", "user", "viewer");
+		assertThat(complete("deploy --pull ")).containsExactly("always", "missing", "never");
 		assertThat(complete("ps -f state=r")).containsExactly("running", "restarting");
 		assertThat(this.node.requests).isEmpty();
 	}
@@ -49,6 +50,7 @@ class CompletionScriptTests {
 		assertThat(complete("drain --stop -t 5 ")).containsExactly("node1", "node2");
 		assertThat(complete("move ")).containsExactly("shop", "web", "node1", "node2");
 		assertThat(complete("backup shop --from ")).containsExactly("node1", "node2");
+		assertThat(complete("rollback ")).containsExactly("shop");
 		assertThat(complete("logs -f w")).containsExactly("web");
 		assertThat(complete("logs node1/")).containsExactly("node1/web");
 		assertThat(complete("ps --filter=node=")).containsExactly("node1", "node2");

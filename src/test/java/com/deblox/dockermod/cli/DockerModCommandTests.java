@@ -50,9 +50,9 @@ class DockerModCommandTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "nodes", "ps", "logs", "events", "audit", "move", "backup", "restore", "failover",
-			"problems", "projects apply", "rebalance", "drain", "undrain", "register", "unregister", "context", "share",
-			"authority", "token renew", "completion", "help", "manual", "version", "cluster create", "cluster invite",
-			"cluster join", "cluster leave" })
+			"problems", "projects apply", "deploy", "rollback", "rebalance", "drain", "undrain", "register",
+			"unregister", "context", "share", "authority", "token renew", "completion", "help", "manual", "version",
+			"cluster create", "cluster invite", "cluster join", "cluster leave" })
 	void helpDescribesOptionsAndExitStatus(String command) {
 		CommandResult result = CommandResult.at(this.node, (command + " --help").split(" ", -1));
 		assertThat(result.status()).isZero();

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -151,6 +152,25 @@ class PersonalAccessTests {
 			});
 		}
 		assertThat(output(ADMIN, "token list")).contains("dev (default),ops");
+	}
+
+	@Test
+	void buildOfDeployHasCertificateOfPersonAndNoToken(@TempDir Path machine) throws IOException {
+		try (DeployFixture user = new DeployFixture(machine)) {
+			DockerFolder copy = new DockerFolder(machine.resolve("copy"));
+			user.variables.putAll(Map.of("DOCKERMOD_NODE", plain, "DOCKERMOD_TOKEN", issue("bea"), "COPY",
+					Files.createDirectories(copy.certificates("cluster")).toString()));
+			user.dockerConfig("{\"HttpHeaders\": {\"authorization\": \"Bearer another\"}}");
+			user.program("docker", "cp \"$DOCKER_CERT_PATH\"/*.pem \"$COPY\"; env; cat \"$DOCKER_CONFIG/config.json\"");
+			ByteArrayOutputStream out = new ByteArrayOutputStream();
+			DockerModCommand command = new DockerModCommand(user.environment(out));
+			new ProjectBuild(command).run(new LocalProject(new LocalCompose(command.environment(), machine), List.of(),
+					machine, List.of(), List.of(), List.of(), CliJson.read("{}")));
+			command.node().close();
+			assertThat(out.toString(StandardCharsets.UTF_8)).contains("DOCKER_HOST=" + tls.replace("https", "tcp"))
+				.doesNotContain("Bearer", "DOCKER_BUILDKIT");
+			assertThat(me(copy)).contains("\"name\":\"bea\"");
+		}
 	}
 
 	@Test

@@ -42,6 +42,14 @@ class ProjectsCommandTests {
 	}
 
 	@Test
+	void listAlsoAsksForTheProjectsOfCompose() {
+		this.node.json("/cluster/projects", """
+				{"projects": [{"name": "blog", "dockerInstance": "node1", "changed": "", "by": ""}]}""");
+		assertThat(run("list").lines()).containsExactly("NAME   NODE    APPLIED   BY", "blog   node1   -");
+		assertThat(this.node.requests).containsExactly("GET /cluster/projects?all=1");
+	}
+
+	@Test
 	void applyReplacesTheNamedFilesAndKeepsTheOthers() throws IOException {
 		Path file = Files.writeString(this.folder.resolve("docker-compose.yml"), "\uFEFFnew");
 		assertThat(run("apply shop --dry-run " + file).out()).contains("file      compose.yaml   replace",
