@@ -77,24 +77,34 @@ need_clients() {
   has sshd || missing+=(openssh-server)
   install_packages "${missing[@]}"
   need_newest_compose
+  need_from_conda docker docker 'docker-cli>=29' 'docker-buildx>=0.34'
   need_npm dockerode
   need_npm stompjs
   need_browser
   need_openapi_generator
 }
 
-# Debian has no compose 5, and conda-forge has. Without it, the tests skip this version. To get a newer one, delete the folder.
-need_newest_compose() (
-  folder=/var/cache/dockermod-lab/compose
-  [[ ! -x $folder/bin/docker-compose ]] && has micromamba || exit 0
+# Debian has no compose 5, and conda-forge has. Without it, the tests skip this version.
+need_newest_compose() {
+  need_from_conda compose docker-compose 'docker-compose>=5'
+}
+
+need_traefik() {
+  need_from_conda traefik traefik traefik
+}
+
+# need_from_conda FOLDER PROGRAM PACKAGE... does nothing without micromamba. To get a newer version, delete the folder.
+need_from_conda() (
+  folder=/var/cache/dockermod-lab/$1
+  [[ ! -x $folder/bin/$2 ]] && has micromamba || exit 0
   mkdir -p "${folder%/*}"
   # Another lab may be installing.
   exec 5>"$folder.lock"
-  flock --wait 300 5 && [[ ! -x $folder/bin/docker-compose ]] || exit 0
-  progress "installing conda-forge's docker-compose"
+  flock --wait 300 5 && [[ ! -x $folder/bin/$2 ]] || exit 0
+  progress "installing conda-forge's $2"
   rm -rf "$folder"
-  timeout 300 micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge 'docker-compose>=5' \
-    >"$folder.log" 2>&1 </dev/null || say "The tests skip compose 5, because micromamba could not install it: see $folder.log."
+  timeout 300 micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge "${@:3}" \
+    >"$folder.log" 2>&1 </dev/null || say "What needs $3 is skipped, because micromamba could not install it: see $folder.log."
 )
 
 # The browser that uses the web UI, and what drives it.

@@ -14,7 +14,7 @@ stand_ins() (
     rm -f "${STAND_INS%/*}"/stand-ins-*.tar
     work=$(mktemp -d "${STAND_INS%/*}/part.XXXXXX")
     trap 'rm -rf "$work"' EXIT
-    for image in nginx postgres miniflux; do
+    for image in nginx postgres miniflux caddy; do
       rm -rf "$work/root"
       make_root "$work/root"
       "${image}_stand_in" "$work" >&2
@@ -63,4 +63,16 @@ miniflux_stand_in() {
   add_libraries "$root" "$root/usr/bin/miniflux"
   add_image "$1" "{$config,\"Labels\":{\"version\":\"2.2.6\"}}" miniflux/miniflux:2.2.6
   add_image "$1" "{$config,\"Labels\":{\"version\":\"2.2.7\"}}" miniflux/miniflux:2.2.7
+}
+
+caddy_stand_in() {
+  local root=$1/root
+  mkdir "$1/caddy"
+  (cd "$1/caddy" && unpack_packages bookworm caddy) || die "apt-get could not get caddy from Debian 12."
+  install -D "$1/caddy/root/usr/bin/caddy" "$root/usr/bin/caddy"
+  add_libraries "$root" "$root/usr/bin/caddy"
+  mkdir -p "$root"/{etc/caddy,data,config}
+  echo ':80' >"$root/etc/caddy/Caddyfile"
+  add_image "$1" '{"Env":["PATH=/usr/bin:/bin","XDG_DATA_HOME=/data","XDG_CONFIG_HOME=/config"],"ExposedPorts":{"80/tcp":{},"443/tcp":{}},
+    "Cmd":["caddy","run","--config","/etc/caddy/Caddyfile","--adapter","caddyfile"]}' caddy:2-alpine
 }

@@ -15,8 +15,8 @@
 
   let { project, isNew, isValid = $bindable(), onadd }: Props = $props();
 
-  const WORDS = { create: 'is new', recreate: 'is replaced', scale: 'is scaled', start: 'starts', remove: 'is removed', keep: 'stays as it is' };
-  const TONES = { create: 'good', recreate: 'warn', scale: 'warn', start: 'good', remove: 'bad', keep: 'soft' };
+  const WORDS = { create: 'is new', recreate: 'is replaced', scale: 'is scaled', start: 'starts', restart: 'restarts', run: 'runs again', remove: 'is removed', keep: 'stays as it is' };
+  const TONES = { create: 'good', recreate: 'warn', scale: 'warn', start: 'good', restart: 'warn', run: 'good', remove: 'bad', keep: 'soft' };
 
   /** The check waits for a pause in the typing. */
   const PAUSE = 500;
@@ -67,8 +67,8 @@
     <p class="bad">This host already has a project {project.name}: <a href={filesOf(project.name, project.host)}>open it</a>, or choose another name.</p>
   {:else if checked}
     <ul aria-label="Services">
-      {#each checked.services as { service, action, image, containers } (service)}
-        <li><strong>{service}</strong> <span class={TONES[action]}>{WORDS[action]}</span> <span class="soft">· {containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}</span></li>
+      {#each checked.services as { service, action, image, containers, reason } (service)}
+        <li><strong>{service}</strong> <span class={TONES[action]}>{WORDS[action]}</span> <span class="soft">· {containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}{reason ? `. ${reason}` : ''}</span></li>
       {/each}
     </ul>
     {#each checked.objections ?? [] as objection (objection)}<p class="bad">{objection}</p>{/each}

@@ -16,7 +16,7 @@ interface Opened {
 export interface Checked {
   dockerInstance: string;
   folder: string;
-  services: { service: string; action: 'create' | 'recreate' | 'scale' | 'start' | 'remove' | 'keep'; image: string; containers: number }[];
+  services: { service: string; action: 'create' | 'recreate' | 'scale' | 'start' | 'restart' | 'run' | 'remove' | 'keep'; image: string; containers: number; reason?: string }[];
   warnings: string[];
   /** An older node has none. */
   objections?: string[];

@@ -38,7 +38,7 @@ final class Bench {
 			FailureMeasurements.cutNode(), FailureMeasurements.deadHost(), FailureMeasurements.engine(),
 			NetworkMeasurements.speed(), NetworkMeasurements.names(), NetworkMeasurements.outages(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			WebUiMeasurements.create(), MoveMeasurement.create(), BuildMeasurement.create(),
+			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(), BuildMeasurement.create(),
 			FailoverMeasurement.create());
 
 	private Bench() {

@@ -30,13 +30,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Uses each main feature once, on daemons with {@code userns-remap} and with compose 5.
+ * Uses each main feature once, on daemons with {@code userns-remap} and with the newest clients: compose 5, the docker command 29 and buildx.
  */
 @Tag("release-tour")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TourLabTests extends LabTests {
 
 	private static final Path COMPOSE = Path.of("/var/cache/dockermod-lab/compose/bin/docker-compose");
+
+	private static final Path NEWEST = Path.of("/var/cache/dockermod-lab/docker");
 
 	private static final String SERVICE = "image: busybox, stop_signal: SIGKILL, "
 			+ "healthcheck: {test: 'true', interval: 500ms}";
@@ -211,6 +213,78 @@ class TourLabTests extends LabTests {
 		}
 	}
 
+	@Test
+	@Order(8)
+	void newestDockerCommandBuildsRunsAndCleansUp() throws IOException {
+		assumeInstalled(NEWEST.resolve("bin/docker"));
+		Files.writeString(this.folder.resolve("Dockerfile"), "FROM busybox\nRUN echo built >/word\n");
+		String script = """
+				export PATH=$0/bin:$PATH DOCKER_CONFIG=$1/config
+				mkdir -p $1/config/cli-plugins && cd $1
+				ln -s $(find $0 -name docker-buildx -executable | head -n 1) config/cli-plugins/
+				docker version -f 'client {{.Client.Version}}'; docker buildx version; docker info >/dev/null
+				docker build -q -t tour .
+				docker network create --label dockermod.placement=spread tour; docker volume create tour
+				docker run -d --name far --network tour -p 80 -e constraint:node==node3 --stop-signal KILL tour sh -c 'cat /word; sleep 1000'
+				docker run --rm --network tour -v tour:/data tour ping -c1 far
+				echo piped | docker exec -i far cat
+				docker cp far:/word copy; docker cp copy far:/tmp/; docker diff far; docker logs far; docker top far; docker port far
+				docker stats --no-stream far; docker ps; docker images; docker inspect far tour >/dev/null; docker system df -v
+				docker events --since 1m --until 0s -f container=far
+				docker restart far; docker rm -f far; docker network rm tour; docker volume rm tour; docker rmi tour
+				docker builder prune -f; docker container prune -f
+				""";
+		assertThat(done(Docker.other(lab.socket("node1"), "bash", "-exc", script, NEWEST.toString(), this.folder.toString())))
+			.containsPattern("client (29|[3-9]\\d)\\.")
+			.contains("\npiped\n", "\nbuilt\n", "A /tmp/copy", "container start");
+	}
+
+	@Test
+	@Order(9)
+	void nodeWithTheNewestComposeDeploysAndRollsBack() throws IOException {
+		assumeInstalled(COMPOSE);
+		String file = """
+				services:
+				  job: {image: busybox, command: 'true', environment: {V: '1'}}
+				  web:
+				    <<: {%s}
+				    command: sleep 100000
+				    configs: [page]
+				    deploy: {replicas: 2}
+				    depends_on: {job: {condition: service_completed_successfully}}
+				configs: {page: {content: '1'}}
+				networks: {default: {labels: {dockermod.placement: spread, edition: first}}}
+				""".formatted(SERVICE);
+		Path site = MoveLab.project(this.folder, "site", file);
+		breaks("stop", "node2");
+		try {
+			lab.run("start", "node2", "--dockermod.compose.program=" + COMPOSE);
+			awaitWhole();
+			succeed("deploy", "--project-directory", site.toString());
+			Files.writeString(site.resolve("compose.yaml"), file.replace("'1'", "'2'"));
+			succeed("deploy", "--project-directory", site.toString());
+			assertThat(exec("site-web-2", "cat /page")).isEqualTo("2");
+			assertThat(Dockermod.run(node2, "deploy", "--project-directory", site.toString(), "--dry-run").out())
+				.doesNotContain("recreate");
+			succeed("rollback", "site");
+			assertThat(exec("site-web-1", "cat /page")).isEqualTo("1");
+			Files.writeString(site.resolve("compose.yaml"), file.replace("first", "second"));
+			assertThat(Dockermod.run(node2, "deploy", "--project-directory", site.toString(), "--dry-run").out())
+				.contains("a network of the project changes");
+		}
+		finally {
+			Dockermod.run(node2, "projects", "remove", "site");
+			node2.send("DELETE", "/cluster/projects/site/files");
+			lab.run("stop", "node2");
+		}
+	}
+
+	private static void assumeInstalled(Path program) {
+		assumeTrue(Files.isExecutable(program) || !Lab.execute(List.of("sh", "-c", "command -v micromamba || true")).isBlank(),
+				"For the newest clients, put micromamba on the PATH");
+		assertThat(program).as("script/test installs it with micromamba").isExecutable();
+	}
+
 	private static void checkOwners(String container) {
 		assertThat(exec(container, VOLUME_OWNERS + " /tmp /etc/db /etc/db/rows /etc/of-root /etc").lines())
 			.containsExactly("33:34", "70:71", "1000:1001", "0:0", "33:34", "70:71", "1000:1001", "0:0", "0:0");
@@ -227,11 +301,7 @@ class TourLabTests extends LabTests {
 	}
 
 	private static void compose(Path project, String... words) {
-		assumeTrue(
-				Files.isExecutable(COMPOSE)
-						|| !Lab.execute(List.of("sh", "-c", "command -v micromamba || true")).isBlank(),
-				"For compose 5, put micromamba on the PATH");
-		assertThat(COMPOSE).as("compose 5, which script/test installs with micromamba").isExecutable();
+		assumeInstalled(COMPOSE);
 		done(Docker.other(lab.socket("node1"),
 				Stream
 					.concat(Stream.of(COMPOSE.toString(), "--project-directory", project.toString()), Stream.of(words))

@@ -57,6 +57,10 @@ public record Dockermod(int status, String out, String err) {
 		ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
 		builder.environment().put("DOCKERMOD_NODE", node.uri());
 		builder.environment().put("DOCKERMOD_TOKEN", node.token());
+		if (List.of(words).contains("deploy") || List.of(words).contains("rollback")) {
+			// these run docker compose
+			builder.environment().put("DOCKER_CONFIG", Docker.CONFIG);
+		}
 		return builder.start();
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -33,7 +34,9 @@ record ClusterTraffic(Cluster cluster, ContainerIndex index, TrafficProperties p
 
 	@Override
 	public void withoutReplicas(List<? extends ContainerView> containers, Runnable stop) {
-		Set<String> names = containers.stream().map(DockerObject::name).collect(Collectors.toSet());
+		Set<String> names = containers.stream()
+			.flatMap((one) -> Stream.of(one.id(), one.name()))
+			.collect(Collectors.toSet());
 		without(containers.stream().filter((container) -> hasReplica(container, names)).toList(), stop);
 	}
 
@@ -41,10 +44,11 @@ record ClusterTraffic(Cluster cluster, ContainerIndex index, TrafficProperties p
 	private boolean hasReplica(ContainerView container, Set<String> stopping) {
 		return this.index.byId(container.id())
 			.stream()
-			.anyMatch((own) -> (own.project().isEmpty() ? this.index.all() : this.index.byProject(own.project()))
-				.stream()
-				.filter((other) -> other.isRunning() && !stopping.contains(TemporaryName.original(other.name())))
-				.anyMatch((other) -> serviceOf(other).equals(serviceOf(own))));
+			.anyMatch(
+					(own) -> (own.project().isEmpty() ? this.index.all() : this.index.byProject(own.project())).stream()
+						.filter((other) -> other.isRunning() && !stopping.contains(other.id())
+								&& !stopping.contains(TemporaryName.original(other.name())))
+						.anyMatch((other) -> serviceOf(other).equals(serviceOf(own))));
 	}
 
 	private static List<String> serviceOf(ContainerEntry container) {

@@ -3,11 +3,9 @@ package com.deblox.dockermod.features.compose;
 import java.time.Clock;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.NodePorts;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
-import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.files.HostFolders;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -20,7 +18,9 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ComposeProperties.class)
 @Import({ ProjectsController.class, ProjectContainers.class, Projects.class, VolumeWriter.class, FileVolumes.class,
-		FileSupplyFilter.class, ComposeRuns.class, ProjectBackups.class, ProjectHooks.class })
+		FileSupplyFilter.class, ComposeRuns.class, ProjectBackups.class, ProjectHooks.class, LocalProjects.class,
+		DraftChecker.class, DeployOrders.class, DeployImages.class, DeployPlanner.class, Deployer.class,
+		Deployer.Parts.class, DeployRecovery.class, ComposeFilter.Services.class })
 class ComposeConfiguration {
 
 	@Bean
@@ -44,15 +44,13 @@ class ComposeConfiguration {
 	}
 
 	@Bean
-	LocalProjects localProjects(ComposeProgram program, ComposeRuns runs, RegistryLogins logins,
-			ProjectContainers containers, ProjectFiles files, FileVolumes volumes, FileHosts hosts, NodePorts ports) {
-		return new LocalProjects(new DraftChecker(program, containers, files, hosts, ports), runs, containers, files,
-				volumes, logins);
+	DeployHistory deployHistory(DurableMaps maps, Clock clock) {
+		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
 	}
 
 	@Bean
-	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<LocalProjects> projects) {
-		return new ComposeFilter(self, rights, projects::getObject);
+	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<ComposeFilter.Services> services) {
+		return new ComposeFilter(self, rights, services::getObject);
 	}
 
 }

@@ -27,15 +27,15 @@ public final class ComposeFilter implements EngineFilter {
 	private final RoleRights rights;
 
 	/** Resolved lazily: the projects use the cluster, which uses this filter. */
-	private final Supplier<LocalProjects> projects;
+	private final Supplier<Services> services;
 
 	private final PermitPool followers = new PermitPool(null, "Too many clients follow runs of compose on this host",
 			200, 20);
 
-	ComposeFilter(NodeName self, RoleRights rights, Supplier<LocalProjects> projects) {
+	ComposeFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
 		this.self = self;
 		this.rights = rights;
-		this.projects = projects;
+		this.services = services;
 	}
 
 	@Override
@@ -49,21 +49,30 @@ public final class ComposeFilter implements EngineFilter {
 		this.rights.checkUse(context, Projects.USE);
 		ProjectId project = ProjectId.of(String.valueOf(request.path().parameter("project")), request.caller(),
 				this.self.value());
-		LocalProjects projects = this.projects.get();
+		Services services = this.services.get();
+		LocalProjects projects = services.projects();
+		Deployer deployer = services.deployer();
+		Supplier<DeployOrder> apply = () -> services.orders()
+			.apply(project, ProjectDraft.read(request.body()), Map.of(), context);
+		Supplier<DeployOrder> deploy = () -> services.orders().deploy(project, request.body(), context);
+		Supplier<DeployOrder> rollback = () -> services.orders()
+			.rollback(project, request.path().parameter("to"), request.body(), context);
 		try {
 			return new NodeEndpoint(this.self).onIoError("could not run compose")
 				.verb("open", () -> json(this.self, projects.open(project, request.path().values("file"), context)))
-				.verb("check",
-						() -> json(this.self, projects.check(project, ProjectDraft.read(request.body()), context)))
-				.verb("up",
-						() -> lines(context,
-								() -> projects.up(project, ProjectDraft.read(request.body()), Map.of(), context)))
+				.verb("check", () -> json(this.self, deployer.check(project, apply.get(), context)))
+				.verb("up", () -> lines(context, () -> deployer.start(project, apply, context)))
+				.verb("preview-deploy", () -> json(this.self, deployer.check(project, deploy.get(), context)))
+				.verb("deploy", () -> lines(context, () -> deployer.start(project, deploy, context)))
+				.verb("preview-rollback", () -> json(this.self, deployer.check(project, rollback.get(), context)))
+				.verb("rollback", () -> lines(context, () -> deployer.start(project, rollback, context)))
 				.verb(ProjectHooks.VERB, () -> json(this.self, projects.hooks(project, context)))
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))
-				// see FileVolume.PROBE
+				// see FileVolume.PROBE and FileHosts.FOLDERS
 				.verb("mounts", () -> json(this.self, Map.of()))
+				.verb("folders", () -> json(this.self, Map.of()))
 				.answer(request);
 		}
 		catch (InvalidPathException ex) {
@@ -87,6 +96,11 @@ public final class ComposeFilter implements EngineFilter {
 			permit.close();
 			throw ex;
 		}
+	}
+
+	/** The collaborators of the filter. */
+	record Services(LocalProjects projects, DeployOrders orders, Deployer deployer) {
+
 	}
 
 	/** Starts a run, or finds one. */

@@ -13,8 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -111,8 +116,11 @@ final class ComposeModel {
 		return Math.clamp(service.path("scale").asLong(service.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
 	}
 
-	/** Refuses a project that cannot work here, and returns warnings. */
-	List<String> check() {
+	/**
+	 * Refuses a project that cannot work here, and returns warnings.
+	 * @param isBuilt whether a client builds its images
+	 */
+	List<String> check(boolean isBuilt) {
 		if (services().isEmpty()) {
 			throw BadRequests
 				.badRequest("The project has no service: add one, or choose a profile with COMPOSE_PROFILES in .env");
@@ -135,7 +143,7 @@ final class ComposeModel {
 				throw BadRequests.badRequest("The service " + name
 						+ " mounts a path with ~, and compose has no home folder here: write the whole path");
 			}
-			if (service.has("build")) {
+			if (service.has("build") && !isBuilt) {
 				warnings.add("The service " + name
 						+ " has \"build:\", and nothing is built here. It starts only if its image exists.");
 			}
@@ -160,11 +168,52 @@ final class ComposeModel {
 	}
 
 	List<String> images() {
-		return services().values()
-			.stream()
-			.filter((service) -> service.has("image"))
-			.map((service) -> text(service.path("image")))
+		return services().keySet().stream().map(this::imageOf).toList();
+	}
+
+	/** Compose names the image that it builds after the project and the service. */
+	String imageOf(String service) {
+		JsonNode image = entry("services", service).path("image");
+		return image.isString() ? text(image) : this.project + "-" + service;
+	}
+
+	List<Dependency> dependencies(String service) {
+		return entry("services", service).path("depends_on")
+			.propertyStream()
+			.map((entry) -> new Dependency(entry.getKey(), entry.getValue().path("condition").asString(""),
+					entry.getValue().path("restart").asBoolean(false)))
 			.toList();
+	}
+
+	/** Whether any service depends on one with a condition. */
+	boolean isNeeded(String service, String condition) {
+		return services().keySet()
+			.stream()
+			.flatMap((other) -> dependencies(other).stream())
+			.anyMatch((one) -> one.service().equals(service) && one.condition().equals(condition));
+	}
+
+	/** Groups the services in their start order. */
+	List<List<String>> levels() {
+		return Project.inLevels(services().keySet(),
+				(one, other) -> dependencies(one).stream().anyMatch((needed) -> needed.service().equals(other)));
+	}
+
+	/** Returns a model with only some of the networks, and without containers. */
+	ComposeModel onlyNetworks(Set<String> names) {
+		ObjectNode model = JsonNodeFactory.instance.objectNode();
+		ObjectNode used = model.putObject("services")
+			.putObject("dockermod")
+			.put("image", "none")
+			.put("scale", 0)
+			.putObject("networks");
+		this.json.path("networks").forEachEntry((key, network) -> {
+			if (names.contains(text(network.path("name")))) {
+				model.withObjectProperty("networks").set(key, network);
+				used.putNull(key);
+			}
+		});
+		return new ComposeModel(this.project, this.folder, model);
 	}
 
 	/** Chooses the images of some services. Compose pulls no newer ones for them. */
@@ -178,6 +227,43 @@ final class ComposeModel {
 				}
 			}
 		});
+	}
+
+	/** Whether a service mounts a file of the project's folder, and may write to it. */
+	boolean mayWrite(String name) {
+		return services().values()
+			.stream()
+			.flatMap((service) -> service.path("volumes").valueStream())
+			.anyMatch((mount) -> !mount.path("read_only").asBoolean(false)
+					&& text(mount.path("source")).equals(this.folder + "/" + name));
+	}
+
+	/**
+	 * Returns the version of each file, config and secret of a service that compose's
+	 * hash does not cover.
+	 */
+	Map<String, String> versions(String name, Map<String, String> texts) {
+		JsonNode service = entry("services", name);
+		Map<String, String> versions = new TreeMap<>();
+		List<String> paths = service.path("volumes")
+			.valueStream()
+			.map((mount) -> text(mount.path("source")))
+			.collect(Collectors.toCollection(ArrayList::new));
+		for (String section : List.of("configs", "secrets")) {
+			for (JsonNode use : service.path(section)) {
+				JsonNode source = entry(section, use.path("source").asString(""));
+				paths.add(text(source.path("file")));
+				versions.put(section + ":" + use.path("source").asString(""), Sha256.hex(this.variables
+					.getOrDefault(source.path("environment").asString(""), source.path("content").asString(""))));
+			}
+		}
+		paths.removeIf((path) -> !path.startsWith(this.folder + "/"));
+		texts.forEach((file, text) -> {
+			if (UnixPaths.isIn(this.folder + "/" + file, paths)) {
+				versions.put(file, Sha256.hex(text));
+			}
+		});
+		return versions;
 	}
 
 	/** Returns the owners that the labels of the services name. */

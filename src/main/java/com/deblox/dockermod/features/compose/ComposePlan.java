@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Labels;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -83,28 +87,53 @@ final class ComposePlan {
 	 * Lists the steps.
 	 * @param hashes the hash of each service of {@link #toHash()}
 	 * @param imageIds returns the id of an image, or an empty string
+	 * @param outdated the services that change for a reason which compose does not see
 	 */
-	List<Step> steps(Map<String, String> hashes, UnaryOperator<String> imageIds) {
-		Set<String> changed = new HashSet<>();
+	List<Step> steps(Map<String, String> hashes, UnaryOperator<String> imageIds, Set<String> outdated) {
+		Set<String> changed = new HashSet<>(outdated);
 		this.model.services().forEach((name, service) -> {
-			String image = (containersOf(name).isEmpty() || !service.has("image")) ? ""
-					: imageIds.apply(ComposeModel.text(service.path("image")));
+			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(this.model.imageOf(name));
 			if (containersOf(name).stream()
 				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
-						|| !(image.isEmpty() || container.imageId().equals(image)))) {
+						|| !(image.isEmpty() || container.imageId().equals(image))
+						|| lacksResource(container, service))) {
 				changed.add(name);
 			}
 		});
 		List<Step> steps = new ArrayList<>();
 		this.model.services()
 			.forEach((name, service) -> steps.add(new Step(name, action(name, ComposeModel.replicas(service), changed),
-					ComposeModel.text(service.path("image")), ComposeModel.replicas(service))));
+					ComposeModel.text(service.path("image")), ComposeModel.replicas(service), null, null)));
 		this.containers.forEach((name, listed) -> {
 			if (!this.model.services().containsKey(name) && !this.model.keeps(name)) {
-				steps.add(new Step(name, "remove", listed.getFirst().imageName(), 0));
+				steps.add(new Step(name, "remove", listed.getFirst().imageName(), 0, null, null));
 			}
 		});
 		return steps;
+	}
+
+	/** The hash has the keys of networks and volumes, and not their names. */
+	private boolean lacksResource(ContainerSummary container, JsonNode service) {
+		Stream<String> networks = service.path("networks").propertyNames().stream();
+		Stream<String> volumes = service.path("volumes")
+			.valueStream()
+			.filter((mount) -> mount.path("type").asString("").equals("volume"))
+			.map((mount) -> mount.path("source").asString(""));
+		return lacks(container.networks().toList(), "networks", networks)
+				|| lacks(container.volumes().toList(), "volumes", volumes);
+	}
+
+	private boolean lacks(List<String> present, String section, Stream<String> keys) {
+		return keys.map((key) -> ComposeModel.text(this.model.entry(section, key).path("name")))
+			.anyMatch((name) -> !name.isEmpty() && !present.contains(name));
+	}
+
+	/**
+	 * Whether a service uses a namespace or the volumes of another, or another uses its.
+	 */
+	boolean shares(String service) {
+		return this.shared.containsKey(service)
+				|| this.shared.values().stream().anyMatch((used) -> used.contains(service));
 	}
 
 	private String action(String service, long replicas, Set<String> changed) {
@@ -112,7 +141,7 @@ final class ComposePlan {
 		if (existing.isEmpty()) {
 			return (replicas > 0) ? "create" : "keep";
 		}
-		if (isRecreated(service, changed)) {
+		if (replicas > 0 && isRecreated(service, changed)) {
 			return "recreate";
 		}
 		if (existing.size() != replicas) {
@@ -133,10 +162,23 @@ final class ComposePlan {
 	/**
 	 * The change of one service.
 	 *
-	 * @param action create, recreate, scale, start, remove or keep
+	 * @param action create, recreate, scale, start, restart, run, remove or keep
 	 * @param containers the number of its replicas afterwards
+	 * @param order start-first or stop-first, if running replicas are replaced
+	 * @param reason why its clients can lose requests, and what would avoid that
 	 */
-	record Step(String service, String action, String image, long containers) {
+	record Step(String service, String action, String image, long containers,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String order,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason) {
+
+		Step with(String action, @Nullable String order, @Nullable String reason) {
+			return new Step(this.service, action, this.image, this.containers, order, reason);
+		}
+
+		boolean is(String... actions) {
+			return List.of(actions).contains(this.action);
+		}
+
 	}
 
 }

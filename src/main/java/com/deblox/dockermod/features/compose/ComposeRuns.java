@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -66,10 +70,8 @@ final class ComposeRuns {
 	 * Starts a run.
 	 * @param preparation runs first, while no other run can change the project. Its
 	 * exception refuses the run
-	 * @param verdict runs after compose, and still belongs to the run
 	 */
-	RunOutput start(ProjectId project, ComposeProgram.Command command, RequestContext context,
-			Consumer<RunOutput> preparation, Verdict verdict) {
+	RunOutput start(ProjectId project, RequestContext context, Consumer<RunOutput> preparation, Work work) {
 		RunOutput progress = reserve(project, context.caller());
 		try {
 			preparation.accept(progress);
@@ -81,11 +83,13 @@ final class ComposeRuns {
 			}
 			throw ex;
 		}
-		Thread.ofPlatform()
-			.daemon()
-			.name("compose")
-			.start(() -> progress.end(judge(verdict, run(project, command, context, progress), context, progress)));
+		Thread.ofPlatform().daemon().name("compose").start(() -> progress.end(run(project, work, context, progress)));
 		return progress;
+	}
+
+	synchronized boolean isIdle(ProjectId project) {
+		RunOutput last = this.runs.get(project);
+		return last == null || last.isOver();
 	}
 
 	/** Fails if a run could not start now. */
@@ -94,9 +98,8 @@ final class ComposeRuns {
 		this.program.checkInstalled();
 	}
 
-	private synchronized void checkIdle(ProjectId project) {
-		RunOutput last = this.runs.get(project);
-		if (last != null && !last.isOver()) {
+	private void checkIdle(ProjectId project) {
+		if (!isIdle(project)) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"Compose is already changing " + project.name() + ": wait for its end");
 		}
@@ -122,19 +125,12 @@ final class ComposeRuns {
 		return () -> this.claims.release(PlaceClaims.Kind.PROJECT, name);
 	}
 
-	/** Returns the error, or {@code null}. */
-	private @Nullable String run(ProjectId project, ComposeProgram.Command command, RequestContext context,
-			RunOutput progress) {
-		try (Closeable _ = claim(project, context);
-				Workspace workspace = new Workspace();
-				Closeable _ = this.sockets.open(workspace.socket(), context.caller())) {
-			return switch (this.program.run(workspace, command, LIMIT,
-					(line) -> progress.print(ModelLoader.plain(line).replace(QUESTION, "It stays as it is.")))) {
-				case 0 -> null;
-				case KILLED -> "Compose was killed, which happens after " + LIMIT.toMinutes()
-						+ " minutes: apply the files again to continue";
-				default -> progress.lastLine();
-			};
+	private @Nullable String run(ProjectId project, Work work, RequestContext context, RunOutput progress) {
+		try (Closeable _ = claim(project, context)) {
+			return work.run(progress);
+		}
+		catch (DaemonError | EngineException ex) {
+			return ex.getMessage();
 		}
 		catch (IOException | InterruptedException | RuntimeException ex) {
 			logger.warn("Compose did not run to its end [{}]", context.id(), ex);
@@ -142,29 +138,41 @@ final class ComposeRuns {
 		}
 	}
 
-	private static @Nullable String judge(Verdict verdict, @Nullable String error, RequestContext context,
-			RunOutput progress) {
-		try {
-			return verdict.judge(error, progress);
+	/**
+	 * Calls compose once, with the rights of a client.
+	 * @param filter sees each request of compose first
+	 * @return the error, or {@code null}
+	 */
+	@Nullable String call(ComposeProgram.Command command, Caller caller, UnaryOperator<Engine> filter, Consumer<String> lines) {
+		AtomicReference<String> last = new AtomicReference<>("Compose has failed");
+		try (Workspace workspace = new Workspace();
+				Closeable _ = this.sockets.open(workspace.socket(), caller, filter)) {
+			return switch (this.program.run(workspace, command, LIMIT, (printed) -> {
+				String line = ModelLoader.plain(printed).replace(QUESTION, "It stays as it is.");
+				last.set(line.isBlank() ? last.get() : RunOutput.shorten(line));
+				lines.accept(line);
+			})) {
+				case 0 -> null;
+				case KILLED -> "Compose was killed, which happens after " + LIMIT.toMinutes()
+						+ " minutes: apply the files again to continue";
+				default -> last.get();
+			};
 		}
-		catch (InterruptedException | RuntimeException ex) {
-			logger.warn("The result of compose is not known [{}]", context.id(), ex);
-			return (error != null) ? error : ServiceHealth.unknown(ex.getMessage());
+		catch (IOException ex) {
+			return "Compose did not run to its end: " + ex.getMessage();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
 		}
 	}
 
-	/**
-	 * Decides whether a run has succeeded.
-	 */
+	/** The work of a run. */
 	@FunctionalInterface
-	interface Verdict {
+	interface Work {
 
-		/**
-		 * Judges the result of compose.
-		 * @param error the error of compose, or {@code null}
-		 * @return the error of the run, or {@code null}
-		 */
-		@Nullable String judge(@Nullable String error, RunOutput progress) throws InterruptedException;
+		/** Returns the error of the run, or {@code null}. */
+		@Nullable String run(RunOutput progress) throws InterruptedException;
 
 	}
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -32,8 +34,11 @@ final class DraftChecker {
 
 	private final NodePorts ports;
 
+	private final DeployPlanner planner;
+
 	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileHosts hosts,
-			NodePorts ports) {
+			NodePorts ports, DeployPlanner planner) {
+		this.planner = planner;
 		this.program = program;
 		this.containers = containers;
 		this.files = files;
@@ -41,27 +46,26 @@ final class DraftChecker {
 		this.ports = ports;
 	}
 
-	Loaded load(ProjectId project, ProjectDraft draft, RequestContext context)
-			throws IOException, InterruptedException {
+	Loaded load(ProjectId project, DeployOrder order, RequestContext context) throws IOException, InterruptedException {
+		ProjectDraft draft = order.draft();
+		ProjectLayout layout = order.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
-		ProjectLayout known = this.files.layout(project, existing);
-		if (draft.onHost() && !known.hasFilesOnHost()) {
-			throw new EngineException(ErrorCode.CONFLICT, null,
-					"The project " + project.name() + " has no files in a folder of " + project.node()
-							+ " that you may change: open the project again");
-		}
-		ProjectLayout layout = draft.onHost() ? known : known.withoutFiles();
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
 					context.caller());
 			ComposeModel model = loader.load(draft.files(), existing.keySet());
+			Map<String, String> images = model.services()
+				.keySet()
+				.stream()
+				.collect(Collectors.toMap(Function.identity(), model::imageOf));
+			model.setImages(order.images().pinned());
 			this.containers.checkAlone(project, context.caller(), model.owners());
-			ComposePlan plan = new ComposePlan(model, existing);
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
-					: loader.hashes(plan.toHash());
-			loaded = new Loaded(existing, layout, model,
-					plan.steps(hashes, (image) -> this.containers.imageId(image, context)), new ComposeWarnings());
+					: loader.hashes(new ComposePlan(model, existing).toHash());
+			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, context);
+			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context),
+					new ComposeWarnings());
 			loaded.findings().warnings().addAll(loader.warnings());
 		}
 		HostConflicts conflicts = new HostConflicts(project, loaded.model(), loaded.findings());
@@ -73,7 +77,10 @@ final class DraftChecker {
 			.report((names) -> this.files.findOnHost(layout, names, context), loaded.findings());
 		EnvReferences references = new EnvReferences(draft.files());
 		checkEnvFiles(references, draft, loaded.findings());
-		checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
+		// a deploy has the variables of its shell
+		if (order.sent() == null) {
+			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
+		}
 		return loaded;
 	}
 
@@ -145,7 +152,7 @@ final class DraftChecker {
 					context.caller());
 			ComposeModel model = loader.load(texts, Set.of());
 			ComposePlan plan = new ComposePlan(model, loaded.containers());
-			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "")),
+			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),
 					new EnvReferences(texts).unsetVariables(loaded.layout()));
 		}
 		catch (EngineException ex) {
@@ -168,11 +175,16 @@ final class DraftChecker {
 	 *
 	 * @param containers the listed containers of the project, by service
 	 * @param layout the location of the project
-	 * @param model the desired state of the project
-	 * @param steps the change of each service
+	 * @param images the image of each service, as the files name it
+	 * @param steps the change of each service, unless a pull brings a newer image
 	 */
-	record Loaded(Map<String, List<ContainerSummary>> containers, ProjectLayout layout, ComposeModel model,
-			List<ComposePlan.Step> steps, ComposeWarnings findings) {
+	record Loaded(Map<String, List<ContainerSummary>> containers, ProjectLayout layout, DeployPlanner.Goal goal,
+			Map<String, String> images, List<ComposePlan.Step> steps, ComposeWarnings findings) {
+
+		ComposeModel model() {
+			return this.goal.model();
+		}
+
 	}
 
 	/**

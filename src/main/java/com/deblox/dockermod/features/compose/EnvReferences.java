@@ -111,7 +111,10 @@ final class EnvReferences {
 	Set<String> unsetVariables(ProjectLayout layout) {
 		Set<String> unset = new TreeSet<>(this.variables);
 		unset.removeAll(Set.of("PWD", "COMPOSE_PROJECT_NAME"));
-		for (String file : layout.envFiles().isEmpty() ? List.of(".env") : layout.envFiles()) {
+		DeployOptions options = DeployOptions.of(this.files);
+		unset.removeAll(options.variables().keySet());
+		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : options.envFiles();
+		for (String file : named.isEmpty() ? List.of(".env") : named) {
 			ASSIGNMENT.matcher(this.files.getOrDefault(file, ""))
 				.results()
 				.forEach((found) -> unset.remove(found.group(1)));

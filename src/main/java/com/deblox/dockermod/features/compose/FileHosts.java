@@ -6,8 +6,8 @@ import java.util.List;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -27,6 +27,9 @@ import tools.jackson.databind.JsonNode;
  * @param spreadsAll whether a setting lets each new project span hosts
  */
 record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
+
+	/** Only a node that can mount folders of files knows this verb. */
+	static final DockerPath FOLDERS = DockerPath.of("host", "compose", "folders").with("project", "none");
 
 	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
 
@@ -49,9 +52,10 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 	/**
 	 * Finds a host that cannot mount the files.
 	 * @param mayLeave whether containers can run on other hosts than this one
+	 * @param probe the request that an older node does not know
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
-	@Nullable String findObstacle(boolean mayLeave) {
+	@Nullable String findObstacle(boolean mayLeave, DockerPath probe) {
 		NodeName self = this.cluster.self();
 		List<Node> nodes = this.cluster.nodes()
 			.stream()
@@ -70,7 +74,7 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 			return null;
 		}
 		return this.cluster
-			.executeOn(others, EngineRequest.of("POST", FileVolume.PROBE, RequestContext.ofNode(), Deadline.in(TIME)))
+			.executeOn(others, EngineRequest.of("POST", probe, RequestContext.ofNode(), Deadline.in(TIME)))
 			.stream()
 			.filter(NodeCalls::isOlder)
 			.map((response) -> response.node() + " has an older version of DockerMod")

@@ -80,7 +80,7 @@ public final class FileSupplyFilter implements EngineFilter {
 			}
 			// a backup can take the volume from any host, so each gets all its files
 			List<MountedFile> stored = this.store.findMounted(Provenance.ownerOfResource(spec), volume);
-			if (stored.stream().anyMatch((file) -> file.path().equals(path))) {
+			if (stored.stream().anyMatch((file) -> file.subpath().equals(path))) {
 				files.put(volume, stored);
 			}
 			else if (spec.path("Labels").has(Labels.FAILOVER)) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.compose;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -44,6 +45,8 @@ final class ModelLoader {
 
 	private Map<String, String> files = Map.of();
 
+	private DeployOptions options = DeployOptions.of(Map.of());
+
 	ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout, FileHosts hosts,
 			Caller caller) {
 		this.program = program;
@@ -60,11 +63,12 @@ final class ModelLoader {
 	 */
 	ComposeModel load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
 		this.files = files;
+		this.options = DeployOptions.of(files);
 		this.workspace.write(this.layout.folder(), files);
 		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(),
 				json(config("", "--format=json")));
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
-		this.warnings.addAll(model.check());
+		this.warnings.addAll(model.check(files.containsKey(DeployOptions.FILE)));
 		if (!this.layout.hasFilesOnHost()) {
 			this.warnings.addAll(new MountedFiles(this.project, model, files).embed(this.hosts));
 		}
@@ -107,17 +111,35 @@ final class ModelLoader {
 		return values;
 	}
 
-	private String config(String input, String... options) throws IOException, InterruptedException {
+	private String config(String input, String... words) throws IOException, InterruptedException {
 		String folder = this.workspace.inside(this.layout.folder());
 		List<String> arguments = new ArrayList<>(
 				List.of("--project-name=" + this.project.name(), "--project-directory=" + folder));
-		(input.isEmpty() ? this.layout.composeFiles() : List.of("-"))
-			.forEach((file) -> arguments.add("--file=" + file));
-		this.layout.envFiles().forEach((file) -> arguments.add("--env-file=" + file));
+		List<String> composeFiles = this.layout.hasFilesOnHost() ? this.layout.composeFiles()
+				: this.options.composeFiles();
+		(input.isEmpty() ? composeFiles : List.of("-")).forEach((file) -> arguments.add("--file=" + file));
+		envFiles().forEach((file) -> arguments.add("--env-file=" + file));
+		this.options.profiles().forEach((profile) -> arguments.add("--profile=" + profile));
 		// the last option belongs to the command, and the others to compose itself
-		arguments.addAll(List.of(options));
+		arguments.addAll(List.of(words));
 		arguments.add(arguments.size() - 1, "config");
 		return read(new ComposeProgram.Command(arguments, Map.of("PWD", folder), input));
+	}
+
+	/** The env files can use the variables of the shell, and must not override them. */
+	private List<String> envFiles() throws IOException {
+		List<String> names = new ArrayList<>(
+				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
+		if (!this.options.variables().isEmpty()) {
+			String shell = Files.writeString(this.workspace.root().resolve("shell.env"), this.options.toEnvFile())
+				.toString();
+			if (names.isEmpty() && this.files.containsKey(".env")) {
+				names.add(".env");
+			}
+			names.addFirst(shell);
+			names.addLast(shell);
+		}
+		return names;
 	}
 
 	private String read(ComposeProgram.Command command) throws IOException, InterruptedException {

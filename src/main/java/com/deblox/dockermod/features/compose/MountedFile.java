@@ -24,6 +24,16 @@ record MountedFile(String volume, String owner, String path, String name, String
 		return FileVolume.isName(this.volume);
 	}
 
+	/** Returns what containers mount of the volume: this file, or its folder. */
+	String subpath() {
+		return this.path.split("/", 2)[0];
+	}
+
+	MountedFile in(String subpath) {
+		return new MountedFile(this.volume, this.owner, subpath + this.path, this.name, this.text, this.mode, this.user,
+				this.group);
+	}
+
 	MountedFile withText(String text) {
 		return new MountedFile(this.volume, this.owner, this.path, this.name, text, this.mode, this.user, this.group);
 	}

@@ -2,16 +2,19 @@ package com.deblox.dockermod.features.compose;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -29,7 +32,7 @@ final class MountedFiles {
 
 	private static final int EXECUTABLE = 0b111_101_101;
 
-	private static final int PERMISSIONS = 0b111_111_111;
+	static final int PERMISSIONS = 0b111_111_111;
 
 	private static final int OCTAL = 8;
 
@@ -44,14 +47,22 @@ final class MountedFiles {
 	private final ComposeModel model;
 
 	/** The contents of the files, by their paths on the host. */
-	private final Map<String, String> files = new HashMap<>();
+	private final Map<String, String> files = new TreeMap<>();
 
 	private final List<String> warnings = new ArrayList<>();
+
+	private final DeployOptions options;
+
+	/** Whether the project has all files of the folders that it mounts read-only. */
+	private final boolean hasFolders;
 
 	MountedFiles(ProjectId project, ComposeModel model, Map<String, String> files) {
 		this.project = project;
 		this.model = model;
+		this.options = DeployOptions.of(files);
+		this.hasFolders = files.containsKey(DeployOptions.FILE);
 		files.forEach((name, text) -> this.files.put(Path.of(model.folder(), name).toString(), text));
+		this.files.remove(Path.of(model.folder(), DeployOptions.FILE).toString());
 	}
 
 	/** Replaces the mounts of project files in the model, and returns warnings. */
@@ -63,7 +74,13 @@ final class MountedFiles {
 			uses.addAll(take(service, "secrets", (use) -> of(name, "secrets", "/run/secrets/", use)));
 		});
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
-		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave));
+		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
+		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
+				mountsFolder ? FileHosts.FOLDERS : FileVolume.PROBE);
+		if (obstacle != null && mountsFolder) {
+			throw BadRequests.badRequest("The project mounts a folder with its files, and " + obstacle
+					+ ": upgrade that host, or mount each file by its own name");
+		}
 		for (Use use : uses) {
 			if (obstacle == null) {
 				mount(use, isData(use, uses.stream().filter((other) -> other.source().equals(use.source())).toList(),
@@ -129,14 +146,17 @@ final class MountedFiles {
 
 	private @Nullable Use ofBind(String service, JsonNode mount) {
 		String source = ComposeModel.text(mount.path("source"));
+		ObjectNode entry = JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString(""));
+		boolean isWritable = !mount.path("read_only").asBoolean(false);
 		if (source.startsWith(this.model.folder())
 				&& this.files.keySet().stream().anyMatch((file) -> file.startsWith(source + "/"))) {
+			if (this.hasFolders && !isWritable) {
+				return new Use(service, source, "", entry, false);
+			}
 			this.warnings.add("The service " + service + " mounts the folder " + source
 					+ " of the host, which does not get the files of this project. Mount each file that it needs by its own name.");
 		}
-		return use(service, source,
-				JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString("")),
-				!mount.path("read_only").asBoolean(false));
+		return use(service, source, entry, isWritable);
 	}
 
 	private @Nullable Use of(String service, String section, String folder, JsonNode entry) {
@@ -153,30 +173,42 @@ final class MountedFiles {
 	}
 
 	private void mount(Use use, boolean isData) {
-		JsonNode entry = use.entry();
-		long mode = number(entry.path("mode"), OCTAL, use.text().startsWith("#!") ? EXECUTABLE : READABLE)
-				& PERMISSIONS;
-		long user = number(entry.path("uid"), 10, 0);
-		long group = number(entry.path("gid"), 10, 0);
-		String name = use.source().substring(this.model.folder().length() + 1);
-		// the path depends on the content, so compose notices a change, and a rollback
-		// finds the old file
-		String version = Sha256.hex(String.join("\0", name, use.text(), mode + " " + user + " " + group))
-			.substring(0, 16);
 		// each owner may mount only volumes of their own, and sees no files of the others
 		String owner = ownerOf(use);
 		String key = (owner.equals(this.project.owner()) ? "" : plain(owner) + "_")
 				+ (isData ? FileVolumes.WRITTEN : FileVolume.KEY);
-		MountedFile file = new MountedFile(this.project.name() + "_" + key, owner,
-				version + "-" + plain(Objects.toString(Path.of(name).getFileName())), name, use.text(), mode, user,
-				group);
-		this.model.add(key, file);
+		List<MountedFile> files = this.files.keySet()
+			.stream()
+			.filter((path) -> UnixPaths.isIn(path, List.of(use.source())))
+			.map((path) -> describe(path, use, this.project.name() + "_" + key, owner))
+			.toList();
+		// the path depends on the content, so compose notices a change, and a rollback
+		// finds the old file
+		String version = Sha256.hex(files.stream()
+			.map((file) -> String.join("\0", file.name(), file.text(),
+					file.mode() + " " + file.user() + " " + file.group()))
+			.collect(Collectors.joining("\0")));
+		String subpath = version.substring(0, 16) + "-" + plain(Objects.toString(Path.of(use.source()).getFileName()));
+		files.forEach((file) -> this.model.add(key, file.in(subpath)));
 		ObjectNode mount = this.model.entry("services", use.service()).withArrayProperty("volumes").addObject();
 		mount.put("type", "volume")
 			.put("source", key)
 			.put("read_only", !use.isWritable())
-			.set("target", entry.path("target"));
-		mount.putObject("volume").put("nocopy", true).put("subpath", file.path());
+			.set("target", use.entry().path("target"));
+		mount.putObject("volume").put("nocopy", true).put("subpath", subpath);
+	}
+
+	/** The path of the result begins below the source of the mount. */
+	private MountedFile describe(String path, Use use, String volume, String owner) {
+		String name = path.substring(this.model.folder().length() + 1);
+		String text = this.files.getOrDefault(path, "");
+		DeployOptions.Mode own = this.options.modes()
+			.getOrDefault(name, new DeployOptions.Mode(text.startsWith("#!") ? EXECUTABLE : READABLE, null, null));
+		JsonNode entry = use.entry();
+		return new MountedFile(volume, owner, path.substring(use.source().length()), name, text,
+				number(entry.path("mode"), OCTAL, own.mode()) & PERMISSIONS,
+				number(entry.path("uid"), 10, Objects.requireNonNullElse(own.user(), 0L)),
+				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)));
 	}
 
 	private static String plain(String name) {
@@ -191,7 +223,7 @@ final class MountedFiles {
 	}
 
 	/**
-	 * A service's use of a file.
+	 * A service's use of a file, or of a folder of files.
 	 *
 	 * @param source the path that the file would have on the host
 	 * @param text its content

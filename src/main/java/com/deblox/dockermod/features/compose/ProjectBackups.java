@@ -30,7 +30,7 @@ public final class ProjectBackups {
 
 	private final Projects projects;
 
-	private final LocalProjects local;
+	private final ComposeFilter.Services local;
 
 	private final ProjectContainers containers;
 
@@ -38,7 +38,7 @@ public final class ProjectBackups {
 
 	private final ProjectStore store;
 
-	ProjectBackups(NodeName self, Projects projects, LocalProjects local, ProjectContainers containers,
+	ProjectBackups(NodeName self, Projects projects, ComposeFilter.Services local, ProjectContainers containers,
 			ProjectFiles files, ProjectStore store) {
 		this.self = self;
 		this.projects = projects;
@@ -123,7 +123,7 @@ public final class ProjectBackups {
 		Map<String, String> files = merge(saved, find(project, this.containers.otherHomes(project)));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
-		this.local.checkReady(project);
+		this.local.projects().checkReady(project);
 	}
 
 	private static EngineException refusal(String reason) {
@@ -153,8 +153,10 @@ public final class ProjectBackups {
 		if (stored != null && moves) {
 			this.projects.moved(stored.project(), this.self);
 		}
-		if (prefersSaved) {
-			this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller());
+		if (prefersSaved
+				&& !this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller())) {
+			warn.accept("The compose files can be lost when all nodes stop, so keep the backup. " + this.self + " "
+					+ this.store.failure());
 		}
 	}
 
@@ -188,11 +190,12 @@ public final class ProjectBackups {
 	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context,
 			Consumer<String> warn) {
 		ProjectId project = here(saved);
-		OpenedProject opened = this.local.open(project, List.of(), context);
+		OpenedProject opened = this.local.projects().open(project, List.of(), context);
 		ProjectDraft draft = new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false);
 		try {
-			this.local.check(project, draft, context).warnings().forEach(warn);
-			return this.local.up(project, draft, images, context).awaitError();
+			DeployOrder order = this.local.orders().apply(project, draft, images, context);
+			this.local.deployer().check(project, order, context).warnings().forEach(warn);
+			return this.local.deployer().start(project, () -> order, context).awaitError();
 		}
 		catch (IOException ex) {
 			return "Compose could not run: " + ex.getMessage();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.client.VolumeDetails;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -127,7 +129,7 @@ final class ProjectContainers {
 		return isPartlyUnavailable(project, context) || !list(project, context).isEmpty();
 	}
 
-	private boolean isPartlyUnavailable(ProjectId project, RequestContext context) {
+	boolean isPartlyUnavailable(ProjectId project, RequestContext context) {
 		Set<NodeName> unavailable = this.cluster.nodes()
 			.stream()
 			.filter((node) -> node.state() != NodeState.UP)
@@ -196,11 +198,56 @@ final class ProjectContainers {
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */
 	Map<String, List<ContainerSummary>> list(ProjectId project, RequestContext context) {
+		return list(nodesOf(project, context), project, context);
+	}
+
+	/** Lists the containers on some more hosts, which the index may not show yet. */
+	List<ContainerSummary> listAlsoOn(Stream<NodeName> hosts, ProjectId project, RequestContext context) {
+		return list(Stream.concat(nodesOf(project, context).stream(), hosts.filter(this::isUp)).distinct().toList(),
+				project, context)
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.toList();
+	}
+
+	boolean isUp(NodeName host) {
+		return this.cluster.nodes()
+			.stream()
+			.anyMatch((node) -> node.name().equals(host) && node.state() == NodeState.UP);
+	}
+
+	/** Returns a client for the containers of all hosts, which gets a 404 for a missing one. */
+	EngineClient client(RequestContext context) {
+		return new EngineClient((request) -> {
+			try {
+				return this.cluster.execute(request);
+			}
+			catch (EngineException ex) {
+				if (ex.errorCode() != ErrorCode.NOT_FOUND) {
+					throw ex;
+				}
+				return EngineResponse.error(this.cluster.self(), ex.errorCode().status(), String.valueOf(ex.getMessage()));
+			}
+		}, context);
+	}
+
+	/** Returns the name and the home of each project that a client has containers of. */
+	Stream<List<String>> projects(Caller caller) {
+		return this.index.all()
+			.stream()
+			.filter((entry) -> !entry.project().isEmpty()
+					&& (caller.isAdmin() ? entry.owner() == null : caller.owns(entry.owner())))
+			.map((entry) -> List.of(entry.labels().getOrDefault(Labels.PROJECT, ""), homeOf(entry)))
+			.distinct();
+	}
+
+	private Map<String, List<ContainerSummary>> list(List<NodeName> nodes, ProjectId project, RequestContext context) {
 		EngineRequest list = DockerFilters.of(get(DockerPath.of("containers", "json").with("all", true), context))
 			.add("label", Labels.PROJECT + "=" + project.name())
 			.add("label", Labels.ONE_OFF + "=False")
 			.write();
-		return this.cluster.executeOn(nodesOf(project, context), list)
+		return this.cluster.executeOn(nodes, list)
 			.stream()
 			.filter((response) -> !isUnavailable(response))
 			.flatMap((response) -> json(response).valueStream()
@@ -248,11 +295,6 @@ final class ProjectContainers {
 		return new ServiceHealth(project, this.cluster, context, before, ServiceHealth.LIMIT, ServiceHealth.RESTARTS);
 	}
 
-	/** Returns the id of an image of this host, or an empty string. */
-	String imageId(String image, RequestContext context) {
-		return find(this.cluster.self(), DockerPath.of("images", image, "json"), context).path("Id").asString("");
-	}
-
 	/** Inspects a listed container, and its image. */
 	Inspected inspect(ContainerSummary row, RequestContext context) {
 		NodeName node = nodeOf(row);
@@ -274,10 +316,10 @@ final class ProjectContainers {
 		// a container whose host does not answer can mount any file, and fail over
 		boolean isKnown = inspected.stream().noneMatch(JsonNode::isMissingNode)
 				&& !isPartlyUnavailable(project, context);
-		return (file) -> !isKnown || paths.contains(file.path());
+		return (file) -> !isKnown || paths.contains(file.subpath());
 	}
 
-	private static NodeName nodeOf(ContainerSummary row) {
+	static NodeName nodeOf(ContainerSummary row) {
 		return new NodeName(row.json().required(NODE).asString());
 	}
 

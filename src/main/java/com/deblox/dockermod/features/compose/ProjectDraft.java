@@ -42,6 +42,15 @@ record ProjectDraft(Map<String, String> files, Map<String, String> versions, boo
 	private static final String EXAMPLE = "send {\"files\": {\"compose.yaml\": \"services: ...\"}}";
 
 	static ProjectDraft read(byte @Nullable [] body) {
+		JsonNode json = parse(body, FIELDS);
+		Map<String, String> files = texts(json.path("files"));
+		check(files);
+		return new ProjectDraft(files, texts(json.path("versions")), flag(json, "onHost"), flag(json, "recreate"),
+				flag(json, "accept"));
+	}
+
+	/** Parses a body that may have only some fields. */
+	static JsonNode parse(byte @Nullable [] body, List<String> fields) {
 		JsonNode json;
 		try {
 			json = JsonMapper.shared().readTree((body != null) ? body : new byte[0]);
@@ -50,25 +59,22 @@ record ProjectDraft(Map<String, String> files, Map<String, String> versions, boo
 			throw BadRequests.badRequest("The body is not JSON: " + EXAMPLE);
 		}
 		for (String field : json.propertyNames()) {
-			if (!FIELDS.contains(field)) {
+			if (!fields.contains(field)) {
 				throw BadRequests.badRequest(
-						"The field \"" + BadRequests.shown(field) + "\" is unknown: use " + String.join(", ", FIELDS));
+						"The field \"" + BadRequests.shown(field) + "\" is unknown: use " + String.join(", ", fields));
 			}
 		}
-		Map<String, String> files = texts(json.path("files"));
-		check(files);
-		return new ProjectDraft(files, texts(json.path("versions")), flag(json, "onHost"), flag(json, "recreate"),
-				flag(json, "accept"));
+		return json;
 	}
 
-	private static boolean flag(JsonNode json, String field) {
+	static boolean flag(JsonNode json, String field) {
 		if (json.has(field) && !json.get(field).isBoolean()) {
 			throw BadRequests.badRequest("The field \"" + field + "\" is no boolean: use true or false");
 		}
 		return json.path(field).asBoolean(false);
 	}
 
-	private static Map<String, String> texts(JsonNode object) {
+	static Map<String, String> texts(JsonNode object) {
 		Map<String, String> texts = new LinkedHashMap<>();
 		object.forEachEntry((name, text) -> {
 			if (!text.isString() || text.stringValue().indexOf('\0') >= 0) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.features.files.HostFolders;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and saves the files of this host's projects. If somebody started a project from a
@@ -33,6 +35,10 @@ final class ProjectFiles {
 
 	/** Words of a compose file that may name another file which compose needs. */
 	private static final Pattern MENTIONED = Pattern.compile("(.*\\.env[\\w.-]*|.*\\.ya?ml)");
+
+	private static final long PRIVATE = 0b110_000_000;
+
+	private static final long READABLE = 0b110_100_100;
 
 	private final ProjectStore store;
 
@@ -92,9 +98,9 @@ final class ProjectFiles {
 				}
 			}
 		}
-		// only the cluster has these, until the next run writes them
+		// only the cluster has the options, and the others until the next run writes them
 		kept.forEach((name, text) -> {
-			if (name.endsWith(ProjectBackups.REPLACED)) {
+			if (name.endsWith(ProjectBackups.REPLACED) || name.equals(DeployOptions.FILE)) {
 				files.putIfAbsent(name, text);
 			}
 		});
@@ -141,6 +147,41 @@ final class ProjectFiles {
 		}
 	}
 
+	/** Reads those of some files that a folder of the host has. */
+	Map<String, String> readOnHost(String path, Collection<String> names, RequestContext context) {
+		Map<String, String> files = new HashMap<>();
+		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+			if (folder != null) {
+				names.forEach((name) -> read(folder, name, files));
+			}
+		}
+		return files;
+	}
+
+	@Nullable StoredProject stored(ProjectId project) {
+		return this.store.find(project);
+	}
+
+	/**
+	 * Takes back a save.
+	 * @param before what the cluster had, or {@code null}
+	 * @param replaced the former texts of the files in the folder on the host
+	 */
+	void restore(ProjectId project, ProjectLayout layout, @Nullable StoredProject before, Map<String, String> replaced,
+			RequestContext context) {
+		try (HostFolders.Folder folder = replaced.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
+			if (folder != null) {
+				folder.write(replaced, (name) -> PRIVATE);
+			}
+		}
+		if (before == null) {
+			this.store.put(project, layout, Map.of(), context.caller());
+			return;
+		}
+		this.store.put(project, before.layout(), before.files(), before.previousOf(before.files()), mounted(project),
+				new Caller(before.by()));
+	}
+
 	/** Returns those of some names that are files in the folder on the host. */
 	Set<String> findOnHost(ProjectLayout layout, Set<String> names, RequestContext context) {
 		if (!context.caller().isAdmin()) {
@@ -171,9 +212,12 @@ final class ProjectFiles {
 		return (stored != null) ? stored.mountedFiles() : List.of();
 	}
 
-	/** Saves a draft, and returns output lines for the client. */
+	/**
+	 * Saves a draft, and returns output lines for the client.
+	 * @param left the files that stay as they are in the folder on the host
+	 */
 	List<String> save(ProjectId project, ProjectLayout layout, ProjectDraft draft, List<MountedFile> mounted,
-			Predicate<String> isSecret, RequestContext context) {
+			Predicate<String> isSecret, Set<String> left, RequestContext context) {
 		if (!layout.hasFilesOnHost()) {
 			StoredProject stored = this.store.find(project);
 			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
@@ -194,7 +238,12 @@ final class ProjectFiles {
 			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
 			changed.entrySet().removeAll(current.entrySet());
-			folder.write(changed, isSecret);
+			changed.keySet().removeIf((name) -> name.equals(DeployOptions.FILE) || left.contains(name));
+			Map<String, DeployOptions.Mode> modes = DeployOptions.of(draft.files()).modes();
+			folder.write(changed,
+					(name) -> Optional.ofNullable(modes.get(name))
+						.map((own) -> own.mode() & MountedFiles.PERMISSIONS)
+						.orElse(isSecret.test(name) ? PRIVATE : READABLE));
 			Map<String, String> before = new HashMap<>(current);
 			// a new file stays in the folder, and compose reads .env without being told
 			// to

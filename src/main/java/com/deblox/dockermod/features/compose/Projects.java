@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,6 +25,7 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,9 @@ public final class Projects {
 	static final String USE = "use the files of compose projects";
 
 	/** JSON needs two characters for a quote or a line break. */
-	private static final int LONGEST_BODY = 2 * ProjectDraft.MOST_BYTES + 20_000;
+	private static final int LONGEST_BODY = 2 * ProjectDraft.MOST_BYTES + 60_000;
+
+	private static final String NO_DEPLOYS = "cannot deploy a project";
 
 	private static final Duration SILENCE = Duration.ofMinutes(3);
 
@@ -48,7 +52,11 @@ public final class Projects {
 
 	private final ProjectStore store;
 
-	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectStore store) {
+	private final DeployHistory history;
+
+	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectStore store,
+			DeployHistory history) {
+		this.history = history;
 		this.cluster = cluster;
 		this.rights = rights;
 		this.containers = containers;
@@ -86,14 +94,34 @@ public final class Projects {
 	/**
 	 * Lists the projects whose files the cluster keeps for a user or the user's groups,
 	 * the newest first.
+	 * @param all whether to add those that only have containers
 	 */
-	List<Listed> list(RequestContext context) {
+	List<Listed> list(boolean all, RequestContext context) {
 		this.rights.checkUse(context, USE);
-		return ownersOf(context.caller()).flatMap((owner) -> this.store.of(owner).stream())
+		List<Listed> kept = ownersOf(context.caller()).flatMap((owner) -> this.store.of(owner).stream())
 			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
 			.map((stored) -> new Listed(stored.project().name(), stored.project().node(),
 					Instant.ofEpochMilli(stored.changed()).toString(), stored.by()))
 			.toList();
+		return !all ? kept
+				: Stream
+					.concat(kept.stream(),
+							this.containers.projects(context.caller())
+								.filter((other) -> kept.stream()
+									.noneMatch((one) -> other.equals(List.of(one.name(), one.dockerInstance()))))
+								.map((other) -> new Listed(other.getFirst(), other.getLast(), "", ""))
+								.sorted(Comparator.comparing(Listed::name).thenComparing(Listed::dockerInstance)))
+					.toList();
+	}
+
+	/** Lists the deploys of a project that a rollback can return to, the newest first. */
+	List<Deployed> deploys(Target target) {
+		return this.history.of(find(target)).stream().map((deploy) -> {
+			Map<String, String> images = new TreeMap<>();
+			deploy.images().forEach((service, image) -> images.put(service, image.name()));
+			return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), images,
+					deploy.rollbackTo());
+		}).toList();
 	}
 
 	/**
@@ -123,18 +151,23 @@ public final class Projects {
 
 	/**
 	 * Sends an operation to the home of a project.
-	 * @param verb check, up, down or progress
-	 * @param body a {@link ProjectDraft} for the first two
+	 * @param verb a verb of the {@link ComposeFilter}
+	 * @param to the number of the deploy for a rollback, or {@code null}
 	 * @throws IOException if the client has disconnected
 	 */
-	EngineResponse send(Target target, String verb, InputStream body) throws IOException {
+	EngineResponse send(Target target, String verb, @Nullable Long to, InputStream body) throws IOException {
 		ProjectId project = find(target);
 		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
 		}
-		return send(project, DockerPath.of("host", "compose", verb), (draft.length > 0) ? draft : null,
-				target.context());
+		StoredProject stored = this.store.find(project);
+		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
+			// an older home would ignore the options
+			send(project, DockerPath.of("host", "compose", "folders"), null, target.context(), NO_DEPLOYS).close();
+		}
+		return send(project, DockerPath.of("host", "compose", verb).with("to", to), (draft.length > 0) ? draft : null,
+				target.context(), verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : "cannot run compose");
 	}
 
 	/**
@@ -159,6 +192,7 @@ public final class Projects {
 			}
 			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
 		}
+		this.history.forget(project);
 	}
 
 	/**
@@ -178,6 +212,7 @@ public final class Projects {
 			this.store.put(new ProjectId(old.name(), old.owner(), to.value()), stored.layout(), stored.files(),
 					stored.previousOf(stored.files()), stored.mountedFiles(), by);
 			this.store.put(old, stored.layout(), Map.of(), by);
+			this.history.moved(old, new ProjectId(old.name(), old.owner(), to.value()));
 		}
 	}
 
@@ -259,6 +294,17 @@ public final class Projects {
 	 * @param by the name of this user
 	 */
 	record Listed(String name, String dockerInstance, String changed, String by) {
+	}
+
+	/**
+	 * A successful deploy.
+	 *
+	 * @param images the image of each service, as the files name it
+	 * @param rollbackTo the number of the deploy that it has repeated
+	 */
+	record Deployed(long number, String time, String by, Map<String, String> images,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
+
 	}
 
 }

@@ -33,8 +33,9 @@ class ProjectsController {
 	}
 
 	@GetMapping("/cluster/projects")
-	Map<String, List<Projects.Listed>> list(HttpServletRequest request) {
-		return Map.of("projects", this.projects.list(ObservedRequests.context(request)));
+	Map<String, List<Projects.Listed>> list(@RequestParam(defaultValue = "false") boolean all,
+			HttpServletRequest request) {
+		return Map.of("projects", this.projects.list(all, ObservedRequests.context(request)));
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")
@@ -56,19 +57,55 @@ class ProjectsController {
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "check", request.getInputStream()), response);
+		write(this.projects.send(target(name, node, request), "check", null, request.getInputStream()), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "up", request, response);
+		follow(target(name, node, request), "up", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/deploy")
+	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "deploy", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/deploy/preview")
+	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), "preview-deploy", null, request.getInputStream()),
+				response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/rollback")
+	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
+			throws IOException, ServletException {
+		follow(target(name, node, request), "rollback", to, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/rollback/preview")
+	void previewRollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), "preview-rollback", to, request.getInputStream()),
+				response);
+	}
+
+	@GetMapping("/cluster/projects/{name}/deploys")
+	Map<String, List<Projects.Deployed>> deploys(@PathVariable String name,
+			@RequestParam(required = false) @Nullable String node, HttpServletRequest request) {
+		return Map.of("deploys", this.projects.deploys(target(name, node, request)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "down", request, response);
+		follow(target(name, node, request), "down", null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
@@ -81,12 +118,12 @@ class ProjectsController {
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "progress", request, response);
+		follow(target(name, node, request), "progress", null, request, response);
 	}
 
-	private void follow(Projects.Target target, String verb, HttpServletRequest request, HttpServletResponse response)
-			throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.send(target, verb, request.getInputStream()), null,
+	private void follow(Projects.Target target, String verb, @Nullable Long to, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		StreamedResponse.send(request, response, this.projects.send(target, verb, to, request.getInputStream()), null,
 				false);
 	}
 

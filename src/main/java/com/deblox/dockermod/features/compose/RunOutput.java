@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,8 +33,6 @@ final class RunOutput {
 
 	private long written;
 
-	private String last = "";
-
 	private boolean isOver;
 
 	private @Nullable String error;
@@ -48,13 +47,17 @@ final class RunOutput {
 
 	synchronized void print(String line) {
 		if (!line.isBlank() && !this.isOver) {
-			this.last = line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
-			add(Map.of("line", this.last));
+			add(Map.of("line", shorten(line)));
 		}
 	}
 
-	synchronized String lastLine() {
-		return this.last;
+	/** Prints what happens to a container, as compose does. */
+	void print(String container, String event) {
+		print("Container " + TemporaryName.withoutComposePrefix(container) + "  " + event);
+	}
+
+	static String shorten(String line) {
+		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
 	}
 
 	synchronized void end(@Nullable String error) {

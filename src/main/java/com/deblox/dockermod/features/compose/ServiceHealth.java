@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.compose;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionService;
@@ -25,6 +26,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.jspecify.annotations.Nullable;
 
@@ -124,24 +126,24 @@ final class ServiceHealth {
 	/** Returns the error, or an empty string. */
 	private String await(ContainerSummary row, long began, RunOutput progress) {
 		String id = row.id();
-		String subject = "Container " + row.name() + "  ";
+
 		ContainerDetails container = this.client.inspect(id);
 		boolean isKept = this.ranBefore.contains(id);
 		if (isKept && container.restartCount() == 0 && container.isRunning() && !container.hasHealth()) {
 			return "";
 		}
-		progress.print(subject + "Waiting");
+		progress.print(row.name(), "Waiting");
 		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
 		while (failure != null && isRestarted(failure.container()) && left(this.restarts, began).isPositive()) {
 			this.client.pause(INTERVAL);
 			failure = findFailure(id, this.client.inspect(id).restartCount(), began);
 		}
 		if (failure != null && !hasCompleted(failure.container())) {
-			progress.print(subject + "Failed");
+			progress.print(row.name(), "Failed");
 			return describe(failure);
 		}
 		boolean hasCheck = container.hasHealth();
-		progress.print(subject + ((failure != null) ? "Exited with code 0" : (hasCheck ? "Healthy" : "Running")));
+		progress.print(row.name(), ((failure != null) ? "Exited with code 0" : (hasCheck ? "Healthy" : "Running")));
 		return "";
 	}
 
@@ -174,6 +176,12 @@ final class ServiceHealth {
 		return error;
 	}
 
+	/** Describes a container that has ended or fails its health check. */
+	String describe(String id) {
+		StartupCheck.Failure failure = new StartupCheck(this.client).findFailure(id, -1, Duration.ZERO);
+		return describe(Objects.requireNonNull(failure));
+	}
+
 	private static boolean isRestarted(ContainerDetails container) {
 		return container.isRestarting()
 				|| (container.isRunning() && container.restartCount() > 0 && !container.health().equals("unhealthy"));
@@ -186,7 +194,7 @@ final class ServiceHealth {
 	/** The first line has the reason, and the further ones the log. */
 	private String describe(StartupCheck.Failure failure) {
 		ContainerDetails container = failure.container();
-		String failed = "The container " + container.name() + " has failed";
+		String failed = "The container " + TemporaryName.withoutComposePrefix(container.name()) + " has failed";
 		// all members of a group read the progress, and a label can name another owner
 		if (this.project.owner().startsWith(Caller.GROUP) && !container.owner().equals(this.project.owner())) {
 			return failed + ": read its log";

@@ -21,7 +21,7 @@
  * the host.
  */
 @ApplicationModule(id = "compose",
-		allowedDependencies = { "projects", "traffic", "updates", "tasks", "files", "index", "placement",
+		allowedDependencies = { "rights", "projects", "traffic", "updates", "tasks", "files", "index", "placement",
 				"provisioning", "recreation", "routing", "membership", "replication", "observability", "rest",
 				"security", "web", "client", "docker", "engine", "settings" })
 @NullMarked

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -116,16 +116,15 @@ public final class HostFolders {
 		 * Writes files, and replaces none until the disk has all. One that exists keeps
 		 * its owner and mode.
 		 * @param texts the texts by their paths in the folder
-		 * @param isSecret whether only the owner of the folder may read a new file
+		 * @param modes gives the permissions of a new file
 		 */
-		public void write(Map<String, String> texts, Predicate<String> isSecret) {
+		public void write(Map<String, String> texts, ToLongFunction<String> modes) {
 			List<StagedFile> files = new ArrayList<>();
 			try {
 				texts.forEach((name, text) -> {
 					byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 					files.add(HostFolders.this.uploads.stage(this.tree, FileTree.clean(name), true,
-							() -> new ByteArrayInputStream(bytes), bytes.length,
-							isSecret.test(name) ? PRIVATE : Uploads.NEW_MODE));
+							() -> new ByteArrayInputStream(bytes), bytes.length, modes.applyAsLong(name)));
 				});
 				files.forEach(StagedFile::commit);
 			}

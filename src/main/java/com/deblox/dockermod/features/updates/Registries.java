@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param index tells where images come from
  */
-record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
+public record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
 
 	/** Shorter than the time after which a daemon gives up. */
 	static final Duration TIME = Duration.ofSeconds(14);
@@ -112,6 +112,14 @@ record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
 
 	private static EngineRequest request(String kind, String image, RequestContext context) {
 		return EngineRequest.of("GET", DockerPath.of(kind, image, "json"), context.privileged(), Deadline.in(TIME));
+	}
+
+	/**
+	 * Whether the versions of a tag come from hosts of the cluster, so that nobody may
+	 * pull it.
+	 */
+	public boolean isLocal(String tag, RequestContext context) {
+		return isLocal(tag, context, (name) -> describe(name, this.cluster.self(), context));
 	}
 
 }

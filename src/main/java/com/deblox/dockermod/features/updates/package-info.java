@@ -12,9 +12,9 @@
  * counts as pulled only if the registry has its digest.
  */
 @ApplicationModule(id = "updates",
-		allowedDependencies = { "projects", "traffic", "images", "index", "placement", "provisioning", "recreation", "rights", "routing",
-				"tokens", "membership", "replication", "observability", "rest", "security", "web", "client", "docker",
-				"engine", "outgoing", "settings", "tasks" })
+		allowedDependencies = { "projects", "traffic", "images", "index", "placement", "provisioning", "recreation",
+				"rights", "routing", "tokens", "membership", "replication", "observability", "rest", "security", "web",
+				"client", "docker", "engine", "outgoing", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.updates;
 

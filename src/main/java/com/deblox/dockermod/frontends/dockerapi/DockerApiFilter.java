@@ -26,6 +26,7 @@ import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.ErrorWriter;
 import com.deblox.dockermod.server.web.OpenStreams;
+import com.deblox.dockermod.server.web.PrivateSockets;
 import com.deblox.dockermod.server.web.RequestIds;
 import com.deblox.dockermod.server.web.WaitingClients;
 import jakarta.servlet.FilterChain;
@@ -161,7 +162,7 @@ final class DockerApiFilter extends HttpFilter {
 
 	/** The response may take as long as the client stays connected. */
 	private EngineResponse execute(HttpServletRequest request, EngineRequest engineRequest) {
-		Engine handler = this.routes.handler(engineRequest.operation());
+		Engine handler = PrivateSockets.filter(request, this.routes.handler(engineRequest.operation()));
 		if (engineRequest.operation().mode() == StreamMode.UPLOAD) {
 			// another thread reads from the connection, and notices a disconnect
 			return handler.execute(engineRequest);

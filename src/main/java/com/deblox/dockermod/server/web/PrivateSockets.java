@@ -3,8 +3,10 @@ package com.deblox.dockermod.server.web;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Engine;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.catalina.Container;
@@ -36,7 +38,13 @@ public final class PrivateSockets implements WebServerFactoryCustomizer<TomcatSe
 	 * @return the caller, or {@code null} if the request came through no private socket
 	 */
 	public static @Nullable Caller callerOf(HttpServletRequest request) {
-		return (Caller) request.getAttribute(ATTRIBUTE);
+		return (request.getAttribute(ATTRIBUTE) instanceof PrivateConnector socket) ? socket.caller : null;
+	}
+
+	/** Puts the filter of a request's socket, if any, in front of its handler. */
+	public static Engine filter(HttpServletRequest request, Engine handler) {
+		return (request.getAttribute(ATTRIBUTE) instanceof PrivateConnector socket) ? socket.filter.apply(handler)
+				: handler;
 	}
 
 	@Override
@@ -47,10 +55,11 @@ public final class PrivateSockets implements WebServerFactoryCustomizer<TomcatSe
 	/**
 	 * Opens a socket.
 	 * @param file the socket, in a folder that only this node's user can enter
+	 * @param filter wraps the handler of each request to Docker's API
 	 * @return closes the socket
 	 */
-	public Closeable open(Path file, Caller caller) {
-		Connector connector = new PrivateConnector(caller);
+	public Closeable open(Path file, Caller caller, UnaryOperator<Engine> filter) {
+		Connector connector = new PrivateConnector(caller, filter);
 		Connectors.configure(connector, "private-socket-");
 		connector.setProperty("unixDomainSocketPath", file.toString());
 		Service server = Container.getService(this.marker.getContainer());
@@ -70,8 +79,11 @@ public final class PrivateSockets implements WebServerFactoryCustomizer<TomcatSe
 
 		private final Caller caller;
 
-		PrivateConnector(Caller caller) {
+		private final UnaryOperator<Engine> filter;
+
+		PrivateConnector(Caller caller, UnaryOperator<Engine> filter) {
 			super(ConnectorProtocol.class.getName());
+			this.filter = filter;
 			this.caller = caller;
 		}
 
@@ -86,7 +98,7 @@ public final class PrivateSockets implements WebServerFactoryCustomizer<TomcatSe
 		@Override
 		public void invoke(Request request, Response response) throws IOException, ServletException {
 			if (request.getConnector() instanceof PrivateConnector connector) {
-				request.setAttribute(ATTRIBUTE, connector.caller);
+				request.setAttribute(ATTRIBUTE, connector);
 			}
 			getNext().invoke(request, response);
 		}

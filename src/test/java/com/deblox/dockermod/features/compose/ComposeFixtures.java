@@ -24,7 +24,8 @@ public final class ComposeFixtures {
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new CacheFile(null), new ClusterSecret(null)), StoredProject.class),
-						Clock.systemUTC()));
+						Clock.systemUTC()),
+				org.mockito.Mockito.mock(DeployHistory.class));
 	}
 
 }

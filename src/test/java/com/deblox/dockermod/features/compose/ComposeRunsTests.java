@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.compose;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -50,9 +49,8 @@ class ComposeRunsTests {
 	}
 
 	private RunOutput start(String name, String owner, RequestContext context) {
-		return this.runs.start(new ProjectId(name, owner, "node1"), new ComposeProgram.Command(List.of(), Map.of(), ""),
-				context, (progress) -> {
-				}, (error, progress) -> this.health.join());
+		return this.runs.start(new ProjectId(name, owner, "node1"), context, (progress) -> {
+		}, (progress) -> this.health.join());
 	}
 
 	private void assertIsBusy(String name, String owner, RequestContext context) {

@@ -27,7 +27,7 @@ class ReleasedProjectsTests {
 	@Test
 	void downKeepsItsPath() {
 		LocalProjects projects = mock(Answers.RETURNS_MOCKS);
-		new ComposeFilter(new NodeName("node1"), mock(), () -> projects)
+		new ComposeFilter(new NodeName("node1"), mock(), () -> new ComposeFilter.Services(projects, mock(), mock()))
 			.execute(Requests.request("POST", DockerPath.parse("/host/compose/down?project=shop")),
 					new FakeEngine("node1"))
 			.close();

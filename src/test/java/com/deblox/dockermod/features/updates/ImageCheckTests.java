@@ -140,7 +140,8 @@ class ImageCheckTests {
 	void runWhenARegistryHangsGivesUpItsOtherTags() {
 		this.hangs = true;
 		IntStream.range(0, 50)
-			.forEach((i) -> this.targets.add(new UpdateTarget(new NodeName("a"), "", "web", "shop:" + i, "id", "", "")));
+			.forEach(
+					(i) -> this.targets.add(new UpdateTarget(new NodeName("a"), "", "web", "shop:" + i, "id", "", "")));
 		assertThat(check()).hasSize(50).containsOnly("UNKNOWN [web]");
 		assertThat(this.questions).hasSizeBetween(1, UpdateTargets.AT_ONCE);
 	}

@@ -17,10 +17,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * class writes them into the registry, on the layers of busybox, and as an index of
  * platforms.
  */
-final class Releases {
+public final class Releases {
 
 	/** Stops at once. */
-	static final String SERVER = "trap 'exit 0' TERM; touch /ready; sleep 100000 & wait";
+	public static final String SERVER = "trap 'exit 0' TERM; touch /ready; sleep 100000 & wait";
 
 	private static final String MANIFEST = "application/vnd.docker.distribution.manifest.v2+json";
 
@@ -30,7 +30,7 @@ final class Releases {
 
 	private final String uri;
 
-	Releases(Lab lab, String repository) {
+	public Releases(Lab lab, String repository) {
 		this.name = lab.registry() + "/" + repository;
 		this.uri = "http://" + lab.registry() + "/v2/" + repository;
 		LabDaemon engine = lab.engine("node1");
@@ -41,7 +41,7 @@ final class Releases {
 		engine.delete("/images/" + this.name + ":base");
 	}
 
-	String image() {
+	public String image() {
 		return this.name + ":1";
 	}
 
@@ -49,7 +49,7 @@ final class Releases {
 	 * Gives the tag to a new image with the label "version". It is healthy when its
 	 * script has created the file /ready.
 	 */
-	void publish(String version, String script) {
+	public void publish(String version, String script) {
 		ObjectNode manifest = (ObjectNode) Http.send("GET", this.uri + "/manifests/base", null, "Accept", MANIFEST)
 			.json();
 		ObjectNode image = (ObjectNode) Http
@@ -90,7 +90,7 @@ final class Releases {
 	}
 
 	/** Removes all containers, and the images of all releases. */
-	static void clear(Lab lab) {
+	public static void clear(Lab lab) {
 		for (LabDaemon engine : lab.engines()) {
 			engine.clear();
 			engine.get("/images/json")

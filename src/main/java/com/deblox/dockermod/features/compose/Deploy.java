@@ -1,0 +1,112 @@
+package com.deblox.dockermod.features.compose;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One deploy of a project: its journal while it runs, and what a rollback needs
+ * afterwards. Its JSON is the format between nodes and on their disks: other versions
+ * read these names.
+ *
+ * @param number counts the deploys of the project
+ * @param changed the time of this record, in milliseconds since 1970
+ * @param began the time of the request, in the same unit
+ * @param by the name of the user
+ * @param rollbackTo the number of the deploy that this one repeats, or {@code null}
+ * @param images the image of each service
+ * @param versions the versions of each service's files
+ * @param journal what is left to finish or to roll back, or {@code null}
+ */
+record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
+		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
+		Map<String, Map<String, String>> versions, @Nullable Journal journal) implements DurableMap.Value {
+
+	@Override
+	public String key() {
+		return this.project.key() + "/" + this.number;
+	}
+
+	/** Keeps the new containers, of which the journal no longer allows a rollback. */
+	Deploy succeeded(Map<String, Image> images) {
+		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, images, this.versions, this.journal);
+	}
+
+	Deploy withoutJournal() {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, this.images, this.versions, null);
+	}
+
+	Deploy forgotten() {
+		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, "", null, this.layout,
+				Map.of(), Map.of(), Map.of(), null);
+	}
+
+	Deploy at(ProjectId project, long changed) {
+		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
+				this.files, this.images, this.versions, this.journal);
+	}
+
+	/** Leaves out the files, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "Deploy[" + key() + "]";
+	}
+
+	enum State {
+
+		RUNNING, DONE, FORGOTTEN
+
+	}
+
+	/**
+	 * The image that a service had.
+	 *
+	 * @param name its name in the files
+	 * @param references the names under which it stays when that tag has moved
+	 */
+	record Image(String name, String id, List<String> references) {
+
+	}
+
+	/**
+	 * What a node needs beside the names and labels of the containers. A new one has the
+	 * label {@link Labels#DEPLOY}, and an old one gets another name before it stops.
+	 *
+	 * @param id the value of that label
+	 * @param caller the rights of the client, as nodes send them
+	 * @param replicas the containers that the project had
+	 */
+	record Journal(String id, String caller, List<Replica> replicas) {
+
+		private static final String RETIRED = ".old-";
+
+		String retiredName(String name) {
+			return name + RETIRED + this.id;
+		}
+
+		/** Whether any deploy has given a container this name. */
+		static boolean isRetired(String name) {
+			return name.matches(".*" + Pattern.quote(RETIRED) + "[0-9a-f]{12}");
+		}
+
+	}
+
+	/**
+	 * A container before a deploy.
+	 *
+	 * @param runs whether it ran
+	 * @param policy its restart policy
+	 * @param overlaps whether it may run beside its successor
+	 */
+	record Replica(String name, String node, boolean runs, JsonNode policy, boolean overlaps) {
+
+	}
+
+}

@@ -1,0 +1,78 @@
+package com.deblox.dockermod.features.compose;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * What {@code dockermod deploy} knows beside the files of a project. It is stored as one
+ * more file, so that a later apply, a rollback and a backup have it, too. Other versions
+ * read the names of the components.
+ *
+ * @param composeFiles the files of {@code --file}
+ * @param envFiles the files of {@code --env-file}
+ * @param variables the variables of the shell that the files use
+ * @param modes the permissions and owners of the mounted files, by their names
+ */
+record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
+		Map<String, String> variables, Map<String, Mode> modes) {
+
+	/** Only the cluster has this file, also for a project in a folder of its host. */
+	static final String FILE = ".dockermod.json";
+
+	DeployOptions {
+		composeFiles = List.copyOf(Objects.requireNonNullElse(composeFiles, List.of()));
+		envFiles = List.copyOf(Objects.requireNonNullElse(envFiles, List.of()));
+		profiles = List.copyOf(Objects.requireNonNullElse(profiles, List.of()));
+		variables = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(variables, Map.of())));
+		modes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(modes, Map.of())));
+		Stream.concat(composeFiles.stream(), envFiles.stream()).forEach(ProjectDraft::checkName);
+	}
+
+	/**
+	 * Reads the options among the files of a project. Without the file, there are none.
+	 */
+	static DeployOptions of(Map<String, String> files) {
+		try {
+			JsonNode json = JsonMapper.shared().readTree(files.getOrDefault(FILE, "{}"));
+			return JsonMapper.shared()
+				.treeToValue(json.isObject() ? json : JsonNodeFactory.instance.objectNode(), DeployOptions.class);
+		}
+		catch (JacksonException ex) {
+			throw BadRequests.badRequest("The options in " + FILE + " are malformed, or name a file outside the folder "
+					+ "of the project: deploy it again, or delete this file");
+		}
+	}
+
+	/** Writes the variables as an env file. None of them may steer compose. */
+	String toEnvFile() {
+		return this.variables.entrySet()
+			.stream()
+			.filter((variable) -> variable.getKey().matches("(?!COMPOSE_)\\w+"))
+			.map((variable) -> variable.getKey() + "=\""
+					+ variable.getValue().replaceAll("[\\\\\"$]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
+					+ "\"\n")
+			.collect(Collectors.joining());
+	}
+
+	/**
+	 * The permissions and the owner of a file.
+	 *
+	 * @param user its uid
+	 * @param group its gid
+	 */
+	record Mode(long mode, @Nullable Long user, @Nullable Long group) {
+
+	}
+
+}

@@ -1,0 +1,175 @@
+package com.deblox.dockermod.features.compose;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.Dependency;
+
+/**
+ * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
+ * whether new replicas start first, which jobs run, and what restarts.
+ */
+record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory history, FileHosts hosts) {
+
+	private static final String RECREATE = "recreate";
+
+	private static final String AT_ONCE = "It has downtime, and no rollback, because a network of the project changes. "
+			+ "To avoid that, give the changed network another name.";
+
+	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
+			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
+			+ ".";
+
+	/** Finds what does not depend on the images. */
+	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
+			Map<String, List<ContainerSummary>> existing, RequestContext context) {
+		SentFiles sent = order.sent();
+		Map<String, String> files = new HashMap<>(order.draft().files());
+		if (sent != null && sent.isSameFolder()) {
+			files.keySet().removeAll(sent.left(model));
+		}
+		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
+		Map<String, Map<String, String>> versions = new TreeMap<>();
+		Set<String> outdated = new HashSet<>();
+		model.services().forEach((name, service) -> {
+			// this refuses a wrong one before the run
+			UpdateConfig.of(service);
+			Map<String, String> now = model.versions(name, files);
+			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
+					: model.versions(name, (sent != null) ? sent.replaced(model) : Map.of());
+			if (now.entrySet()
+				.stream()
+				.anyMatch((one) -> !before.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()))) {
+				outdated.add(name);
+			}
+			versions.put(name, now);
+		});
+		return new Goal(model, hashes, versions, outdated, changesNetwork(model, existing, context));
+	}
+
+	/**
+	 * Only compose knows whether it would create a network again. So it gets the networks
+	 * alone, and a socket that refuses each change.
+	 */
+	private boolean changesNetwork(ComposeModel model, Map<String, List<ContainerSummary>> existing,
+			RequestContext context) {
+		ComposeModel networks = model.onlyNetworks(existing.values()
+			.stream()
+			.flatMap(List::stream)
+			.flatMap(ContainerView::networks)
+			.collect(Collectors.toSet()));
+		AtomicBoolean changes = new AtomicBoolean();
+		if (networks.all("networks").anyMatch((network) -> !network.path("external").asBoolean(false))) {
+			this.runs.call(networks.command("create", "--no-build", "--pull=never"), context.caller(),
+					(next) -> (request) -> {
+						if (List.of("GET", "HEAD").contains(request.method())) {
+							return next.execute(request);
+						}
+						changes.set(true);
+						throw new EngineException(ErrorCode.CONFLICT, null, "This is only a check of the networks");
+					}, (line) -> {
+					});
+		}
+		return changes.get();
+	}
+
+	/** Plans the steps with the images that the cluster has now. */
+	List<ComposePlan.Step> plan(Goal goal, Map<String, List<ContainerSummary>> existing, RequestContext context) {
+		ComposeModel model = goal.model();
+		Map<String, ImageDetails> found = new HashMap<>();
+		Function<String, ImageDetails> image = (name) -> found.computeIfAbsent(name,
+				(same) -> this.images.find(name, context));
+		ComposePlan plan = new ComposePlan(model, existing);
+		Map<String, ComposePlan.Step> steps = new LinkedHashMap<>();
+		plan.steps(goal.hashes(), (name) -> image.apply(name).id(), goal.outdated())
+			.forEach((step) -> steps.put(step.service(), step));
+		if (goal.changesNetwork()) {
+			return steps.values()
+				.stream()
+				.map((step) -> step.is("create", "remove") ? step
+						: step.with(RECREATE, UpdateConfig.STOP_FIRST, AT_ONCE))
+				.toList();
+		}
+		planJobs(model, existing, steps);
+		return steps.values().stream().map((step) -> {
+			List<ContainerSummary> replicas = existing.getOrDefault(step.service(), List.of());
+			if (replicas.stream().noneMatch((row) -> row.status().equals("running"))) {
+				return step;
+			}
+			if (step.is(RECREATE)) {
+				return withOrder(step, model, Obstacle.find(model.entry("services", step.service()),
+						image.apply(model.imageOf(step.service())), replicas, plan.shares(step.service())));
+			}
+			return (step.is("keep") && restarts(step.service(), model, steps)) ? step.with("restart", null, null)
+					: step;
+		}).toList();
+	}
+
+	/** A job that has succeeded runs again only before a change of what depends on it. */
+	private static void planJobs(ComposeModel model, Map<String, List<ContainerSummary>> existing,
+			Map<String, ComposePlan.Step> steps) {
+		Set<String> needed = new HashSet<>();
+		for (String service : model.levels().reversed().stream().flatMap(List::stream).toList()) {
+			ComposePlan.Step step = Objects.requireNonNull(steps.get(service));
+			if (step.is("start") && model.isNeeded(service, Dependency.COMPLETED)) {
+				boolean hasSucceeded = existing.getOrDefault(service, List.of())
+					.stream()
+					.allMatch((row) -> row.json().path("Status").asString("").startsWith("Exited (0)"));
+				step = step.with((hasSucceeded && !needed.contains(service)) ? "keep" : "run", null, null);
+				steps.put(service, step);
+			}
+			if (!step.is("keep", "scale") || needed.contains(service)) {
+				model.dependencies(service).forEach((dependency) -> needed.add(dependency.service()));
+			}
+		}
+	}
+
+	/** Whether the file wants a service restarted after one that is replaced. */
+	static boolean restarts(String service, ComposeModel model, Map<String, ComposePlan.Step> steps) {
+		return model.dependencies(service)
+			.stream()
+			.filter(Dependency::restarts)
+			.flatMap((dependency) -> Stream.ofNullable(steps.get(dependency.service())))
+			.anyMatch((step) -> step.is(RECREATE));
+	}
+
+	private ComposePlan.Step withOrder(ComposePlan.Step step, ComposeModel model, Optional<Obstacle> obstacle) {
+		boolean isDown = UpdateConfig.of(model.entry("services", step.service())).groupSize(false) >= step.containers();
+		return obstacle.map((one) -> step.with(RECREATE, UpdateConfig.STOP_FIRST, one.describe(isDown)))
+			.orElseGet(() -> step.with(RECREATE, UpdateConfig.START_FIRST, this.hosts.spans(model) ? null : BRIDGE));
+	}
+
+	/**
+	 * The state that a project should reach.
+	 *
+	 * @param hashes compose's hash of each service
+	 * @param versions the versions of each service's files
+	 * @param outdated the services whose files have changed, which compose does not
+	 * notice
+	 * @param changesNetwork whether compose must stop all containers to create a network
+	 * again
+	 */
+	record Goal(ComposeModel model, Map<String, String> hashes, Map<String, Map<String, String>> versions,
+			Set<String> outdated, boolean changesNetwork) {
+
+	}
+
+}

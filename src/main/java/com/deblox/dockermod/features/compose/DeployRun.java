@@ -1,0 +1,176 @@
+package com.deblox.dockermod.features.compose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.Project;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a deploy, after its files are saved: it pulls, plans, and keeps the new
+ * containers only if all of them run.
+ */
+final class DeployRun {
+
+	private final Deployer.Run run;
+
+	private final Deployer.Parts parts;
+
+	private final DeployOrder order;
+
+	private final DraftChecker.Loaded loaded;
+
+	DeployRun(Deployer.Run run, DeployOrder order, DraftChecker.Loaded loaded) {
+		this.run = run;
+		this.parts = run.parts();
+		this.order = order;
+		this.loaded = loaded;
+	}
+
+	/**
+	 * Runs the deploy.
+	 * @param keepFiles runs if the containers have the new files
+	 * @param restoreFiles runs if they have the former ones
+	 * @return the error, or {@code null}
+	 */
+	@Nullable String run(DeployPlanner planner, Runnable keepFiles, Runnable restoreFiles) throws InterruptedException {
+		Map<String, List<ContainerSummary>> existing;
+		List<ComposePlan.Step> plan;
+		try {
+			this.parts.images().pull(this.run.model(), this.order.images(), this.run.context(), this.run.progress());
+			existing = list();
+			plan = planner.plan(this.loaded.goal(), existing, this.run.context());
+		}
+		catch (DaemonError | EngineException ex) {
+			restoreFiles.run();
+			throw ex;
+		}
+		this.run.progress().add(Map.of("plan", plan));
+		boolean isAtOnce = existing.isEmpty() || this.loaded.goal().changesNetwork();
+		String error = isAtOnce ? upAtOnce(existing) : rollOut(plan, existing, restoreFiles);
+		if (error != null) {
+			return error;
+		}
+		keepFiles.run();
+		// a service that was unwell before is no reason for a rollback, and no success
+		return isAtOnce ? null
+				: this.parts.containers()
+					.health(this.run.project(), list(), this.run.context())
+					.await(rows().stream().filter((row) -> !isWell(row)).toList(), this.run.progress());
+	}
+
+	private boolean isWell(ContainerSummary row) {
+		ContainerDetails container = this.parts.containers().client(this.run.context()).inspect(row.id());
+		return container.isWell() || this.run.model().isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED);
+	}
+
+	private Map<String, List<ContainerSummary>> list() {
+		return this.parts.containers().list(this.run.project(), this.run.context());
+	}
+
+	/** Lists the containers of the model's services. */
+	private List<ContainerSummary> rows() {
+		return list().entrySet()
+			.stream()
+			.filter((service) -> this.run.model().services().containsKey(service.getKey()))
+			.flatMap((service) -> service.getValue().stream())
+			.filter((row) -> !Deploy.Journal.isRetired(row.name()))
+			.toList();
+	}
+
+	/** Leaves all to compose. Containers that fail stay, with their logs. */
+	private @Nullable String upAtOnce(Map<String, List<ContainerSummary>> existing) throws InterruptedException {
+		String error = this.parts.runs()
+			.call(this.run.model()
+				.command("up", "--detach", "--no-build", "--pull=never", "--remove-orphans",
+						"--force-recreate=" + !existing.isEmpty()),
+					this.run.context().caller(), UnaryOperator.identity(), this.run.progress()::print);
+		ServiceHealth health = this.parts.containers().health(this.run.project(), existing, this.run.context());
+		error = (error != null) ? health.explain(error, rows()) : health.await(rows(), this.run.progress());
+		if (error == null) {
+			succeed(describe(null));
+		}
+		return error;
+	}
+
+	private @Nullable String rollOut(List<ComposePlan.Step> plan, Map<String, List<ContainerSummary>> existing,
+			Runnable restoreFiles) {
+		EngineClient client = this.parts.containers().client(this.run.context());
+		Set<String> overlapping = plan.stream()
+			.filter((step) -> UpdateConfig.START_FIRST.equals(step.order()))
+			.map(ComposePlan.Step::service)
+			.collect(Collectors.toSet());
+		List<ContainerDetails> before = new ArrayList<>();
+		List<Deploy.Replica> replicas = new ArrayList<>();
+		for (ContainerSummary row : existing.values().stream().flatMap(List::stream).toList()) {
+			ContainerDetails one = client.inspect(row.id());
+			String service = one.label(Labels.SERVICE);
+			before.add(one);
+			replicas.add(new Deploy.Replica(one.name(), ProjectContainers.nodeOf(row).value(),
+					one.isRunningOrRestarting() && !this.run.model().isNeeded(service, Dependency.COMPLETED),
+					one.restartPolicy(), overlapping.contains(service)));
+		}
+		Deploy.Journal journal = new Deploy.Journal(RequestId.random().value().substring(0, DockerFormat.SHORT_ID),
+				this.run.context().caller().toText(), replicas);
+		Deploy deploy = describe(journal);
+		this.parts.history().put(deploy);
+		try {
+			new Rollout(this.run, new Project(before), journal).run(plan);
+		}
+		catch (DaemonError | EngineException ex) {
+			this.run.progress().print("Rolling back");
+			String left = new DeploySettlement(this.parts, deploy, this.run.context().id(), this.run.progress())
+				.run(false);
+			restoreFiles.run();
+			return ex.getMessage() + "\n" + ((left == null)
+					? "The deploy is rolled back: all services are as they were."
+					: "The rollback is not complete, because of " + left + ". 'dockermod ps -a' shows the containers.");
+		}
+		return succeed(deploy);
+	}
+
+	private Deploy describe(Deploy.@Nullable Journal journal) {
+		DeployHistory history = this.parts.history();
+		long last = history.of(this.run.project()).stream().mapToLong(Deploy::number).findFirst().orElse(0);
+		return new Deploy(this.run.project(), last + 1, Deploy.State.RUNNING, 0, history.now(),
+				this.run.context().caller().name(), this.order.rollbackTo(), this.loaded.layout(),
+				this.order.draft().files(), Map.of(), this.loaded.goal().versions(), journal);
+	}
+
+	/** A deploy that repeats the last one takes no place in the history. */
+	private @Nullable String succeed(Deploy running) {
+		DeployHistory history = this.parts.history();
+		List<Deploy> earlier = history.of(this.run.project());
+		Deploy deploy = running.succeeded(this.parts.images()
+			.describe(this.loaded.images(), list(), this.order.sent() != null, this.run.context()));
+		history.put(deploy);
+		String left = (deploy.journal() != null)
+				? new DeploySettlement(this.parts, deploy, this.run.context().id(), this.run.progress()).run(false)
+				: null;
+		if (left == null && !earlier.isEmpty() && earlier.getFirst().files().equals(deploy.files())
+				&& ids(earlier.getFirst()).equals(ids(deploy))) {
+			history.put(deploy.forgotten());
+		}
+		this.parts.images().release(history.trim(this.run.project()), history.of(this.run.project()));
+		return (left == null) ? null : "The new version runs, and an old container is left: " + left;
+	}
+
+	private static List<String> ids(Deploy deploy) {
+		return new TreeMap<>(deploy.images()).values().stream().map(Deploy.Image::id).toList();
+	}
+
+}

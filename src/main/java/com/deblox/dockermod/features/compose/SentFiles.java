@@ -1,0 +1,58 @@
+package com.deblox.dockermod.features.compose;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The files of a deploy, beside those that the folder on the host has. A deploy has not
+ * seen these, so it replaces only what the cluster has put there.
+ *
+ * @param files the files of the deploy
+ * @param onHost the texts that the folder on the host has under their names
+ * @param stored the files that the cluster has last saved
+ * @param isSameFolder whether the client works in that very folder
+ */
+record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<String, String> stored,
+		boolean isSameFolder) {
+
+	/**
+	 * Returns the files whose new text the host does not get, because a service keeps its
+	 * data in them.
+	 */
+	Set<String> left(ComposeModel model) {
+		return this.files.keySet()
+			.stream()
+			.filter((name) -> this.onHost.containsKey(name) && model.mayWrite(name)
+					&& (this.isSameFolder || Objects.equals(this.files.get(name), this.stored.get(name))))
+			.collect(Collectors.toSet());
+	}
+
+	/** Returns the former texts of the files that the host gets anew. */
+	Map<String, String> replaced(ComposeModel model) {
+		Map<String, String> replaced = new TreeMap<>(this.onHost);
+		replaced.keySet().removeAll(left(model));
+		replaced.entrySet().removeAll(this.files.entrySet());
+		return replaced;
+	}
+
+	/** Objects to the loss of each text that only the host has. */
+	void check(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+		replaced(model).forEach((name, text) -> {
+			if (!text.equals(this.stored.get(name))) {
+				findings.add(true, "The file " + Path.of(model.folder(), name) + " on " + project.node()
+						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
+			}
+		});
+	}
+
+	/** Leaves out the texts, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "SentFiles" + this.files.keySet();
+	}
+
+}
