@@ -47,7 +47,7 @@
 		<!-- -Dpage.skip leaves out the web UI, which needs Node.js to be built -->
 		<page.skip>false</page.skip>
 		<!-- the tags of the tests that need more than a JDK; script/test runs them -->
-		<excludedGroups>lab,package,release-image,release-site,release-service,release-bytes,release-faults,release-upgrade,release-variants,release-outages,release-load,release-tour</excludedGroups>
+		<excludedGroups>lab,package,release-image,release-site,release-service,release-bytes,release-faults,release-life,release-upgrade,release-variants,release-outages,release-load,release-tour</excludedGroups>
 		<surefire.runOrder>alphabetical</surefire.runOrder>
 		<test.reports>${project.build.directory}/surefire-reports</test.reports>
 		<deb.maintainer>DockerMod maintainers &lt;maintainers@dockermod.invalid&gt;</deb.maintainer>

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [image, site, service, bytes, faults, upgrade, variants, outages, load, tour]
+        part: [image, site, service, bytes, faults, life, upgrade, variants, outages, load, tour]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # The labs need Debian and root. Their Docker daemons cannot keep their data on the container's overlay file system.
