@@ -17,7 +17,6 @@ import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.life.LifeTwin.Running;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import org.springframework.util.FileSystemUtils;
 
 import static com.deblox.dockermod.lab.OverlayLab.done;
@@ -101,7 +100,9 @@ final class Life {
 				this.comparison.fail(step, "it is rolled back", said);
 			}
 			logger.warn("The step {} has changed nothing, so the bare daemon skips it", step);
-			return true;
+			// a one-off command may be the reason, and must not hide the other rows
+			this.bare.removeOneOffs();
+			return !this.cluster.removeOneOffs() || take(step);
 		}
 		if (ended.status() != 0 && ended.status() != LifeComparison.INCOMPLETE) {
 			this.comparison.fail(step, "status " + ended.status() + ", and the project has changed", said);

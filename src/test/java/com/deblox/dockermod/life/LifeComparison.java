@@ -2,10 +2,10 @@ package com.deblox.dockermod.life;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +44,7 @@ final class LifeComparison {
 			List<String> before = faults;
 			all = differences(bare.get(), cluster.get());
 			faults = all.stream()
-				.filter((line) -> !this.earlier.contains(line))
+				.filter((line) -> !this.earlier.contains(cause(line)))
 				.filter((line) -> this.project.rows().stream().noneMatch((row) -> row.expects(step, line)))
 				.filter((line) -> status != INCOMPLETE || !said.contains(containerOf(line)))
 				.toList();
@@ -52,7 +52,7 @@ final class LifeComparison {
 				break;
 			}
 		}
-		this.earlier = new HashSet<>(all);
+		this.earlier = all.stream().map(LifeComparison::cause).collect(Collectors.toSet());
 		if (!faults.isEmpty()) {
 			this.failures.add(new LifeFailure(this.project, step, faults, "status " + status + "\n" + said));
 		}
@@ -73,6 +73,11 @@ final class LifeComparison {
 		return these.stream()
 			.filter((fact) -> !those.contains(fact))
 			.filter((fact) -> fact.endsWith(": runs") || those.contains(fact.split(":", 2)[0] + ": runs"));
+	}
+
+	/** Each container that stops is a new difference. */
+	private static String cause(String difference) {
+		return difference.endsWith(": runs") ? difference : LifeFailure.inAnyContainer(difference);
 	}
 
 	private static String containerOf(String difference) {

@@ -15,12 +15,14 @@ record LifeFailure(LifeProject project, LifeStep step, List<String> differences,
 
 	private static final int MOST_LINES = 24;
 
-	/**
-	 * Returns a difference without the names of containers, because one fault can show in
-	 * any of them.
-	 */
-	static String kindOf(String difference) {
+	/** One fault can show in any container, as in all that mount a volume. */
+	static String inAnyContainer(String difference) {
 		return difference.replaceAll("PROJECT-[\\w-]+", "CONTAINER");
+	}
+
+	/** Versions and counts depend on the steps before. */
+	private static String kindOf(String difference) {
+		return inAnyContainer(difference).replaceAll("\\b\\d\\b", "N");
 	}
 
 	boolean shows(LifeStep at, String difference) {

@@ -16,6 +16,7 @@ import com.deblox.dockermod.lab.FailoverLab;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.OverlayLab;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -153,11 +154,14 @@ final class LifeTwin {
 		return found;
 	}
 
-	/** Compose's own commands leave them running. */
-	void removeOneOffs() {
-		running().stream()
-			.filter((one) -> one.label("oneoff").equals("True"))
-			.forEach((one) -> Docker.run(this.socket, null, "rm", "-f", one.id()));
+	/**
+	 * Compose's own commands leave them running.
+	 * @return whether there were any
+	 */
+	boolean removeOneOffs() {
+		List<Running> oneOffs = running().stream().filter((one) -> one.label("oneoff").equals("True")).toList();
+		oneOffs.forEach((one) -> OverlayLab.done(Docker.run(this.socket, null, "rm", "-f", one.id())));
+		return !oneOffs.isEmpty();
 	}
 
 	/** A running container. */
