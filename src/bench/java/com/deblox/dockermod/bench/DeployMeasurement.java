@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import com.deblox.dockermod.base.engine.Deadline;
 
 /**
- * Deploys three replicas behind real proxies, while clients send requests and repeat none.
- * The replicas die at once at their stop signal, and no proxy retries.
+ * Deploys three replicas behind real proxies, while clients send requests and repeat
+ * none. The replicas die at once at their stop signal, and no proxy retries.
  */
 final class DeployMeasurement {
 
@@ -94,7 +94,8 @@ final class DeployMeasurement {
 	static Measurement create() {
 		return new Measurement(List.of(FAILED, DURATION), (lab, report) -> {
 			if (!Files.isExecutable(TRAEFIK)) {
-				throw new IOException("Traefik is missing: install micromamba, so that script/bench gets it from conda-forge");
+				throw new IOException(
+						"Traefik is missing: install micromamba, so that script/bench gets it from conda-forge");
 			}
 			DeployMeasurement measurement = new DeployMeasurement(lab);
 			try {
@@ -130,8 +131,10 @@ final class DeployMeasurement {
 		}
 		this.isOver = true;
 		report.add(FAILED, this.failed.values().stream().mapToInt(Integer::intValue).sum(),
-				"of %d through nginx, Caddy and Traefik, half of them POSTs %s", this.sent.get(), this.failed.isEmpty() ? "" : this.failed);
-		report.add(DURATION, good, "three replicas; a bad version %.1f s, a rollback %.1f s, an update %.1f s", bad, back, update);
+				"of %d through nginx, Caddy and Traefik, half of them POSTs %s", this.sent.get(),
+				this.failed.isEmpty() ? "" : this.failed);
+		report.add(DURATION, good, "three replicas; a bad version %.1f s, a rollback %.1f s, an update %.1f s", bad,
+				back, update);
 	}
 
 	private Endpoint proxy(int port) {
@@ -143,7 +146,8 @@ final class DeployMeasurement {
 			Deadline deadline = Deadline.in(Duration.ofMinutes(1));
 			while (!BenchHost.isOk(proxy.get("/")) || !proxy.get("/").send().text().equals(version)) {
 				if (deadline.isExpired()) {
-					throw new IOException("The proxy at port " + proxy.port() + " does not serve the version " + version);
+					throw new IOException(
+							"The proxy at port " + proxy.port() + " does not serve the version " + version);
 				}
 				Wait.pause(Duration.ofMillis(200));
 			}
@@ -168,8 +172,8 @@ final class DeployMeasurement {
 	}
 
 	private void writeVariables(String version, int status) throws IOException {
-		Files.writeString(FOLDER.resolve(".env"), "VERSION=%s\nSTATUS=%d\nTRAEFIK=%s\nSOCKETS=%s\n".formatted(version, status,
-				TRAEFIK, Path.of(URI.create(this.socket).getPath()).getParent()));
+		Files.writeString(FOLDER.resolve(".env"), "VERSION=%s\nSTATUS=%d\nTRAEFIK=%s\nSOCKETS=%s\n".formatted(version,
+				status, TRAEFIK, Path.of(URI.create(this.socket).getPath()).getParent()));
 	}
 
 	private double time(String name, String command) throws IOException {
@@ -180,8 +184,9 @@ final class DeployMeasurement {
 	}
 
 	private void shell(String command) throws IOException {
-		BenchLab.run(List.of("bash", "-ec", "eval \"$(script/cluster env)\"; export DOCKER_CONFIG=$LAB_DOCKER_CONFIG DOCKER_HOST="
-				+ this.socket + " DOCKERMOD_NODE=" + this.socket + "; " + command));
+		BenchLab.run(List.of("bash", "-ec",
+				"eval \"$(script/cluster env)\"; export DOCKER_CONFIG=$LAB_DOCKER_CONFIG DOCKER_HOST=" + this.socket
+						+ " DOCKERMOD_NODE=" + this.socket + "; " + command));
 	}
 
 }

@@ -30,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Uses each main feature once, on daemons with {@code userns-remap} and with the newest clients: compose 5, the docker command 29 and buildx.
+ * Uses each main feature once, on daemons with {@code userns-remap} and with the newest
+ * clients: compose 5, the docker command 29 and buildx.
  */
 @Tag("release-tour")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -234,7 +235,8 @@ class TourLabTests extends LabTests {
 				docker restart far; docker rm -f far; docker network rm tour; docker volume rm tour; docker rmi tour
 				docker builder prune -f; docker container prune -f
 				""";
-		assertThat(done(Docker.other(lab.socket("node1"), "bash", "-exc", script, NEWEST.toString(), this.folder.toString())))
+		assertThat(done(
+				Docker.other(lab.socket("node1"), "bash", "-exc", script, NEWEST.toString(), this.folder.toString())))
 			.containsPattern("client (29|[3-9]\\d)\\.")
 			.contains("\npiped\n", "\nbuilt\n", "A /tmp/copy", "container start");
 	}
@@ -280,7 +282,9 @@ class TourLabTests extends LabTests {
 	}
 
 	private static void assumeInstalled(Path program) {
-		assumeTrue(Files.isExecutable(program) || !Lab.execute(List.of("sh", "-c", "command -v micromamba || true")).isBlank(),
+		assumeTrue(
+				Files.isExecutable(program)
+						|| !Lab.execute(List.of("sh", "-c", "command -v micromamba || true")).isBlank(),
 				"For the newest clients, put micromamba on the PATH");
 		assertThat(program).as("script/test installs it with micromamba").isExecutable();
 	}

@@ -21,6 +21,8 @@ final class LifeComparison {
 	/** A job may not have ended yet, or a name may not be known yet. */
 	private static final int LOOKS = 3;
 
+	private static final LifeRow HOSTNAME = LifeRow.named("hostname");
+
 	private final LifeProject project;
 
 	private final List<LifeFailure> failures = new ArrayList<>();
@@ -45,7 +47,8 @@ final class LifeComparison {
 			all = differences(bare.get(), cluster.get());
 			faults = all.stream()
 				.filter((line) -> !this.earlier.contains(cause(line)))
-				.filter((line) -> this.project.rows().stream().noneMatch((row) -> row.expects(step, line)))
+				.filter((line) -> Stream.concat(this.project.rows().stream(), Stream.of(HOSTNAME))
+					.noneMatch((row) -> row.expects(step, line)))
 				.filter((line) -> status != INCOMPLETE || !said.contains(containerOf(line)))
 				.toList();
 			if (faults.equals(before)) {

@@ -89,6 +89,11 @@ public record EngineRequest(String method, DockerPath path, Operation operation,
 				deadline, this.node, this.streaming);
 	}
 
+	public EngineRequest withContext(RequestContext context) {
+		return new EngineRequest(this.method, this.path, this.operation, this.headers, this.body, this.caller, this.id,
+				this.deadline, this.node, this.streaming);
+	}
+
 	public EngineRequest withNode(@Nullable NodeName node) {
 		return new EngineRequest(this.method, this.path, this.operation, this.headers, this.body, this.caller, this.id,
 				this.deadline, node, this.streaming);

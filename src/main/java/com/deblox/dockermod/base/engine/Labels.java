@@ -61,9 +61,6 @@ public final class Labels {
 	 */
 	public static final String REPLACES = "dockermod.replaces";
 
-	/** The id of the deploy that has created a container. */
-	public static final String DEPLOY = "dockermod.deploy";
-
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 

@@ -42,20 +42,13 @@ public final class Departures implements EngineFilter {
 
 	private final NodeName self;
 
-	private final Duration lifetime;
-
 	/** The last request for each container, by its short id. */
 	private final Map<String, RequestId> leaving = new ConcurrentHashMap<>();
 
 	private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
 	public Departures(NodeName self) {
-		this(self, LIFETIME);
-	}
-
-	Departures(NodeName self, Duration lifetime) {
 		this.self = self;
-		this.lifetime = lifetime;
 	}
 
 	public void addListener(Listener listener) {
@@ -97,7 +90,7 @@ public final class Departures implements EngineFilter {
 
 	private boolean leave(List<String> ids, RequestId request) throws InterruptedException {
 		ids.forEach((id) -> this.leaving.put(shortId(id), request));
-		CompletableFuture.delayedExecutor(this.lifetime.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+		CompletableFuture.delayedExecutor(LIFETIME.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
 			.execute(() -> end(ids.stream().filter((id) -> request.equals(this.leaving.get(shortId(id)))).toList(),
 					true));
 		boolean isFollowed = false;

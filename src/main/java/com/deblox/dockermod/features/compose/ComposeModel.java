@@ -56,7 +56,12 @@ final class ComposeModel {
 		this.folder = folder;
 		this.json = json;
 		// compose has left out the services of inactive profiles
-		services().values().forEach((service) -> service.remove("profiles"));
+		for (ObjectNode service : services().values()) {
+			service.remove("profiles");
+			if (service.get("depends_on") instanceof ObjectNode needed) {
+				needed.retain(json.path("services").propertyNames());
+			}
+		}
 	}
 
 	ComposeModel copy() {

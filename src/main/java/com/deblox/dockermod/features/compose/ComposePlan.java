@@ -95,8 +95,8 @@ final class ComposePlan {
 			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(this.model.imageOf(name));
 			if (containersOf(name).stream()
 				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
-						|| !(image.isEmpty() || container.imageId().equals(image))
-						|| lacksResource(container, service))) {
+						|| !(image.isEmpty() || container.imageId().equals(image)) || lacksResource(container, service)
+						|| Deploy.Journal.isRetired(container.name()))) {
 				changed.add(name);
 			}
 		});

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -77,7 +78,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 
 	/**
 	 * What a node needs beside the names and labels of the containers. A new one has the
-	 * label {@link Labels#DEPLOY}, and an old one gets another name before it stops.
+	 * label {@link RequestId#LABEL}, and an old one gets another name before it stops.
 	 *
 	 * @param id the value of that label
 	 * @param caller the rights of the client, as nodes send them
@@ -88,7 +89,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		private static final String RETIRED = ".old-";
 
 		String retiredName(String name) {
-			return name + RETIRED + this.id;
+			return name + RETIRED + this.id.substring(0, DockerFormat.SHORT_ID);
 		}
 
 		/** Whether any deploy has given a container this name. */

@@ -37,7 +37,7 @@ final class DeployHistory {
 				&& deploy.changed() < clock.millis() - DELETION_KEPT.toMillis());
 	}
 
-	private Stream<Deploy> all() {
+	Stream<Deploy> all() {
 		return this.map.copy().all().values().stream().filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN);
 	}
 

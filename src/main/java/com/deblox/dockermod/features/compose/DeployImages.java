@@ -66,7 +66,8 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 		List<String> words = new ArrayList<>(List.of("pull", "--policy=always"));
 		ComposeModel pulled = model.copy();
 		pulled.services().forEach((name, service) -> {
-			if (ComposeModel.replicas(service) > 0 && !order.built().contains(name) && needsPull(model.imageOf(name), service, order.pull(), context)) {
+			if (ComposeModel.replicas(service) > 0 && !order.built().contains(name)
+					&& needsPull(model.imageOf(name), service, order.pull(), context)) {
 				service.remove(List.of("pull_policy", "build"));
 				words.add(name);
 			}
@@ -145,15 +146,14 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 	}
 
 	/** Removes the second tags of some deploys, unless others need them. */
-	void release(List<Deploy> deploys, List<Deploy> others) {
+	void release(List<Deploy> deploys, Stream<Deploy> others) {
 		Set<String> needed = keptTags(others).collect(Collectors.toSet());
-		keptTags(deploys).filter((tag) -> !needed.contains(tag))
+		keptTags(deploys.stream()).filter((tag) -> !needed.contains(tag))
 			.forEach((tag) -> send("DELETE", DockerPath.of("images", tag), RequestContext.ofNode()));
 	}
 
-	private static Stream<String> keptTags(List<Deploy> deploys) {
-		return deploys.stream()
-			.flatMap((deploy) -> deploy.images().values().stream())
+	private static Stream<String> keptTags(Stream<Deploy> deploys) {
+		return deploys.flatMap((deploy) -> deploy.images().values().stream())
 			.flatMap((image) -> image.references().stream())
 			.filter((reference) -> reference.contains(":" + KEPT))
 			.distinct();

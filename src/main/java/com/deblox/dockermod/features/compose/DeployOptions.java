@@ -30,6 +30,12 @@ record DeployOptions(List<String> composeFiles, List<String> envFiles, List<Stri
 	/** Only the cluster has this file, also for a project in a folder of its host. */
 	static final String FILE = ".dockermod.json";
 
+	static final int READABLE = 0b110_100_100;
+
+	private static final int EXECUTABLE = 0b111_101_101;
+
+	private static final int GROUP_WRITES = 0b000_010_000;
+
 	DeployOptions {
 		composeFiles = List.copyOf(Objects.requireNonNullElse(composeFiles, List.of()));
 		envFiles = List.copyOf(Objects.requireNonNullElse(envFiles, List.of()));
@@ -52,6 +58,27 @@ record DeployOptions(List<String> composeFiles, List<String> envFiles, List<Stri
 			throw BadRequests.badRequest("The options in " + FILE + " are malformed, or name a file outside the folder "
 					+ "of the project: deploy it again, or delete this file");
 		}
+	}
+
+	/** Without a mode, everybody may read a file, and run it if it is a script. */
+	Mode modeOf(String name, String text) {
+		return this.modes.getOrDefault(name, new Mode(text.startsWith("#!") ? EXECUTABLE : READABLE, null, null));
+	}
+
+	/**
+	 * Keeps the stored mode and owner of each unchanged file that differs only as
+	 * checkouts do: by its owner, or by a umask that lets the group write.
+	 */
+	DeployOptions keepModes(Map<String, String> files, Map<String, String> stored) {
+		DeployOptions before = of(stored);
+		Map<String, Mode> kept = new TreeMap<>(this.modes);
+		kept.replaceAll((name, mode) -> {
+			String text = files.getOrDefault(name, "");
+			Mode had = before.modeOf(name, text);
+			return (text.equals(stored.get(name)) && (had.mode() | GROUP_WRITES) == (mode.mode() | GROUP_WRITES)) ? had
+					: mode;
+		});
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept);
 	}
 
 	/** Writes the variables as an env file. None of them may steer compose. */

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -40,7 +41,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		Map<String, String> texts = ProjectDraft.texts(json.path("files"));
 		ProjectDraft.check(texts);
 		texts.put(DeployOptions.FILE, json.path("options").toString().replaceFirst("^$", "{}"));
-		DeployOptions options = DeployOptions.of(texts);
+		StoredProject stored = this.files.stored(project);
+		DeployOptions options = DeployOptions.of(texts)
+			.keepModes(texts, (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files() : Map.of());
 		texts.put(DeployOptions.FILE,
 				JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(options) + "\n");
 		ProjectDraft.check(texts);
@@ -49,7 +52,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			throw BadRequests
 				.badRequest("The field \"pull\" is " + BadRequests.shown(pull) + ": use always, missing or never");
 		}
-		return order(project, texts, json, new DeployOrder.Images(pull, json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()), Map.of(), json.path("logins")), null, context);
+		return order(project, texts, json,
+				new DeployOrder.Images(pull,
+						json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()),
+						Map.of(), json.path("logins")),
+				null, context);
 	}
 
 	/**
@@ -59,8 +66,14 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	DeployOrder rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
 		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept"));
 		List<Deploy> deploys = this.history.of(project);
+		StoredProject stored = this.files.stored(project);
+		// after a deploy that has failed and left its files, the last good one is the
+		// previous
+		boolean isCurrent = !deploys.isEmpty() && stored != null
+				&& stored.files().entrySet().containsAll(deploys.getFirst().files().entrySet());
 		Deploy earlier = deploys.stream()
-			.filter((one) -> (to != null) ? to.equals(String.valueOf(one.number())) : !one.equals(deploys.getFirst()))
+			.filter((one) -> (to != null) ? to.equals(String.valueOf(one.number()))
+					: !(isCurrent && one.equals(deploys.getFirst())))
 			.findFirst()
 			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")
@@ -85,8 +98,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		if (earlier != null && options.composeFiles().isEmpty()) {
 			layout = earlier.layout().hasFilesOnHost() ? earlier.layout() : known;
 		}
-		Map<String, String> there = onHost ? this.files.readOnHost(layout.folder(), texts.keySet(), context) : Map.of();
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
+		Map<String, String> there = !onHost ? Map.of() : this.files.readOnHost(layout.folder(),
+				Stream.concat(texts.keySet().stream(), kept.keySet().stream()).distinct().toList(), context);
 		return new DeployOrder(
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),

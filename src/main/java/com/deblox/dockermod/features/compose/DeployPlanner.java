@@ -43,8 +43,8 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 			Map<String, List<ContainerSummary>> existing, RequestContext context) {
 		SentFiles sent = order.sent();
 		Map<String, String> files = new HashMap<>(order.draft().files());
-		if (sent != null && sent.isSameFolder()) {
-			files.keySet().removeAll(sent.left(model));
+		if ((sent != null) ? sent.isSameFolder() : order.draft().onHost()) {
+			files.keySet().removeIf(model::mayWrite);
 		}
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
 		Map<String, Map<String, String>> versions = new TreeMap<>();
@@ -55,14 +55,17 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 			Map<String, String> now = model.versions(name, files);
 			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
 					: model.versions(name, (sent != null) ? sent.replaced(model) : Map.of());
-			if (now.entrySet()
-				.stream()
-				.anyMatch((one) -> !before.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()))) {
+			// only a deploy has all files of a mounted folder
+			boolean isComplete = sent != null && last != null && last.files().containsKey(DeployOptions.FILE);
+			if (Stream.concat(now.keySet().stream(), before.keySet().stream())
+				.filter((file) -> (now.containsKey(file) && before.containsKey(file))
+						|| (isComplete && !model.mayWrite(file)))
+				.anyMatch((file) -> !Objects.equals(now.get(file), before.get(file)))) {
 				outdated.add(name);
 			}
 			versions.put(name, now);
 		});
-		return new Goal(model, hashes, versions, outdated, changesNetwork(model, existing, context));
+		return new Goal(model, files, hashes, versions, outdated, changesNetwork(model, existing, context));
 	}
 
 	/**
@@ -115,8 +118,11 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 				return step;
 			}
 			if (step.is(RECREATE)) {
-				return withOrder(step, model, Obstacle.find(model.entry("services", step.service()),
-						image.apply(model.imageOf(step.service())), replicas, plan.shares(step.service())));
+				Optional<Obstacle> handover = Obstacle.findHandover(model, step.service(), replicas);
+				return handover.isPresent()
+						? step.with(RECREATE, UpdateConfig.STOP_FIRST, handover.get().describe(true))
+						: withOrder(step, model, Obstacle.find(model.entry("services", step.service()),
+								image.apply(model.imageOf(step.service())), replicas, plan.shares(step.service())));
 			}
 			return (step.is("keep") && restarts(step.service(), model, steps)) ? step.with("restart", null, null)
 					: step;
@@ -160,6 +166,7 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 	/**
 	 * The state that a project should reach.
 	 *
+	 * @param files the files without those in which a service keeps its data
 	 * @param hashes compose's hash of each service
 	 * @param versions the versions of each service's files
 	 * @param outdated the services whose files have changed, which compose does not
@@ -167,8 +174,8 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 	 * @param changesNetwork whether compose must stop all containers to create a network
 	 * again
 	 */
-	record Goal(ComposeModel model, Map<String, String> hashes, Map<String, Map<String, String>> versions,
-			Set<String> outdated, boolean changesNetwork) {
+	record Goal(ComposeModel model, Map<String, String> files, Map<String, String> hashes,
+			Map<String, Map<String, String>> versions, Set<String> outdated, boolean changesNetwork) {
 
 	}
 

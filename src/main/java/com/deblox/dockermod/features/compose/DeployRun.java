@@ -12,10 +12,10 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
 import org.jspecify.annotations.Nullable;
@@ -119,13 +119,17 @@ final class DeployRun {
 		for (ContainerSummary row : existing.values().stream().flatMap(List::stream).toList()) {
 			ContainerDetails one = client.inspect(row.id());
 			String service = one.label(Labels.SERVICE);
+			if (!TemporaryName.original(one.name()).equals(one.name())) {
+				restoreFiles.run();
+				return one.name() + " is part of an update or a move that goes on: wait for its end";
+			}
 			before.add(one);
 			replicas.add(new Deploy.Replica(one.name(), ProjectContainers.nodeOf(row).value(),
 					one.isRunningOrRestarting() && !this.run.model().isNeeded(service, Dependency.COMPLETED),
 					one.restartPolicy(), overlapping.contains(service)));
 		}
-		Deploy.Journal journal = new Deploy.Journal(RequestId.random().value().substring(0, DockerFormat.SHORT_ID),
-				this.run.context().caller().toText(), replicas);
+		Deploy.Journal journal = new Deploy.Journal(RequestId.random().value(), this.run.context().caller().toText(),
+				replicas);
 		Deploy deploy = describe(journal);
 		this.parts.history().put(deploy);
 		try {
@@ -133,9 +137,15 @@ final class DeployRun {
 		}
 		catch (DaemonError | EngineException ex) {
 			this.run.progress().print("Rolling back");
+			try {
+				// the old containers mount them
+				restoreFiles.run();
+			}
+			catch (EngineException failure) {
+				this.run.progress().print("The former files are not back: " + failure.getMessage());
+			}
 			String left = new DeploySettlement(this.parts, deploy, this.run.context().id(), this.run.progress())
 				.run(false);
-			restoreFiles.run();
 			return ex.getMessage() + "\n" + ((left == null)
 					? "The deploy is rolled back: all services are as they were."
 					: "The rollback is not complete, because of " + left + ". 'dockermod ps -a' shows the containers.");
@@ -148,7 +158,7 @@ final class DeployRun {
 		long last = history.of(this.run.project()).stream().mapToLong(Deploy::number).findFirst().orElse(0);
 		return new Deploy(this.run.project(), last + 1, Deploy.State.RUNNING, 0, history.now(),
 				this.run.context().caller().name(), this.order.rollbackTo(), this.loaded.layout(),
-				this.order.draft().files(), Map.of(), this.loaded.goal().versions(), journal);
+				this.loaded.goal().files(), Map.of(), this.loaded.goal().versions(), journal);
 	}
 
 	/** A deploy that repeats the last one takes no place in the history. */
@@ -165,7 +175,7 @@ final class DeployRun {
 				&& ids(earlier.getFirst()).equals(ids(deploy))) {
 			history.put(deploy.forgotten());
 		}
-		this.parts.images().release(history.trim(this.run.project()), history.of(this.run.project()));
+		this.parts.images().release(history.trim(this.run.project()), history.all());
 		return (left == null) ? null : "The new version runs, and an old container is left: " + left;
 	}
 

@@ -1,9 +1,11 @@
 package com.deblox.dockermod.features.compose;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
@@ -24,6 +27,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +123,7 @@ final class DeploySettlement {
 		List<ContainerDetails> retired = all.stream().filter((one) -> replicaOf(one).isPresent()).toList();
 		// one whose predecessor is out of reach is all that its service has
 		List<ContainerDetails> created = all.stream()
-			.filter((one) -> one.label(Labels.DEPLOY).equals(this.journal.id()))
+			.filter((one) -> one.label(RequestId.LABEL).equals(this.journal.id()))
 			.filter((one) -> this.journal.replicas().stream().noneMatch((replica) -> replica.name().equals(one.name()))
 					|| retired.stream().anyMatch((old) -> old.name().equals(this.journal.retiredName(one.name()))))
 			.toList();
@@ -132,8 +136,9 @@ final class DeploySettlement {
 			.forEach((level) -> remove(
 					level.stream().filter((one) -> !overlapping.contains(one.label(Labels.SERVICE))).toList()));
 		List<ContainerDetails> old = all.stream()
-			.filter((one) -> !one.label(Labels.DEPLOY).equals(this.journal.id()))
+			.filter((one) -> !one.label(RequestId.LABEL).equals(this.journal.id()))
 			.toList();
+		attempt("its files", () -> rejectFiles(retired));
 		for (List<ContainerDetails> level : new Project(old).levels()) {
 			List<ContainerDetails> back = level.stream().filter(retired::contains).toList();
 			Set<String> failed = ConcurrentHashMap.newKeySet();
@@ -152,9 +157,39 @@ final class DeploySettlement {
 					() -> this.client.rename(one.id(), replicaOf(one).orElseThrow().name())));
 			level.stream()
 				.filter((one) -> !retired.contains(one) && one.isRunning()
-						&& retired.stream().anyMatch((other) -> Project.restartsWith(one, other)))
+						&& retired.stream()
+							.anyMatch((other) -> Project.restartsWith(one, other) || Sharing.isTied(one, other)))
 				.forEach((one) -> attempt(one.name(),
 						() -> this.parts.lifecycle().restart(one, hooksOf(one), this.client)));
+		}
+	}
+
+	/**
+	 * In a folder of the host, an old container mounts the very files that have changed.
+	 */
+	private void rejectFiles(List<ContainerDetails> retired) {
+		Deploy last = this.parts.history().of(this.deploy.project()).stream().findFirst().orElse(null);
+		if (last == null || !this.deploy.layout().hasFilesOnHost()) {
+			return;
+		}
+		Map<String, String> changed = new TreeMap<>(this.deploy.files());
+		changed.keySet()
+			.removeIf((name) -> retired.stream()
+				.noneMatch((one) -> this.deploy.versions()
+					.getOrDefault(one.label(Labels.SERVICE), Map.of())
+					.containsKey(name)));
+		changed.entrySet().removeAll(last.files().entrySet());
+		// a file that the last deploy lacks is new only in a folder that it had whole
+		changed.keySet()
+			.removeIf((name) -> !last.files().containsKey(name)
+					&& (!last.files().containsKey(DeployOptions.FILE) || retired.stream()
+						.flatMap(ContainerView::mounts)
+						.noneMatch((mount) -> !mount.isWritable()
+								&& (this.deploy.layout().folder() + "/" + name).startsWith(mount.source() + "/"))));
+		if (!changed.isEmpty()) {
+			this.parts.files()
+				.reject(this.deploy.layout(), changed, last.files(), this.context)
+				.forEach(this.progress::print);
 		}
 	}
 
@@ -162,7 +197,7 @@ final class DeploySettlement {
 		Runnable removal = () -> Concurrently.forEach(created, (one) -> attempt(one.name(), () -> {
 			this.client.stop(one);
 			this.client.remove(one.id(), true);
- this.removed.add(one.id());
+			this.removed.add(one.id());
 			this.progress.print(one.name(), "Removed the new one");
 		}));
 		this.parts.lifecycle()
@@ -173,7 +208,8 @@ final class DeploySettlement {
 	/** An old container starts only where nothing else may write to its data. */
 	private void start(ContainerDetails old, List<ContainerDetails> all) {
 		Deploy.Replica replica = replicaOf(old).orElseThrow();
-		if (!replica.overlaps() && all.stream().anyMatch((one) -> one.name().equals(replica.name()) && !this.removed.contains(one.id()))) {
+		if (!replica.overlaps() && all.stream()
+			.anyMatch((one) -> one.name().equals(replica.name()) && !this.removed.contains(one.id()))) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "another container has its place");
 		}
 		this.client.setRestartPolicy(old.id(), replica.policy());

@@ -17,7 +17,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
  * Checks and runs the deploys of the projects whose home is this host. An apply of the
  * web UI and a rollback are deploys, too.
  */
-record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, ProjectFiles files, FileVolumes volumes) {
+record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, FileVolumes volumes) {
 
 	Checked check(ProjectId project, DeployOrder order, RequestContext context)
 			throws IOException, InterruptedException {
@@ -56,8 +56,8 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, Project
 		DeployOrder order = reader.get();
 		ProjectDraft draft = order.draft();
 		DraftChecker.Loaded loaded = load(project, order, context);
-		ProjectLayout known = this.files.layout(project, loaded.containers());
-		if (!draft.onHost() && this.files.open(project, known, List.of(), context).onHost()) {
+		ProjectLayout known = this.parts.files().layout(project, loaded.containers());
+		if (!draft.onHost() && this.parts.files().open(project, known, List.of(), context).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ loaded.layout().folder() + ": open the project to change them, or choose another name");
 		}
@@ -66,11 +66,11 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, Project
 			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", findings.objections())
 					+ " Nothing has changed. To go on all the same, tick \"Apply anyway\", or send \"accept\": true");
 		}
-		StoredProject stored = this.files.stored(project);
+		StoredProject stored = this.parts.files().stored(project);
 		SentFiles sent = order.sent();
 		return this.parts.runs().start(project, context, (progress) -> {
 			this.volumes.fill(project, loaded.model().files(), context);
-			this.files
+			this.parts.files()
 				.save(project, loaded.layout(), draft, mounted(project, loaded.model(), context),
 						loaded.model()::isSecret, (sent != null) ? sent.left(loaded.model()) : Set.of(), context)
 				.forEach(progress::print);
@@ -78,13 +78,13 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, Project
 			findings.warnings().forEach(progress::print);
 			progress.add(Map.of("versions", ProjectDraft.versionsOf(draft.files())));
 		}, (progress) -> new DeployRun(new Run(this.parts, project, loaded.model(), context, progress), order, loaded)
-			.run(this.planner, () -> this.files.confirm(project, draft, mounted(project, loaded.model(), context)),
-					() -> {
+			.run(this.planner,
+					() -> this.parts.files().confirm(project, draft, mounted(project, loaded.model(), context)), () -> {
 						// the editor of an apply still has the files, and offers the
 						// former ones
 						if (sent != null) {
-							this.files.restore(project, loaded.layout(), stored, sent.replaced(loaded.model()),
-									context);
+							this.parts.files()
+								.restore(project, loaded.layout(), stored, sent.replaced(loaded.model()), context);
 						}
 					}));
 	}
@@ -94,7 +94,8 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, Project
 	 * leave containers with earlier versions.
 	 */
 	private List<MountedFile> mounted(ProjectId project, ComposeModel model, RequestContext context) {
-		List<MountedFile> earlier = this.files.mounted(project)
+		List<MountedFile> earlier = this.parts.files()
+			.mounted(project)
 			.stream()
 			.filter((file) -> !model.files().contains(file))
 			.toList();
@@ -106,7 +107,7 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, Project
 
 	/** The collaborators that all deploys share. */
 	record Parts(ComposeRuns runs, ProjectContainers containers, DeployImages images, DeployHistory history,
-			Lifecycle lifecycle) {
+			ProjectFiles files, Lifecycle lifecycle) {
 
 	}
 

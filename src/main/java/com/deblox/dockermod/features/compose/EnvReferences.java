@@ -81,10 +81,10 @@ final class EnvReferences {
 				list.getValue().reversed().forEach((item) -> waiting.push(new Value(item, value.isEnvFile())));
 			}
 			else if (value.node() instanceof MappingNode map && this.seen.add(map)) {
-				String key = value.isEnvFile() ? "path" : "env_file";
+				List<String> keys = value.isEnvFile() ? List.of("path") : List.of("env_file", "label_file");
 				map.getValue()
 					.reversed()
-					.forEach((entry) -> waiting.push(new Value(entry.getValueNode(), keyOf(entry).equals(key))));
+					.forEach((entry) -> waiting.push(new Value(entry.getValueNode(), keys.contains(keyOf(entry)))));
 			}
 		}
 	}
@@ -101,7 +101,8 @@ final class EnvReferences {
 	}
 
 	/**
-	 * Returns the paths under {@code env_file}, relative to the folder of the project.
+	 * Returns the paths under {@code env_file} and {@code label_file}, relative to the
+	 * folder of the project.
 	 */
 	Set<String> envFiles() {
 		return this.envFiles;

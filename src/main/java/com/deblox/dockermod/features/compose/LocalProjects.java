@@ -74,7 +74,9 @@ final class LocalProjects {
 			if (error == null) {
 				this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
 				this.files.unmount(project);
-				this.deploys.images().release(this.deploys.history().of(project), List.of());
+				this.deploys.images()
+					.release(this.deploys.history().of(project),
+							this.deploys.history().all().filter((other) -> !other.project().equals(project)));
 			}
 			return error;
 		});

@@ -28,10 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class MountedFiles {
 
-	private static final int READABLE = 0b110_100_100;
-
-	private static final int EXECUTABLE = 0b111_101_101;
-
 	static final int PERMISSIONS = 0b111_111_111;
 
 	private static final int OCTAL = 8;
@@ -202,8 +198,7 @@ final class MountedFiles {
 	private MountedFile describe(String path, Use use, String volume, String owner) {
 		String name = path.substring(this.model.folder().length() + 1);
 		String text = this.files.getOrDefault(path, "");
-		DeployOptions.Mode own = this.options.modes()
-			.getOrDefault(name, new DeployOptions.Mode(text.startsWith("#!") ? EXECUTABLE : READABLE, null, null));
+		DeployOptions.Mode own = this.options.modeOf(name, text);
 		JsonNode entry = use.entry();
 		return new MountedFile(volume, owner, path.substring(use.source().length()), name, text,
 				number(entry.path("mode"), OCTAL, own.mode()) & PERMISSIONS,

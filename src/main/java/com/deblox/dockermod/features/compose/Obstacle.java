@@ -3,9 +3,13 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
 import com.deblox.dockermod.base.engine.UnixPaths;
@@ -54,7 +58,7 @@ record Obstacle(String reason, String remedy) {
 		return service.path("ports")
 			.valueStream()
 			.map((port) -> port.path("published").asString(""))
-			.filter((port) -> port.matches("[1-9]\\d*"))
+			.filter((port) -> port.matches("[1-9][\\d-]*"))
 			.findFirst()
 			.map((port) -> new Obstacle("it publishes the port " + port, "publish it on a proxy instead"));
 	}
@@ -106,6 +110,44 @@ record Obstacle(String reason, String remedy) {
 		}
 		JsonNode test = check.has("test") ? check.path("test") : image.config().path("Healthcheck").path("Test");
 		return !test.path(0).asString("NONE").equals("NONE");
+	}
+
+	/**
+	 * Finds a port or a writable volume that a service gives up, and another one gets.
+	 */
+	static Optional<Obstacle> findHandover(ComposeModel model, String service, List<? extends ContainerView> replicas) {
+		Set<String> held = new TreeSet<>();
+		for (ContainerView replica : replicas) {
+			replica.mounts()
+				.filter((mount) -> mount.isVolume() && mount.isWritable())
+				.forEach((mount) -> held.add("volume " + mount.name()));
+			replica.json().path("Ports").forEach((port) -> held.add("port " + port.path("PublicPort").asInt(0)));
+			replica.hostConfig()
+				.path("PortBindings")
+				.findValuesAsString("HostPort")
+				.forEach((port) -> held.add("port " + port));
+		}
+		held.removeAll(needs(model, service));
+		return model.services()
+			.keySet()
+			.stream()
+			.flatMap((other) -> needs(model, other).stream()
+				.filter(held::contains)
+				.map((thing) -> new Obstacle(other + " gets its " + thing, "give the two different ones")))
+			.findFirst();
+	}
+
+	private static List<String> needs(ComposeModel model, String name) {
+		JsonNode service = model.entry("services", name);
+		return Stream
+			.concat(service.path("ports")
+				.valueStream()
+				.map((port) -> "port " + port.path("published").asString("none")),
+					service.path("volumes")
+						.valueStream()
+						.map((mount) -> "volume " + ComposeModel
+							.text(model.entry("volumes", mount.path("source").asString("")).path("name"))))
+			.toList();
 	}
 
 	private static Optional<Obstacle> of(String reason, String remedy) {

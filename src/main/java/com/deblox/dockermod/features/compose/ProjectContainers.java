@@ -217,7 +217,10 @@ final class ProjectContainers {
 			.anyMatch((node) -> node.name().equals(host) && node.state() == NodeState.UP);
 	}
 
-	/** Returns a client for the containers of all hosts, which gets a 404 for a missing one. */
+	/**
+	 * Returns a client for the containers of all hosts, which gets a 404 for a missing
+	 * one.
+	 */
 	EngineClient client(RequestContext context) {
 		return new EngineClient((request) -> {
 			try {
@@ -227,7 +230,8 @@ final class ProjectContainers {
 				if (ex.errorCode() != ErrorCode.NOT_FOUND) {
 					throw ex;
 				}
-				return EngineResponse.error(this.cluster.self(), ex.errorCode().status(), String.valueOf(ex.getMessage()));
+				return EngineResponse.error(this.cluster.self(), ex.errorCode().status(),
+						String.valueOf(ex.getMessage()));
 			}
 		}, context);
 	}

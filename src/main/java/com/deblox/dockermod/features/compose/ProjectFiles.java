@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -38,7 +39,10 @@ final class ProjectFiles {
 
 	private static final long PRIVATE = 0b110_000_000;
 
-	private static final long READABLE = 0b110_100_100;
+	/** Stands for a file that is too large, or no text. No draft can have it. */
+	private static final String UNREADABLE = "\0";
+
+	private static final String REJECTED = ".dockermod-rejected/";
 
 	private final ProjectStore store;
 
@@ -87,9 +91,11 @@ final class ProjectFiles {
 		Map<String, String> files = new LinkedHashMap<>();
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
 			if (folder != null) {
-				Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"), more, kept.keySet())
+				Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"), more)
 					.flatMap(Collection::stream)
 					.forEach((name) -> read(folder, name, files));
+				// a service can have filled such a file with its data
+				kept.keySet().forEach((name) -> tryRead(folder, name, files));
 				// an included file can name further ones
 				int known = 0;
 				while (known < files.size()) {
@@ -133,17 +139,21 @@ final class ProjectFiles {
 			.distinct()
 			.limit(Math.max(0, ProjectDraft.MOST_FILES - files.size()))
 			.toList();
-		for (String name : names) {
-			try {
-				read(folder, name, files);
+		// if compose needs a file that is too large or no text, it names this file
+		names.forEach((name) -> tryRead(folder, name, files));
+	}
+
+	/** Returns {@code false} for a file that is too large or no text. */
+	private static boolean tryRead(HostFolders.Folder folder, String name, Map<String, String> files) {
+		try {
+			read(folder, name, files);
+			return true;
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
 			}
-			catch (EngineException ex) {
-				// if compose needs a file that is too large or no text, it names this
-				// file
-				if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
-					throw ex;
-				}
-			}
+			return false;
 		}
 	}
 
@@ -151,8 +161,9 @@ final class ProjectFiles {
 	Map<String, String> readOnHost(String path, Collection<String> names, RequestContext context) {
 		Map<String, String> files = new HashMap<>();
 		try (HostFolders.Folder folder = this.folders.open(path, context)) {
-			if (folder != null) {
-				names.forEach((name) -> read(folder, name, files));
+			for (String name : names) {
+				Map<String, String> one = new HashMap<>();
+				files.putAll((folder == null || tryRead(folder, name, one)) ? one : Map.of(name, UNREADABLE));
 			}
 		}
 		return files;
@@ -163,17 +174,42 @@ final class ProjectFiles {
 	}
 
 	/**
+	 * Gives mounted files in the folder on the host their former texts, so that the old
+	 * containers can start again. A file that they did not have becomes empty.
+	 * @param rejected the texts that have failed, which stay in another folder
+	 * @return the output lines for the client
+	 */
+	List<String> reject(ProjectLayout layout, Map<String, String> rejected, Map<String, String> former,
+			RequestContext context) {
+		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), rejected.keySet(), context));
+		texts.entrySet().retainAll(rejected.entrySet());
+		Map<String, String> written = new LinkedHashMap<>();
+		texts.forEach((name, text) -> written.put(REJECTED + name, text));
+		texts.keySet().forEach((name) -> written.put(name, former.getOrDefault(name, "")));
+		write(layout, written, context);
+		return texts.keySet()
+			.stream()
+			.map((name) -> "File " + Path.of(layout.folder(), name) + "  Rolled back. The new text is in " + REJECTED
+					+ name)
+			.toList();
+	}
+
+	private void write(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
+		try (HostFolders.Folder folder = texts.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
+			if (folder != null) {
+				folder.write(texts, (name) -> PRIVATE);
+			}
+		}
+	}
+
+	/**
 	 * Takes back a save.
 	 * @param before what the cluster had, or {@code null}
 	 * @param replaced the former texts of the files in the folder on the host
 	 */
 	void restore(ProjectId project, ProjectLayout layout, @Nullable StoredProject before, Map<String, String> replaced,
 			RequestContext context) {
-		try (HostFolders.Folder folder = replaced.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
-			if (folder != null) {
-				folder.write(replaced, (name) -> PRIVATE);
-			}
-		}
+		write(layout, replaced, context);
 		if (before == null) {
 			this.store.put(project, layout, Map.of(), context.caller());
 			return;
@@ -233,7 +269,11 @@ final class ProjectFiles {
 						project.node() + " no longer has the folder " + layout.folder() + ": open the project again");
 			}
 			Map<String, String> current = new HashMap<>();
-			draft.files().keySet().forEach((name) -> read(folder, name, current));
+			draft.files()
+				.keySet()
+				.stream()
+				.filter((name) -> !left.contains(name))
+				.forEach((name) -> read(folder, name, current));
 			draft.checkAgainst(current);
 			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
@@ -243,7 +283,7 @@ final class ProjectFiles {
 			folder.write(changed,
 					(name) -> Optional.ofNullable(modes.get(name))
 						.map((own) -> own.mode() & MountedFiles.PERMISSIONS)
-						.orElse(isSecret.test(name) ? PRIVATE : READABLE));
+						.orElse(isSecret.test(name) ? PRIVATE : DeployOptions.READABLE));
 			Map<String, String> before = new HashMap<>(current);
 			// a new file stays in the folder, and compose reads .env without being told
 			// to

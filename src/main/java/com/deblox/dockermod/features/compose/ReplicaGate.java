@@ -26,6 +26,8 @@ import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +109,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		String given = Objects.toString(request.path().parameter("name"), "");
 		String name = this.template.hasFixedName() ? given : given.replaceFirst("\\d+$", String.valueOf(slot.number()));
 		labels.put(Labels.NUMBER, String.valueOf(slot.number()))
-			.put(Labels.DEPLOY, this.template.deploy())
+
 			// compose forgets them if it starts one service alone
 			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
 		for (JsonNode endpoint : spec.path("NetworkingConfig").path("EndpointsConfig")) {
@@ -122,6 +124,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
+				.withContext(new RequestContext(request.caller(), new RequestId(this.template.deploy())))
 				.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		String id = response.createdId();
 		if (id != null) {
@@ -170,7 +173,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	/**
 	 * What all new replicas of a service have in common.
 	 *
-	 * @param deploy the id of the deploy
+	 * @param deploy the request id of the deploy, which becomes a label
 	 * @param hasFixedName whether the service has {@code container_name}
 	 */
 	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, boolean hasFixedName) {

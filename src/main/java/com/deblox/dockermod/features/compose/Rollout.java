@@ -86,9 +86,10 @@ final class Rollout {
 	void run(List<ComposePlan.Step> plan) {
 		Map<String, ComposePlan.Step> steps = plan.stream()
 			.collect(Collectors.toMap(ComposePlan.Step::service, Function.identity()));
-		// a service with another name can need their ports
+		// another service can need their ports and volumes
 		retire(plan.stream()
-			.filter((step) -> step.is("remove"))
+			.filter((step) -> step.is("remove") || (step.is("recreate")
+					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
 			.flatMap((step) -> replicas(step.service()).stream())
 			.toList(), List.of(), false);
 		for (List<String> level : this.model.levels()) {
@@ -190,8 +191,9 @@ final class Rollout {
 	 * stopped.
 	 * @param isReplaced whether their successors serve already
 	 */
-	void retire(List<ContainerDetails> old, List<ReplicaGate.Created> successors, boolean isReplaced) {
+	void retire(List<ContainerDetails> containers, List<ReplicaGate.Created> successors, boolean isReplaced) {
 		checkWanted();
+		List<ContainerDetails> old = containers.stream().filter((one) -> !this.retired.contains(one.id())).toList();
 		Concurrently.forEach(old, (one) -> {
 			this.retired.add(one.id());
 			this.client.rename(one.id(), this.journal.retiredName(one.name()));

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * seen these, so it replaces only what the cluster has put there.
  *
  * @param files the files of the deploy
- * @param onHost the texts that the folder on the host has under their names
+ * @param onHost the texts that the folder on the host has under their names, and under
+ * the stored ones
  * @param stored the files that the cluster has last saved
  * @param isSameFolder whether the client works in that very folder
  */
@@ -34,6 +35,7 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 	/** Returns the former texts of the files that the host gets anew. */
 	Map<String, String> replaced(ComposeModel model) {
 		Map<String, String> replaced = new TreeMap<>(this.onHost);
+		replaced.keySet().retainAll(this.files.keySet());
 		replaced.keySet().removeAll(left(model));
 		replaced.entrySet().removeAll(this.files.entrySet());
 		return replaced;
@@ -47,6 +49,31 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
 			}
 		});
+		// Docker's API cannot delete a file
+		Map<String, String> dropped = new TreeMap<>(this.onHost);
+		dropped.keySet().removeIf((name) -> this.files.containsKey(name) || model.mayWrite(name) || this.isSameFolder);
+		model.services()
+			.keySet()
+			.stream()
+			.flatMap((service) -> model.versions(service, dropped).keySet().stream())
+			.filter(dropped::containsKey)
+			.forEach((name) -> findings.add(true,
+					"The project no longer has " + name + ", and its service would still see it: delete "
+							+ Path.of(model.folder(), name) + " on " + project.node() + "."));
+		checkData(model, findings);
+	}
+
+	/** A file with another mode is another file, without what its service has written. */
+	private void checkData(ComposeModel model, ComposeWarnings findings) {
+		for (MountedFile file : model.files()) {
+			if (!file.isPortable() && file.text().equals(this.stored.get(file.name()))
+					&& !DeployOptions.of(this.files)
+						.modeOf(file.name(), file.text())
+						.equals(DeployOptions.of(this.stored).modeOf(file.name(), file.text()))) {
+				findings.add(true, "The file " + file.name() + " has another mode or owner, so its service would start "
+						+ "again with your copy, and lose what it has written there.");
+			}
+		}
 	}
 
 	/** Leaves out the texts, which can hold secrets. */

@@ -67,8 +67,7 @@ final class ServiceRollout {
 		}
 		Set<Integer> numbers = new HashSet<>();
 		List<ContainerDetails> staying = all.stream()
-			.filter((one) -> numbers.size() < this.step.containers() && !Deploy.Journal.isRetired(one.name())
-					&& numbers.add(Rollout.numberOf(one)))
+			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(Rollout.numberOf(one)))
 			.toList();
 		List<ContainerDetails> surplus = all.stream().filter((one) -> !staying.contains(one)).toList();
 		boolean startsFirst = UpdateConfig.START_FIRST.equals(this.step.order());

@@ -123,8 +123,8 @@ final class AutomaticUpdates implements AutoCloseable {
 			RequestContext context = new RequestContext(callerFor(owner.isEmpty() ? null : owner, this.people.get()),
 					RequestId.random());
 			UpdatePlan plan = this.updater.plan(targets.stream().filter((target) -> isWanted(target, context)).toList(),
-					JsonNodeFactory.instance.objectNode(), null, context, (target, update) -> this.audit.run(target,
-							context, () -> this.lock.untilFirstFailure(target, round, update)));
+					JsonNodeFactory.instance.objectNode(), null, context,
+					new Round(round, context, this.audit, this.lock));
 			List<UpdateStep> failedJobs = new ArrayList<>();
 			for (UpdateStep step : plan.steps()) {
 				boolean isDue = !this.threads.isShutdown() && (step.kind() == UpdateStep.Kind.RESTART
@@ -193,6 +193,22 @@ final class AutomaticUpdates implements AutoCloseable {
 							.filter((person) -> person.name().equals(owner) && person.role() == Caller.Role.USER)
 							.flatMap((person) -> person.groups().stream())
 							.collect(Collectors.toSet()));
+	}
+
+	/** Audits the updates of one owner, and repeats none that has failed. */
+	private record Round(String name, RequestContext context, UpdateAudit audit,
+			ServiceUpdateLock lock) implements UpdatePlan.Around {
+
+		@Override
+		public NodeResponse run(UpdateTarget target, Supplier<NodeResponse> update) {
+			return this.audit.run(target, this.context, () -> this.lock.untilFirstFailure(target, this.name, update));
+		}
+
+		@Override
+		public boolean repeatsFailedJobs() {
+			return false;
+		}
+
 	}
 
 }

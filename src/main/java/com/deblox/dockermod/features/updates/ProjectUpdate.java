@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -163,7 +164,11 @@ final class ProjectUpdate {
 			return NodeResponse.Answered.of(EngineResponse.json(target(job).node(), Map.of("Id", job.id())));
 		}
 		EngineClient client = client(job);
-		Lifecycle.awaitEnd(client.inspect(job.name()), client);
+		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).state().path("ExitCode").asInt(0);
+		if (code != 0 && !changing.contains(job.id()) && !this.order.around().repeatsFailedJobs()) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(),
+					"The job " + job.name() + " has failed with this image before: 'dockermod update' tries it again");
+		}
 		NodeResponse replaced = changing.contains(job.id()) ? replace(job, changeOf(job)) : null;
 		if (replaced != null && replaced.isError()) {
 			return replaced;

@@ -162,7 +162,12 @@ final class Recreation {
 		List<Pair> halted = pairs.stream().filter((pair) -> attempt(pair.name(), errors, () -> halt(pair))).toList();
 		List<Pair> restored = new ArrayList<>();
 		for (Pair pair : halted) {
-			if (attempt(pair.name(), errors, () -> restore(pair))) {
+			// another container that has taken its name may use its volumes
+			if (!attempt(pair.name(), errors, () -> restoreName(pair))) {
+				continue;
+			}
+			if (attempt(pair.name(), errors,
+					() -> this.client.setRestartPolicy(pair.oldId(), pair.record().oldPolicy()))) {
 				restored.add(pair);
 			}
 			if (pair.record().runs()) {
@@ -194,11 +199,10 @@ final class Recreation {
 		}
 	}
 
-	private void restore(Pair pair) {
+	private void restoreName(Pair pair) {
 		if (!this.client.inspect(pair.oldId()).name().equals(pair.name())) {
 			this.client.rename(pair.oldId(), pair.name());
 		}
-		this.client.setRestartPolicy(pair.oldId(), pair.record().oldPolicy());
 	}
 
 	private static boolean attempt(String name, List<String> errors, Runnable step) {

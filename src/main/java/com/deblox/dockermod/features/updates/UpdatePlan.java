@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.updates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -20,6 +21,10 @@ final class UpdatePlan {
 
 	private final List<ProjectUpdate> projects = new ArrayList<>();
 
+	private final List<UpdateStep> started = new ArrayList<>();
+
+	private CompletableFuture<?> running = CompletableFuture.completedFuture(Boolean.TRUE);
+
 	UpdatePlan(List<UpdateTarget> targets, ProjectUpdate.Order order) {
 		List<UpdateTarget> left = new ArrayList<>(targets);
 		while (!left.isEmpty()) {
@@ -31,6 +36,27 @@ final class UpdatePlan {
 
 	List<UpdateStep> steps() {
 		return this.steps;
+	}
+
+	/** Starts a step on a thread of its own. */
+	CompletableFuture<NodeResponse> start(UpdateStep step) {
+		this.started.add(step);
+		CompletableFuture<NodeResponse> work = CompletableFuture.supplyAsync(step::run, Thread::startVirtualThread);
+		this.running = work;
+		return work;
+	}
+
+	/**
+	 * Waits for the step that runs, and does the restarts that are left. A later update
+	 * would not know of them.
+	 */
+	void finishRestarts() {
+		List<UpdateStep> left = this.steps.stream()
+			.filter((step) -> step.kind() == UpdateStep.Kind.RESTART && !this.started.contains(step))
+			.toList();
+		if (!left.isEmpty()) {
+			this.running.handle((result, failure) -> left).join().forEach(UpdateStep::run);
+		}
 	}
 
 	/** Whether a step must be left out after another one has failed. */
@@ -55,8 +81,10 @@ final class UpdatePlan {
 	NodeResponse runAll(UpdateTarget target) {
 		NodeResponse own = NodeResponse.Answered.of(EngineResponse.json(target.node(), Map.of("Id", target.id())));
 		for (UpdateStep step : this.steps) {
+			this.started.add(step);
 			NodeResponse response = step.run();
 			if (response.isError()) {
+				finishRestarts();
 				return response;
 			}
 			boolean isOwn = step.kind() == UpdateStep.Kind.UPDATE
@@ -79,6 +107,11 @@ final class UpdatePlan {
 	interface Around {
 
 		NodeResponse run(UpdateTarget target, Supplier<NodeResponse> update);
+
+		/** Whether a job runs again that has failed with the same image. */
+		default boolean repeatsFailedJobs() {
+			return true;
+		}
 
 	}
 

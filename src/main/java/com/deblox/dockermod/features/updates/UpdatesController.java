@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -93,10 +94,14 @@ class UpdatesController {
 			String login = request.getHeader(EngineRequest.REGISTRY_AUTH);
 			UpdateAudit audit = new UpdateAudit(this.observations, EntryPoint.API, CurrentCaller.from(request));
 			UpdateTargets.Found found = this.targets.find(choice, context);
-			updateEach(found,
-					this.updater.plan(found.targets(), change, login, context,
-							(target, update) -> audit.run(target, context, update)),
-					keepsGoing && !change.has("image"), response);
+			UpdatePlan plan = this.updater.plan(found.targets(), change, login, context,
+					(target, update) -> audit.run(target, context, update));
+			try {
+				updateEach(found, plan, keepsGoing && !change.has("image"), response);
+			}
+			finally {
+				plan.finishRestarts();
+			}
 		}
 	}
 
@@ -140,7 +145,7 @@ class UpdatesController {
 				.filter((first) -> !isRestart && (!keepsGoing || plan.isAfter(step, first)))
 				.findFirst()
 				.orElse(null);
-			boolean succeeded = cause == null && run(step, response);
+			boolean succeeded = cause == null && run(step, plan, response);
 			if (cause != null && keepsGoing) {
 				write(step.toJson().put("status", "skipped").put("after", cause.target().name()), response);
 			}
@@ -154,11 +159,13 @@ class UpdatesController {
 		write(await(() -> end(found, plan), response).put("done", done).put("total", total), response);
 	}
 
-	private static boolean run(UpdateStep step, HttpServletResponse response) throws IOException {
+	private static boolean run(UpdateStep step, UpdatePlan plan, HttpServletResponse response) throws IOException {
 		if (step.kind() == UpdateStep.Kind.UPDATE) {
 			write(step.toJson().put("status", "updating"), response);
 		}
-		NodeResponse result = await(step::run, response);
+		// the plan needs the result of a step whose client has left
+		CompletableFuture<NodeResponse> work = plan.start(step);
+		NodeResponse result = await(work::get, response);
 		if (step.kind() != UpdateStep.Kind.RESTART || result.status() != HttpServletResponse.SC_OK) {
 			write(describe(step, result), response);
 		}

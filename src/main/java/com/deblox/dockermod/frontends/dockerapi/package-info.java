@@ -12,7 +12,7 @@
  * filters and events.
  */
 @ApplicationModule(id = "dockerapi",
-		allowedDependencies = { "traffic", "builds", "failover", "images", "index", "networks", "placement",
+		allowedDependencies = { "client", "traffic", "builds", "failover", "images", "index", "networks", "placement",
 				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "docker",
 				"engine", "tasks" })
 @NullMarked

@@ -58,7 +58,7 @@ class DeployLabTests extends LabTests {
 						    depends_on: {migrate: {condition: service_completed_successfully}}
 						  client:
 						    image: busybox
-						    command: [sh, -c, 'while :; do wget -T2 -qO- web 2>&1; sleep 0.1; done']
+						    command: [sh, -c, 'while :; do timeout 2 wget -qO- web 2>&1; sleep 0.1; done']
 						    stop_signal: SIGKILL
 						    volumes: [data:/data]
 						    depends_on: {web: {condition: service_healthy}}
@@ -177,6 +177,20 @@ class DeployLabTests extends LabTests {
 					.replaceFirst("(?m)^  x-side.*\n", ""));
 		assertThat(shop.deploy()).containsPattern("web +recreate").containsPattern("side +remove");
 		assertThat(DeployLab.names()).containsExactly("shop-web-1", "shop-web-2", "shop-web-3", "tunnel");
+
+		shop.write("web.conf", "bad");
+		shop.write("compose.yaml",
+				file.replace("V: '1'", "V: '2'")
+					.replace("V: w", "V: bad")
+					.replace("parallelism: 1", "order: stop-first"));
+		assertThat(shop.tryDeploy().err()).contains("is rolled back");
+		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/web.conf")).isEqualTo("two");
+		assertThat(shop.folder().resolve(".dockermod-rejected/web.conf")).hasContent("bad");
+
+		shop.write("compose.yaml", file.replace("ports: ['18099:80']", "")
+			.replace("  web:",
+					"  front: {image: busybox, command: sleep 1000, stop_signal: SIGKILL, ports: ['18099:80']}\n  web:"));
+		assertThat(shop.deploy()).contains("because front gets its port 18099");
 
 		shop.write("compose.yaml", file.replace("edition: first", "edition: second"));
 		assertThat(shop.deploy()).contains("because a network of the project changes");

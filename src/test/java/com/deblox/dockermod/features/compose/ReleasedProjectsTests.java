@@ -21,6 +21,12 @@ class ReleasedProjectsTests {
 		Released.assertRecord("compose-project", StoredProject.class);
 	}
 
+	@Test
+	void deployKeepsItsFieldsAndKey() throws IOException {
+		Released.assertRecord("compose-deploy", Deploy.class);
+		Released.assertRecord("deploy-options", DeployOptions.class);
+	}
+
 	/**
 	 * The other verbs are in the samples. At a whole node, this one would run compose.
 	 */

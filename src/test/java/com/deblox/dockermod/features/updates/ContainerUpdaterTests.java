@@ -148,7 +148,8 @@ class ContainerUpdaterTests {
 		}
 		boolean isInspect = request.operation().name().equals("GET /containers/{id}/json");
 		return isInspect
-				? this.cluster.nodeB.engine.answer(200, "{\"Id\":\"old\",\"Name\":\"/web\",\"Config\":{\"Image\":\"" + IMAGE + "\"}}")
+				? this.cluster.nodeB.engine.answer(200,
+						"{\"Id\":\"old\",\"Name\":\"/web\",\"Config\":{\"Image\":\"" + IMAGE + "\"}}")
 				: this.cluster.dockerB.execute(request);
 	}
 
