@@ -90,8 +90,8 @@ public record EngineRequest(String method, DockerPath path, Operation operation,
 	}
 
 	public EngineRequest withContext(RequestContext context) {
-		return new EngineRequest(this.method, this.path, this.operation, this.headers, this.body, this.caller, this.id,
-				this.deadline, this.node, this.streaming);
+		return new EngineRequest(this.method, this.path, this.operation, this.headers, this.body, context.caller(),
+				context.id(), this.deadline, this.node, this.streaming);
 	}
 
 	public EngineRequest withNode(@Nullable NodeName node) {
