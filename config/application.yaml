@@ -112,10 +112,13 @@
 #    guard-folder: /run/dockermod-guard
 #  placement:
 #    new-projects: asked-node      # least-loaded: for compose projects that mount no files of a host; spread: over all hosts
+#    new-networks: least-loaded    # asked-node: for a CI runner
 #    shared-folders: [/mnt/shared] # folders that are the same on all hosts
 #    # labels of tools that look for their containers on this host only
 #    host-labels: [org.testcontainers, devcontainer, com.microsoft.developer.usvc-dev, com.supabase.cli, io.x-k8s.kind,
 #      app=k3d, k3d, created_by.minikube.sigs.k8s.io, name.minikube.sigs.k8s.io]
+#  traffic:
+#    drain-time: 5s                # how long a replica runs on after it has left the names and the proxies
 #  networks:
 #    subnets: [198.18.0.0/15]      # for new networks, when the address pools of the daemon are used up
 #  overlay:                        # networks that span hosts: see docs/networks.md

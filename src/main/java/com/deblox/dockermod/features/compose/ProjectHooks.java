@@ -61,13 +61,16 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 			return hooks.isObject() ? JsonMapper.shared().treeToValue(hooks, Hooks.class) : Hooks.NONE;
 		}
 		// a home that is lost, or older, has no files that the cluster knows of
-		if (!hasHooks && !(response instanceof NodeResponse.Failed failed
-				&& failed.failure().errorCode() == ErrorCode.BAD_REQUEST)) {
+		if (!hasHooks && !isUnreadable(response)) {
 			return Hooks.NONE;
 		}
 		throw NodeCalls.isOlder(response) ? NodeCalls.older(home, "cannot read the hooks of " + name)
 				: new EngineException(ErrorCode.CONFLICT, home,
 						"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
+	}
+
+		private static boolean isUnreadable(NodeResponse response) {
+		return response instanceof NodeResponse.Failed failed && failed.failure().errorCode() == ErrorCode.BAD_REQUEST;
 	}
 
 	static boolean mayHaveHooks(Map<String, String> files) {

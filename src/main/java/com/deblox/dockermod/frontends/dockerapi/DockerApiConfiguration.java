@@ -49,12 +49,10 @@ class DockerApiConfiguration {
 
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
-			Locations locations, NetworkSupply networks, SupportedVersions versions, UserBuilds builds,
-			Departures departures) {
+			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures) {
 		return RouteTable
 			.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations, networks, versions,
-					departures)
-			.withBuildsOfUsers(builds::execute);
+					departures);
 	}
 
 	@Bean
@@ -74,11 +72,11 @@ class DockerApiConfiguration {
 
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
-			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys) {
+			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys, UserBuilds builds) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);
 		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
-				new DockerApiFilter(paths, routes.behind(deploys), versions, new RequestReader(), rights, streams,
+				new DockerApiFilter(paths, routes.withBuildsOfUsers(builds::execute).behind(deploys), versions, new RequestReader(), rights, streams,
 						new WaitingClients(new TaskClock()), observations));
 		registration.setOrder(AFTER_SECURITY);
 		return registration;

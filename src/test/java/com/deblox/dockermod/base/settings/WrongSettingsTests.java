@@ -85,6 +85,7 @@ class WrongSettingsTests {
 			dockermod.overlay.encrypted | some | is some: use true or false
 			dockermod.overlay.subnets | 10.1.2.0/24 | has '10.1.2.0/24': write a range of at least 4096 IPv4 addresses, such as 10.100.0.0/16
 			dockermod.placement.host-labels | =k3d | has '=k3d': use names of labels, or a name and a value, such as app=k3d
+			dockermod.placement.new-networks | anywhere | is anywhere: use least-loaded or asked-node
 			dockermod.placement.new-projects | anywhere | is anywhere: use asked-node or least-loaded or spread
 			dockermod.placement.shared-folders | data | has 'data': use absolute paths, such as /mnt/shared
 			dockermod.users.push-registries | https://registry | has 'https://registry': use the name of a host, with its port if it has one, as in registry.example.com:5000
@@ -138,6 +139,7 @@ class WrongSettingsTests {
 			dockermod.templates | /nowhere | is /nowhere: use a folder that this user can read
 			dockermod.templates | WHERE/empty | is WHERE/empty: use a folder that this user can read
 			dockermod.tracking-interval | 50ms | is 50ms: use 100ms to 1d
+			dockermod.traffic.drain-time | 3m | is 180s: use a time from 0s to 120s
 			dockermod.update.time | noon | is 'noon': use a time as in "23:30" (YAML needs the quotes), a cron expression as in "0 30 23 * * SUN", or never
 			dockermod.webhook.format | teams | is teams: use json or slack or mattermost or discord or ntfy or alertmanager
 			dockermod.webhook.url | chat | is not an address: use one line, as in https://chat.example.com/hooks/abc

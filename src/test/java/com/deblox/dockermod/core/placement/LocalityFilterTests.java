@@ -79,7 +79,8 @@ class LocalityFilterTests {
 		container("1", "b", "db", Map.of(), "back");
 		String both = "\"HostConfig\":{\"NetworkMode\":\"back\",\"Binds\":[\"/srv/conf:/conf\"]}}";
 		assertThat(catchThrowableOfType(EngineException.class, () -> candidates("{" + both))).hasMessageContaining(
-				"a: its network back is in use on b; b: it uses /srv/conf of a, the node that you are connected to "
+				"a: its network back is in use on b (to reach its containers from other hosts, create it with --label "
+						+ "dockermod.placement=spread); b: it uses /srv/conf of a, the node that you are connected to "
 						+ "(to use the path on another node, add constraint:node==NAME)");
 		assertThat(candidates("{\"Env\":[\"constraint:node==b\"]," + both)).containsExactly(RoutingCluster.B);
 		assertThat(candidates("{\"Env\":[\"constraint:node==a\"]," + both)).containsExactly(RoutingCluster.A);

@@ -140,6 +140,11 @@ class DeployLabTests extends LabTests {
 		assertThat(DeployLab.docker("exec", "shop-db-1", "cat", "/conf/site/a.conf", "/own/log", "/note").lines())
 			.containsExactly("two", "hook", "hook", "hook", "hook", "hello");
 		assertThat(DeployLab.containers()).hasSize(2).contains(first.getFirst());
+
+		LabNode robert = new LabNode("node2", node2.uri(), Person.of(node1, this.folder, "robert", "user").token());
+		assertThat(shop.run("rollback", "--list", "shop")).contains("alice");
+		assertThat(Dockermod.run(robert, "rollback", "--list", "shop").out()).doesNotContain("alice");
+		assertThat(Dockermod.run(robert, "rollback", "shop").status()).isEqualTo(1);
 	}
 
 	@Test
