@@ -19,7 +19,7 @@ shell_on() {
 # Runs in its own namespaces, with the host's name, the names and addresses of the nodes, the sockets, the secrets and the
 # commands.
 furnish() {
-  local host=$1 room=$2 names=(host-{a..t}) other
+  local host=$1 room=$2 names=(host-{a..t}) other address
   hostname "$host"
   mount -t tmpfs tmpfs "$room"
   mkdir "$room"/{etc,work,home,bin}
@@ -29,7 +29,10 @@ furnish() {
   {
     echo 127.0.0.1 localhost
     for other in $(host_names); do
-      echo "$(address_of "$other") ${names[${other#node} - 1]} $other"
+      address=$(address_of "$other")
+      # as Debian and Ubuntu write a host's own name
+      [[ $other != node1 || $host != node1 ]] || address=127.0.1.1
+      echo "$address ${names[${other#node} - 1]} $other"
     done
   } >/etc/hosts
   # links and not mounts, because a restarted node creates its socket again

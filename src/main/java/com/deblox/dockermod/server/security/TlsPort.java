@@ -119,9 +119,24 @@ public final class TlsPort implements ApplicationListener<WebServerInitializedEv
 			return;
 		}
 		this.tried = true;
+		this.problem = open(server, this.address);
+		this.open = this.problem.isEmpty();
+		if (!this.open) {
+			logger.warn("This node {}, so it serves no TLS with the cluster's certificates: set {} to a free port, "
+					+ "or to 0 for none", this.problem, TlsProperties.PORT);
+			return;
+		}
+		if (this.address != null && LoopbackPort.needsOwnName(this.address, this.port)) {
+			open(server, LoopbackPort.OWN_NAME);
+		}
+		logger.info("This node serves clients with TLS at port {}", this.port);
+	}
+
+	/** Returns the {@link #problem()} at an address. */
+	private String open(Service server, @Nullable InetAddress address) {
 		Connector connector = Connectors.additional(TlsConnector.class.getName(), "tls-request-");
-		if (this.address != null) {
-			connector.setProperty("address", this.address.getHostAddress());
+		if (address != null) {
+			connector.setProperty("address", address.getHostAddress());
 		}
 		connector.setPort(this.port);
 		connector.setScheme("https");
@@ -130,15 +145,12 @@ public final class TlsPort implements ApplicationListener<WebServerInitializedEv
 		((TlsConnector) connector.getProtocolHandler()).use(this.certificate, this.connections);
 		try {
 			server.addConnector(connector);
-			this.open = true;
-			logger.info("This node serves clients with TLS at port {}", this.port);
+			return "";
 		}
 		catch (IllegalArgumentException ex) {
-			this.problem = "cannot open port " + this.port + " ("
-					+ NestedExceptionUtils.getMostSpecificCause(ex).getMessage() + ")";
-			logger.warn("This node {}, so it serves no TLS with the cluster's certificates: set {} to a free port, "
-					+ "or to 0 for none", this.problem, TlsProperties.PORT);
 			remove(server, connector);
+			return "cannot open port " + this.port + " (" + NestedExceptionUtils.getMostSpecificCause(ex).getMessage()
+					+ ")";
 		}
 	}
 

@@ -49,6 +49,17 @@ class LocalCallersLabTests extends LabTests {
 		assertThat(onHost(LIST + " -H 'X-Forwarded-For: 10.0.0.1'")).contains("Credentials are missing");
 	}
 
+	/** A proxy that names the host arrives at this address, too. */
+	@Test
+	void requestWhenHostNamesItselfAsDebianDoesIsServedWithToken() {
+		String withToken = "curl -sk -H 'Authorization: Bearer " + lab.token() + "' ";
+		assertThat(onHost("getent hosts host-a")).startsWith("127.0.1.1");
+		assertThat(onHost(withToken + "host-a:8080/containers/json")).isEqualTo("[]");
+		assertThat(onHost(withToken + "https://host-a:2376/containers/json")).isEqualTo("[]");
+		assertThat(onHost("curl -s -H 'Host: localhost' host-a:8080/containers/json"))
+			.contains("Credentials are missing");
+	}
+
 	/**
 	 * Each of them ends before the next one begins, so their ports are used again and
 	 * again.
