@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.Labels;
 import tools.jackson.databind.JsonNode;
 
 import static com.deblox.dockermod.cli.CliJson.text;
@@ -42,6 +43,7 @@ final class DrainPreview {
 			.list(IndexedContainers.PATH.with("node", text(state, "dockerInstance")).with("sort", "created"))
 			.stream()
 			.filter(IndexedContainers::isAlive)
+			.filter((container) -> !container.path("labels").has(Labels.RUNS_NODE))
 			.forEach((container) -> this.dryRun.say(text(container, "name") + " ("
 					+ TextFormat.shortId(text(container, "containerId")) + ") would stop."));
 		return ExitStatus.SUCCESS;

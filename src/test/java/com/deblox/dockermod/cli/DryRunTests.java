@@ -178,6 +178,12 @@ class DryRunTests {
 	}
 
 	@Test
+	void drainWithStopLeavesOutTheContainerOfTheNode() {
+		containers(SHOP, SHOP.replace("a1", "a2").replace("com.docker.compose.project", "dockermod.runs-node"));
+		assertThat(run("drain node1 --stop --dry-run").out()).contains("(a1) would stop").doesNotContain("a2");
+	}
+
+	@Test
 	void drainWithMoveNamesWhatWouldStay() {
 		this.node.error("/cluster/moves", 409, "{\"error\": \"No node has room\"}");
 		CommandResult result = run("drain node1 --move --dry-run");

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.ProgramVersion;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,7 @@ class ImageLabTests extends LabTests {
 		}
 		assertThat(nodes.getFirst().send("POST", "/cluster/projects/node2/down").text())
 			.contains("itself runs in the project");
+		drainLeavesTheNode(nodes.getFirst());
 		startsWithTheCacheOfTheImage();
 		keepsItsFilesInABackup();
 		assertThat(this.image.stop("node3")).isEqualTo("143");
@@ -89,6 +91,14 @@ class ImageLabTests extends LabTests {
 	private void awaitHealthy(String name) {
 		await(120)
 			.untilAsserted(() -> assertThat(this.image.inspect(name, "{{.State.Health.Status}}")).isEqualTo("healthy"));
+	}
+
+	private void drainLeavesTheNode(LabNode via) {
+		MoveLab.onDaemon("node2", "run -d --name drained --network none busybox sh -c", MoveLab.IDLE);
+		assertThat(via.send("POST", "/cluster/nodes/node2/drain?stop=true").text())
+			.contains("\"drained\",\"status\":\"stopped\"", "\"failed\":0");
+		assertThat(this.image.inspect("node2", "{{.State.Running}}")).isEqualTo("true");
+		via.send("POST", "/cluster/nodes/node2/undrain");
 	}
 
 	private void keepsItsFilesInABackup() throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /**
  * The container in which this node runs, if it runs in one. The node must not stop it,
@@ -26,6 +27,15 @@ public record OwnContainer(String mounts) {
 
 	public boolean is(String id) {
 		return this.mounts.contains("/" + id + "/hostname /etc/hostname ");
+	}
+
+	/**
+	 * Leaves out the other mounts, of which a host with many containers has thousands.
+	 */
+	public OwnContainer narrowed() {
+		return new OwnContainer(this.mounts.lines()
+			.filter((line) -> line.contains(" /etc/hostname "))
+			.collect(Collectors.joining("\n")));
 	}
 
 }

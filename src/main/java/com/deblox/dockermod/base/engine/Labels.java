@@ -75,6 +75,9 @@ public final class Labels {
 	/** The name of the project, container or volume whose move has left this volume. */
 	public static final String MOVED = "dockermod.moved";
 
+	/** Only in the index: marks the container in which a node runs. */
+	public static final String RUNS_NODE = "dockermod.runs-node";
+
 	/** The owner of that project, container or volume. Empty for the administrators. */
 	public static final String MOVED_OWNER = "dockermod.moved.owner";
 

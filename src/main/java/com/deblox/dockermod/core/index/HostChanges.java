@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.index;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * rename, a clone, and a rollback to a snapshot. For one thread at a time.
  *
  * @param nodes knows the former names of nodes
+ * @param runsNode whether this node runs in the container with an id
  */
-record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots) {
+record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots, Predicate<String> runsNode) {
 
 	/**
 	 * Corrects containers of this host before the index gets them.
@@ -27,7 +29,8 @@ record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots
 			this.snapshots.check(missing);
 		}
 		this.snapshots.note(entries.values());
-		entries.replaceAll((id, entry) -> withPresentHome(entry));
+		entries.replaceAll((id,
+				entry) -> withPresentHome(this.runsNode.test(id) ? entry.withLabel(Labels.RUNS_NODE, "true") : entry));
 		this.clones.mark(entries, missing != null);
 	}
 

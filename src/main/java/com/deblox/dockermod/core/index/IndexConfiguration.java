@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.index;
 
 import java.time.Clock;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
@@ -17,6 +18,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -71,10 +73,10 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, StateFiles files) {
+			ShardedMap<ContainerEntry> containers, StateFiles files, @Qualifier("runsNode") Predicate<String> runsNode) {
 		return new HostChanges(nodes,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
-				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")));
+				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);
 	}
 
 	@Bean("indexHealthIndicator")

@@ -1,5 +1,8 @@
 package com.deblox.dockermod.core.recreation;
 
+import java.util.function.Predicate;
+
+import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -26,6 +29,12 @@ class RecreationConfiguration {
 	@Bean
 	RecordFilter recordFilter(NodeName self, CreateRecords records, RecordMaintenance maintenance) {
 		return new RecordFilter(self, records, maintenance::flushSoon);
+	}
+
+	/** Whether this node runs in the container with an id. */
+	@Bean(defaultCandidate = false)
+	Predicate<String> runsNode() {
+		return OwnContainer.read().narrowed()::is;
 	}
 
 }

@@ -41,10 +41,10 @@ class ApiConfiguration {
 
 	@Bean
 	DrainController drainController(Cluster cluster, NodeAdministration administration, OperationDeadlines deadlines,
-			Evacuation evacuation, RoleRights rights, Traffic traffic) {
+			Evacuation evacuation, RoleRights rights, Traffic traffic, ContainerIndex index) {
 		return new DrainController(cluster, administration,
 				new DrainedContainers((node, request) -> cluster.executeOn(List.of(node), request).getFirst(),
-						deadlines, traffic),
+						deadlines, traffic, index),
 				(node, request, response) -> evacuation.run(node, ObservedRequests.context(request),
 						MovesController.lines(request, response)),
 				evacuation::preview, rights);

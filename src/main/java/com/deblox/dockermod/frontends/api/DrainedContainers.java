@@ -16,9 +16,12 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.traffic.Traffic;
 import org.jspecify.annotations.Nullable;
@@ -47,14 +50,19 @@ final class DrainedContainers {
 
 	private final Traffic traffic;
 
+	private final ContainerIndex index;
+
 	DrainedContainers(BiFunction<NodeName, EngineRequest, NodeResponse> execute, OperationDeadlines deadlines,
-			Traffic traffic) {
+			Traffic traffic, ContainerIndex index) {
+		this.index = index;
 		this.traffic = traffic;
 		this.execute = execute;
 		this.deadlines = deadlines;
 	}
 
-	/** Lists the running containers, the oldest first. */
+	/**
+	 * Lists the running containers, the oldest first, without that of the node itself.
+	 */
 	List<Running> running(NodeName node, RequestContext context) {
 		NodeResponse response = execute(node, "GET", DockerPath.of("containers", "json"), context, Duration.ZERO);
 		JsonNode list = response.json();
@@ -67,10 +75,16 @@ final class DrainedContainers {
 			running.add(new Running(container.path("Id").asString(""), name(container),
 					container.path("Created").asLong(0)));
 		}
+		running.removeIf((container) -> runsNode(node, container.id()));
 		// the daemon lists the newest first, also those of the same second
 		Collections.reverse(running);
 		running.sort(Comparator.comparingLong(Running::created));
 		return running;
+	}
+
+	private boolean runsNode(NodeName node, String id) {
+		ContainerEntry entry = this.index.on(node, id);
+		return entry != null && entry.labels().containsKey(Labels.RUNS_NODE);
 	}
 
 	/**

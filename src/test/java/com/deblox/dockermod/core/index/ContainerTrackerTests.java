@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.cluster.membership.TestMembers;
@@ -85,6 +86,15 @@ class ContainerTrackerTests {
 		this.tracker.reconcile(Map.of());
 		assertThat(this.map.get("a")).extracting(ContainerEntry::image).isEqualTo("shop:1");
 		assertThat(node.engine.asked).filteredOn((request) -> request.operation().isOnContainer()).hasSize(1);
+	}
+
+	@Test
+	void reconcileMarksTheContainerOfTheNode() {
+		node.engine.answers(200, "[" + A + ",{\"Id\":\"of-the-node\"}]");
+		this.tracker.reconcile(Map.of());
+		assertThat(this.map.values()).filteredOn((entry) -> entry.labels().containsKey(Labels.RUNS_NODE))
+			.extracting(ContainerEntry::id)
+			.containsExactly("of-the-node");
 	}
 
 	@Test

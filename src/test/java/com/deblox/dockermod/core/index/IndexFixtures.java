@@ -43,7 +43,7 @@ public final class IndexFixtures {
 	static HostChanges host(Nodes nodes, IdentityGuard identity, HostNotices notices,
 			ShardedMap<ContainerEntry> containers) {
 		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers,
-				new StateFiles(MemberProperties.NONE));
+				new StateFiles(MemberProperties.NONE), "of-the-node"::equals);
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {

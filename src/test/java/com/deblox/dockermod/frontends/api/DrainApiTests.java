@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
@@ -15,6 +16,9 @@ import java.util.concurrent.CountDownLatch;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +67,14 @@ class DrainApiTests extends ServedApi {
 				"{\"dockerInstance\":\"node1\",\"draining\":true,\"stopped\":3,\"failed\":0}");
 		assertThat(asked("POST")).containsExactly("/containers/b-10/stop?t=3", "/containers/c-20/stop?t=3",
 				"/containers/a-30/stop?t=3");
+	}
+
+	@Test
+	void drainWhenNodeRunsInContainerLeavesIt() {
+		this.containers.put("b-10", new ContainerEntry("b-10", new NodeName("node1"), List.of("name-b-10"), "dockermod",
+				"running", Map.of(Labels.RUNS_NODE, "true"), 10, List.of()));
+		assertThat(end(post(STOP)).path("stopped").asInt()).isEqualTo(2);
+		assertThat(this.running).containsExactly("b-10");
 	}
 
 	@Test
