@@ -36,7 +36,8 @@ public final class DockerFilters {
 	public static DockerFilters of(EngineRequest request) {
 		String text = request.path().parameter(NAME);
 		try {
-			JsonNode sent = (text != null) ? JsonMapper.shared().readTree(text) : JsonNodeFactory.instance.objectNode();
+			JsonNode sent = (text != null && !text.isEmpty() && !text.equals("null"))
+					? JsonMapper.shared().readTree(text) : JsonNodeFactory.instance.objectNode();
 			if (sent instanceof ObjectNode filters) {
 				return new DockerFilters(request, filters);
 			}
@@ -80,7 +81,7 @@ public final class DockerFilters {
 		return this.filters.has(name);
 	}
 
-	List<String> names() {
+	public List<String> names() {
 		return List.copyOf(this.filters.propertyNames());
 	}
 

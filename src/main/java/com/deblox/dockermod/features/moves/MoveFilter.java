@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.moves;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -50,7 +51,8 @@ public final class MoveFilter implements EngineFilter {
 
 	@Override
 	public boolean concerns(Operation operation) {
-		return OWN.equals(operation.name()) || CHANGES.contains(operation.name());
+		return OWN.equals(operation.name()) || VolumePrune.OPERATION.equals(operation.name())
+				|| CHANGES.contains(operation.name());
 	}
 
 	@Override
@@ -59,8 +61,11 @@ public final class MoveFilter implements EngineFilter {
 			MoveJournal journal = findFrozen(request, next);
 			return (journal == null) ? next.execute(request) : refuse(journal, request.caller());
 		}
-		this.rights.checkAdministration(request.context(), Moves.USE);
 		try {
+			if (VolumePrune.OPERATION.equals(request.operation().name())) {
+				return new VolumePrune(this.self, request, next).run(Instant.now());
+			}
+			this.rights.checkAdministration(request.context(), Moves.USE);
 			return answer(request, this.services.get());
 		}
 		catch (DaemonError ex) {

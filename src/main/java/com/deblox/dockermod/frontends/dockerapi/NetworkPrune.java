@@ -37,8 +37,10 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 
 	@Override
 	public EngineResponse execute(EngineRequest request) {
-		PruneFilter filter = PruneFilter.of(request, this.clock.instant());
-		List<NodeResponse> responses = this.requests.getFromAll(DockerPath.of("networks"), request);
+		PrunedNodes nodes = PrunedNodes.of(request, this.requests.cluster());
+		PruneFilter filter = PruneFilter.of(nodes.request(), this.clock.instant());
+		List<NodeResponse> responses = nodes.ask(this.requests.cluster(),
+				this.requests.create("GET", DockerPath.of("networks"), request));
 		if (responses.stream().allMatch(NodeResponse::isError)) {
 			return new ResponseMerger(this.requests.cluster()).failure(responses);
 		}

@@ -57,12 +57,12 @@ record ProjectFilter(Locations locations, NodeName self) {
 
 	/**
 	 * Returns a handler that sends a prune to a single node if its filter is restricted
-	 * to that node.
+	 * to that node, unless the client names the nodes itself.
 	 * @param all handles a prune on all nodes
 	 */
 	Engine prune(Engine all, ClusterRequests requests) {
 		return (request) -> {
-			Locations.ProjectCopy copy = of(request);
+			Locations.ProjectCopy copy = PrunedNodes.areNamed(request) ? null : of(request);
 			return (copy == null) ? all.execute(request)
 					: requests.execute(request.withNode((copy.home() != null) ? copy.home() : this.self));
 		};

@@ -71,9 +71,9 @@ record ResponseMerger(Cluster cluster) {
 	 * @return the merged response
 	 * @throws EngineException if no node answered
 	 */
-	EngineResponse mergeChanges(EngineRequest request, Function<List<Part<JsonNode>>, JsonNode> merge) {
-		return merge(request, this.cluster.executeOnAll(request), ResponseMerger::readTree, writing(merge),
-				(status) -> false);
+	EngineResponse mergeChanges(EngineRequest request, List<NodeResponse> responses,
+			Function<List<Part<JsonNode>>, JsonNode> merge) {
+		return merge(request, responses, ResponseMerger::readTree, writing(merge), (status) -> false);
 	}
 
 	private static JsonNode readTree(NodeResponse.Answered response) {

@@ -42,9 +42,12 @@ record SumHandler(Cluster cluster, @Nullable Duration timeout, boolean showsNode
 	public EngineResponse execute(EngineRequest request) {
 		ResponseMerger merger = new ResponseMerger(this.cluster);
 		EngineRequest timed = (this.timeout != null) ? request.withDeadline(Deadline.in(this.timeout)) : request;
+		if (request.isRead()) {
+			return merger.merge(timed, this::sum);
+		}
 		// a report cannot be summed from a stream, and clients accept both
-		return request.isRead() ? merger.merge(timed, this::sum)
-				: merger.mergeChanges(timed.withPath(timed.path().without("stream")), this::sum);
+		PrunedNodes nodes = PrunedNodes.of(timed.withPath(timed.path().without("stream")), this.cluster);
+		return merger.mergeChanges(request, nodes.ask(this.cluster, nodes.request()), this::sum);
 	}
 
 	private JsonNode sum(List<ResponseMerger.Part<JsonNode>> parts) {

@@ -12,6 +12,7 @@ import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +173,27 @@ class DockerListsLabTests extends LabTests {
 		List<String> command = new ArrayList<>(List.of("ps", "--format", "{{.Names}}"));
 		command.addAll(List.of(words));
 		return lab.docker(node, command.toArray(String[]::new)).output().lines().toList();
+	}
+
+	@Test
+	void pruneWithFilterNodeCleansOneHostAndSparesOldDataOfMove() {
+		for (String host : List.of("node2", "node3")) {
+			lab.engine(host).create("idle-" + host);
+			MoveLab.onDaemon(host, "network create idle-" + host);
+			MoveLab.onDaemon(host, "volume create --label test=prune idle-" + host);
+			MoveLab.onDaemon(host, "volume create --label test=prune --label dockermod.moved=shop old-" + host);
+		}
+		for (String host : List.of("node2", "node3")) {
+			String other = host.equals("node2") ? "node3" : "node2";
+			assertThat(lab.docker("node1", "system", "prune", "-f", "--filter", "node=" + host).output())
+				.contains("Deleted Containers", "idle-" + host, "Total reclaimed space")
+				.doesNotContain(other);
+			assertThat(lab
+				.docker("node1", "volume", "prune", "-af", "--filter", "node=" + host, "--filter", "label=test=prune")
+				.output()).contains("idle-" + host).doesNotContain(other, "old-");
+		}
+		assertThat(lab.docker("node1", "volume", "prune", "-af", "--filter", "label=dockermod.moved").output())
+			.contains("old-node2", "old-node3");
 	}
 
 }

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.frontends.dockerapi;
 
+import java.util.List;
+
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -46,6 +48,21 @@ class SumHandlerTests {
 		assertThat(text(this.prune.execute(request("POST", "/volumes/prune?stream=true&filters=x"))))
 			.isEqualTo("{\"VolumesDeleted\":[\"a\"],\"SpaceReclaimed\":1}");
 		assertThat(this.nodes.a.asked.getLast().path()).hasToString("/volumes/prune?filters=x");
+	}
+
+	@Test
+	void pruneWhenClientNamesNodesReachesOnlyThem() {
+		this.nodes.cluster.answers(200, "{}");
+		this.prune.execute(request("POST", "/images/prune?filters={\"node\":{\"b\":true},\"until\":{\"1h\":true}}"));
+		this.prune.execute(request("POST", "/build/prune?node=c"));
+		for (String wrong : List.of("[\"b\",\"nobody\"]", "\"b\"")) {
+			assertThatExceptionOfType(EngineException.class).isThrownBy(
+					() -> this.prune.execute(request("POST", "/images/prune?filters={\"node\":" + wrong + "}")));
+		}
+		assertThat(this.nodes.a.asked).isEmpty();
+		assertThat(this.nodes.b.asked).extracting((asked) -> asked.path().parameter("filters"))
+			.containsExactly("{\"until\":{\"1h\":true}}");
+		assertThat(this.nodes.c.asked).extracting((asked) -> asked.path().toString()).containsExactly("/build/prune");
 	}
 
 	@Test

@@ -1,0 +1,124 @@
+package com.deblox.dockermod.features.moves;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.ApiVersion;
+import com.deblox.dockermod.base.engine.DockerFilters;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.NodeName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * Runs a prune of this host's volumes, and leaves those in which moves of the last day
+ * have kept the old data. No filter of a daemon can say this: it spares only what has all
+ * labels of {@code label!}. So while there is such a volume, the node removes the others
+ * one by one.
+ */
+record VolumePrune(NodeName self, EngineRequest request, Engine next) {
+
+	static final String OPERATION = "POST /volumes/prune";
+
+	private static final Duration SPARED = Duration.ofDays(1);
+
+	/** Before this version, each prune also removes named volumes. */
+	private static final ApiVersion ONLY_ANONYMOUS = new ApiVersion(1, 42);
+
+	EngineResponse run(Instant now) {
+		// the old volumes belong to the administrators
+		if (!this.request.caller().isAdmin()) {
+			return this.next.execute(this.request);
+		}
+		DockerFilters filters = DockerFilters.of(this.request);
+		List<String> labels = filters.remove("label");
+		if (!includesNamed(filters.remove("all"))
+				|| labels.stream().anyMatch((label) -> label.split("=", 2)[0].equals(Labels.MOVED))) {
+			return this.next.execute(this.request);
+		}
+		List<VolumeDetails> unused = listUnused(labels);
+		if (!unused.removeIf((volume) -> isSpared(volume, now))) {
+			return this.next.execute(this.request);
+		}
+		List<String> excluded = filters.remove("label!");
+		if (!filters.names().isEmpty()) {
+			return EngineResponse.error(this.self, ErrorCode.BAD_REQUEST.status(),
+					"invalid filter '" + filters.names().getFirst() + "'");
+		}
+		Set<String> names = unused.stream().map(VolumeDetails::name).collect(Collectors.toCollection(HashSet::new));
+		if (!excluded.isEmpty()) {
+			listUnused(excluded).forEach((volume) -> names.remove(volume.name()));
+		}
+		return remove(names);
+	}
+
+	private boolean includesNamed(List<String> all) {
+		ApiVersion version = this.request.path().version();
+		return (version != null && version.compareTo(ONLY_ANONYMOUS) < 0)
+				|| all.stream().anyMatch((value) -> value.matches("1|t|T|true|True|TRUE"));
+	}
+
+	private static boolean isSpared(VolumeDetails volume, Instant now) {
+		try {
+			return volume.hasLabel(Labels.MOVED)
+					&& Instant.parse(volume.json().path("CreatedAt").asString("")).plus(SPARED).isAfter(now);
+		}
+		catch (DateTimeParseException ex) {
+			return true;
+		}
+	}
+
+	/** A daemon prunes only local volumes without options. */
+	private List<VolumeDetails> listUnused(List<String> labels) {
+		DockerFilters filters = DockerFilters.of(this.request.withPath(DockerPath.of("volumes")))
+			.add("dangling", "true");
+		labels.forEach((label) -> filters.add("label", label));
+		return client().get(filters.write().path())
+			.path("Volumes")
+			.valueStream()
+			.filter((volume) -> volume.path("Driver").asString("").equals("local") && volume.path("Options").isEmpty())
+			.map(VolumeDetails::new)
+			.collect(Collectors.toCollection(ArrayList::new));
+	}
+
+	/** A daemon refuses the removal of a volume that a container has got meanwhile. */
+	private EngineResponse remove(Set<String> names) {
+		Map<String, Long> sizes = new HashMap<>();
+		JsonNode usage = client()
+			.tryGet(DockerPath.of("system", "df").with("type", "volume").withVersion(ONLY_ANONYMOUS));
+		Objects.requireNonNullElse(usage, MissingNode.getInstance())
+			.path("Volumes")
+			.forEach((volume) -> sizes.put(volume.path("Name").asString(""), volume.at("/UsageData/Size").asLong(0)));
+		List<String> removed = new ArrayList<>();
+		for (String name : names) {
+			try (EngineResponse response = client().open("DELETE", DockerPath.of("volumes", name), null)) {
+				if (!response.isError()) {
+					removed.add(name);
+				}
+			}
+		}
+		return EngineResponse.json(this.self, Map.of("VolumesDeleted", removed, "SpaceReclaimed",
+				removed.stream().mapToLong((name) -> Math.max(sizes.getOrDefault(name, 0L), 0)).sum()));
+	}
+
+	private EngineClient client() {
+		return EngineClient.of(this.next, this.request.context(), this.request::deadline);
+	}
+
+}

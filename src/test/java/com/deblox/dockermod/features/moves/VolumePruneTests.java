@@ -1,0 +1,85 @@
+package com.deblox.dockermod.features.moves;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.FakeEngine;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class VolumePruneTests {
+
+	private static final String ALL = "{\"all\":[\"true\"]}";
+
+	private static final Instant MOVE = Instant.parse("2026-03-01T10:00:00Z");
+
+	private final FakeEngine daemon = new FakeEngine("a");
+
+	@BeforeEach
+	void volumes() {
+		String kept = "{\"Name\":\"kept\",\"Driver\":\"local\"}";
+		String all = """
+				{"Volumes":[%s, {"Name":"free","Driver":"local","UsageData":{"Size":7}},
+				{"Name":"nfs","Driver":"local","Options":{"type":"nfs"}}, {"Name":"plugin","Driver":"other"},
+				{"Name":"old","Driver":"local","Labels":{"%s":"shop"},"CreatedAt":"2026-03-01T11:00:00+01:00"}]}"""
+			.formatted(kept, Labels.MOVED);
+		this.daemon.answers((request) -> this.daemon.answer(200,
+				request.path().toString().contains("keep") ? "{\"Volumes\":[" + kept + "]}" : all));
+	}
+
+	@Test
+	void runWhenMoveIsRecentRemovesOnlyWhatElseADaemonWould() {
+		JsonNode report = JsonMapper.shared()
+			.readTree(prune("", "{\"all\":[\"true\"],\"label!\":[\"keep\"]}", 23).readBody());
+		assertThat(changes()).containsExactly("DELETE volumes/free");
+		assertThat(report.path("SpaceReclaimed").asInt()).isEqualTo(7);
+	}
+
+	@Test
+	void runWhenClientIsOldSparesTheVolumeWithoutTheFilterAll() {
+		prune("/v1.41", "{}", 1);
+		assertThat(changes()).containsExactlyInAnyOrder("DELETE volumes/free", "DELETE volumes/kept");
+	}
+
+	@Test
+	void runWhenNothingIsToSpareLeavesItToTheDaemon() {
+		prune("", ALL, 25);
+		prune("", "{}", 1);
+		prune("", "{\"all\":[\"true\"],\"label\":[\"" + Labels.MOVED + "\"]}", 1);
+		assertThat(changes()).hasSize(3).containsOnly("POST volumes/prune");
+	}
+
+	@Test
+	void runWhenFilterIsUnknownRemovesNothing() {
+		assertThat(prune("", "{\"all\":[\"true\"],\"until\":[\"1h\"]}", 1).status()).isEqualTo(400);
+		assertThat(changes()).isEmpty();
+	}
+
+	private EngineResponse prune(String version, String filters, int hoursAfterMove) {
+		EngineRequest request = EngineRequest.of("POST",
+				DockerPath.parse(version + "/volumes/prune").with("filters", filters), RequestContext.ofNode(),
+				Deadline.in(Duration.ofSeconds(30)));
+		return new VolumePrune(new NodeName("a"), request, this.daemon)
+			.run(MOVE.plus(Duration.ofHours(hoursAfterMove)));
+	}
+
+	private List<String> changes() {
+		return this.daemon.asked.stream()
+			.filter((request) -> !request.isRead())
+			.map((request) -> request.method() + " " + String.join("/", request.path().segments()))
+			.toList();
+	}
+
+}
