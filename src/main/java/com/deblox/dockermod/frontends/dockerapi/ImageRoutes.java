@@ -166,8 +166,14 @@ final class ImageRoutes {
 		}
 		readToEnd(request.streaming());
 		EngineRequest pull = addressed.withDeadline(Deadline.in(PULL_TIMEOUT)).withStreaming(StreamOptions.ANSWER);
-		return MergedProgress.ofPull(this.requests).start(this.requests.nodesAwake(request), pull::withNode, (node) -> {
+		List<NodeName> nodes = this.requests.nodesAwake(request);
+		return MergedProgress.ofPull(this.requests, shownOf(nodes)).start(nodes, pull::withNode, (node) -> {
 		});
+	}
+
+	private NodeName shownOf(List<NodeName> nodes) {
+		NodeName self = this.requests.cluster().self();
+		return nodes.contains(self) ? self : nodes.getFirst();
 	}
 
 	/** The route streams a body, since an import has one; a pull has none. */
@@ -194,8 +200,7 @@ final class ImageRoutes {
 			return this.requests.execute(addressed);
 		}
 		List<NodeName> nodes = this.requests.nodesAwake(request);
-		NodeName self = this.requests.cluster().self();
-		NodeName shown = nodes.contains(self) ? self : nodes.getFirst();
+		NodeName shown = shownOf(nodes);
 		UploadTee tee = new UploadTee(upload, nodes);
 		tee.start();
 		return new MergedProgress(this.requests, shown::equals).start(nodes,

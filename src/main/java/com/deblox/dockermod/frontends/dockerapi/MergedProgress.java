@@ -65,7 +65,7 @@ final class MergedProgress {
 	private final Map<NodeName, byte[]> errorLines = new ConcurrentSkipListMap<>();
 
 	/**
-	 * The newest line of this node's pull, sent with the next one. Some clients treat a
+	 * The newest line of the shown pull, sent with the next one. Some clients treat a
 	 * pull as failed unless the last line of all reports its success.
 	 */
 	private final AtomicReference<byte @Nullable []> held = new AtomicReference<>();
@@ -73,6 +73,8 @@ final class MergedProgress {
 	private final AtomicInteger running = new AtomicInteger();
 
 	private volatile boolean closed;
+
+	private volatile boolean hasSeveralNodes;
 
 	/**
 	 * Creates an object for one request of a client.
@@ -92,9 +94,11 @@ final class MergedProgress {
 	 * Creates an object for a pull. If this node has the image, and other daemons cannot
 	 * pull it, this is no error of the pull: they get a copy when a container needs it.
 	 * If a node is lost, nobody knows how far it got, so this is an error.
+	 * @param shown the node whose lines the client sees. Of the others, it sees the
+	 * {@link PullLines}
 	 */
-	static MergedProgress ofPull(ClusterRequests requests) {
-		return new MergedProgress(requests, (node) -> true, true);
+	static MergedProgress ofPull(ClusterRequests requests, NodeName shown) {
+		return new MergedProgress(requests, shown::equals, true);
 	}
 
 	/**
@@ -106,6 +110,7 @@ final class MergedProgress {
 	EngineResponse start(Collection<NodeName> nodes, Function<NodeName, EngineRequest> request,
 			Consumer<NodeName> ended) {
 		this.running.set(nodes.size());
+		this.hasSeveralNodes = nodes.size() > 1;
 		for (NodeName node : nodes) {
 			EngineRequest own = request.apply(node);
 			Thread.ofVirtual().name("progress-" + node).start(() -> {
@@ -167,27 +172,32 @@ final class MergedProgress {
 	}
 
 	private void read(NodeName node, InputStream body) throws IOException {
+		PullLines pull = new PullLines(node);
 		InputStream in = new BufferedInputStream(body);
 		ByteArrayOutputStream line = new ByteArrayOutputStream();
 		for (int next = in.read(); next >= 0; next = in.read()) {
 			line.write(next);
 			if (next == '\n' || line.size() > MAX_LINE_LENGTH) {
-				put(node, line.toByteArray());
+				put(node, line.toByteArray(), pull);
 				line.reset();
 			}
 		}
 		if (line.size() > 0) {
 			line.write('\n');
-			put(node, line.toByteArray());
+			put(node, line.toByteArray(), pull);
+		}
+		if (this.isPull && this.hasSeveralNodes && !this.errorLines.containsKey(node)) {
+			this.lines.put(pull.result());
 		}
 	}
 
-	private void put(NodeName node, byte[] line) throws IOException {
+	private void put(NodeName node, byte[] line, PullLines pull) throws IOException {
 		if (isError(line)) {
 			this.errorLines.put(node, line);
 		}
-		else if (this.isPull && node.equals(this.requests.cluster().self())) {
-			send(this.held.getAndSet(line));
+		else if (this.isPull) {
+			byte[] progress = pull.read(line);
+			send(this.shown.test(node) ? this.held.getAndSet(line) : progress);
 		}
 		else if (this.shown.test(node)) {
 			this.lines.put(line);

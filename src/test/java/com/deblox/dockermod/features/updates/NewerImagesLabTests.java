@@ -47,6 +47,14 @@ class NewerImagesLabTests extends LabTests {
 	}
 
 	@Test
+	void pullPrintsEachLineOnceAndTheResultOfEachHost() {
+		this.releases.publish("1", Releases.SERVER);
+		String output = lab.docker("node1", "pull", this.releases.image()).output();
+		assertThat(output.lines()).doesNotHaveDuplicates();
+		Lab.NODES.forEach((node) -> assertThat(output).contains(node + ": Downloaded newer image for"));
+	}
+
+	@Test
 	@Tag("release-variants")
 	void checkKnowsBothImageStores() {
 		runOnEachHost();

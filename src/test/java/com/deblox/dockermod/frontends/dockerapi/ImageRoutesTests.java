@@ -73,13 +73,19 @@ class ImageRoutesTests {
 	}
 
 	@Test
-	void pullMergesTheProgressOfAllNodes() {
-		this.nodes.a.answers(200, "{\"status\":\"1\"}\r\n{\"status\":\"2\"}\r\n");
-		this.nodes.b.answers(200, "{\"status\":\"3\"}");
-		this.nodes.c.answers(200, "{\"status\":\"4\"}\r\n");
+	void pullShowsEachLineOnceAndTheResultOfEachNode() {
+		String layer = "{\"status\":\"Pull complete\",\"progressDetail\":{},\"id\":\"layer\"}";
+		String progress = "{\"status\":\"Downloading\",\"progressDetail\":{\"current\":1},\"id\":\"%s\"}";
+		String result = "{\"status\":\"%s\",\"progressDetail\":{},\"id\":\"%s\"}";
+		String last = "{\"status\":\"Status: Downloaded\"}";
+		this.nodes.a.answers(200, layer + "\r\n" + last + "\r\n");
+		this.nodes.b.answers(200, progress.formatted("layer") + "\r\n" + layer + "\r\n" + last);
+		this.nodes.c.answers(200, "{\"status\":\"Status: Up to date\"}\r\n");
 		EngineResponse response = execute("POST", "/images/create?fromImage=x&tag=1");
-		assertThat(text(response).lines()).containsExactlyInAnyOrder("{\"status\":\"1\"}", "{\"status\":\"2\"}",
-				"{\"status\":\"3\"}", "{\"status\":\"4\"}");
+		assertThat(text(response).lines())
+			.containsExactlyInAnyOrder(layer, progress.formatted("b"), result.formatted("Downloaded", "a"),
+					result.formatted("Downloaded", "b"), result.formatted("Up to date", "c"), last)
+			.endsWith(last);
 		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
 	}
 
@@ -97,7 +103,7 @@ class ImageRoutesTests {
 		this.nodes.b.answers(200, "{\"errorDetail\":{\"message\":\"cut\"},\"error\":\"cut\"}\n{\"status\":\"1\"}\n");
 		this.nodes.c.answers(200, "{\"status\":\"2\"}\n");
 		List<String> lines = text(execute("POST", "/images/create?fromImage=x")).lines().toList();
-		assertThat(lines).hasSize(3);
+		assertThat(lines).hasSize(2);
 		assertThat(lines.getLast()).isEqualTo("""
 				{"errorDetail":{"message":"a: no space; b: cut"},"error":"a: no space; b: cut"}""");
 	}
@@ -108,7 +114,7 @@ class ImageRoutesTests {
 		this.nodes.a.answers(200, "{\"status\":\"1\"}\n{\"status\":\"Status: Downloaded newer image for x\"}\n");
 		this.nodes.b.answers(404, "{\"message\":\"connection refused\"}");
 		this.nodes.c.answers(200, "{\"status\":\"1\"}\n");
-		assertThat(text(execute("POST", "/images/create?fromImage=localhost:5000/x")).lines()).hasSize(4)
+		assertThat(text(execute("POST", "/images/create?fromImage=localhost:5000/x")).lines()).hasSize(5)
 			.endsWith(
 					"{\"status\":\"Other nodes get the image when a container needs it. "
 							+ "They could not pull it: b: connection refused\"}",
@@ -119,7 +125,7 @@ class ImageRoutesTests {
 	void pullWhenAllNodesFailAlikeEndsWithTheErrorOfADaemon() {
 		this.nodes.cluster.answers(200,
 				"{\"status\":\"1\"}\n{\"errorDetail\":{\"message\":\"cut\"},\"error\":\"cut\"}\n");
-		assertThat(text(execute("POST", "/images/create?fromImage=x")).lines()).hasSize(4)
+		assertThat(text(execute("POST", "/images/create?fromImage=x")).lines()).hasSize(2)
 			.last()
 			.isEqualTo("{\"errorDetail\":{\"message\":\"cut\"},\"error\":\"cut\"}");
 	}
@@ -129,7 +135,7 @@ class ImageRoutesTests {
 		this.nodes.cluster.answers(200, "{}\n");
 		this.nodes.cluster.lose("b");
 		EngineResponse response = execute("POST", "/images/create?fromImage=x");
-		assertThat(text(response).lines()).hasSize(2);
+		assertThat(text(response).lines()).hasSize(3);
 		assertThat(response.header(EngineResponse.INCOMPLETE)).startsWith("b: lost since");
 		assertThat(this.nodes.b.asked).isEmpty();
 	}
@@ -140,7 +146,7 @@ class ImageRoutesTests {
 		this.nodes.b.fails(ErrorCode.TIMEOUT);
 		EngineRequest pull = request("POST", "/images/create?fromImage=x").withDeadline(Deadline.untilCallerLeaves());
 		EngineResponse response = this.table.handler(pull.operation()).execute(pull);
-		assertThat(text(response).lines()).hasSize(2);
+		assertThat(text(response).lines()).hasSize(3);
 		assertThat(response.header(EngineResponse.INCOMPLETE)).startsWith("b: its Docker engine has not answered yet");
 	}
 
