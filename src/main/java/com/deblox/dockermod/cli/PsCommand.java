@@ -3,7 +3,9 @@ package com.deblox.dockermod.cli;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,6 +68,8 @@ final class PsCommand implements Callable<Integer> {
 	@Option(names = "--json", description = "Print the response of GET /cluster/containers, with all pages in one")
 	private boolean json;
 
+	private final Map<String, String> nodeStates = new HashMap<>();
+
 	@Override
 	public Integer call() {
 		PsFilters filters = new PsFilters(this.filters);
@@ -78,6 +82,8 @@ final class PsCommand implements Callable<Integer> {
 				(container) -> (withStopped || IndexedContainers.isAlive(container)) && filters.test(container));
 		List<JsonNode> containers = response.path("containers").valueStream().toList();
 		List<String> errors = new ArrayList<>();
+		response.path("nodes")
+			.forEach((node) -> this.nodeStates.put(CliJson.text(node, "dockerInstance"), CliJson.text(node, "state")));
 		if (this.json) {
 			this.parent.out().printNow(CliJson.pretty(response));
 		}
@@ -153,8 +159,14 @@ final class PsCommand implements Callable<Integer> {
 		String id = container.path("containerId").asString("");
 		String name = container.path("name").asString("");
 		String age = TextFormat.ago(container.path("created"), now);
+		// the index has only the last state that the host reported
+		String shown = switch (this.nodeStates.getOrDefault(CliJson.text(container, "dockerInstance"), "")) {
+			case "lost" -> "host lost";
+			case "engine-down" -> "engine down";
+			default -> state;
+		};
 		listing.row(row.path("Labels"), this.noTrunc ? id : TextFormat.shortId(id), name, name,
-				container.path("dockerInstance").asString(""), container.path("image").asString(""), state, age,
+				container.path("dockerInstance").asString(""), container.path("image").asString(""), shown, age,
 				Objects.toString(TextFormat.instant(container.path("created")), Listing.NONE), age,
 				FailoverCommand.moved(container.path("reschedule").path("moved"), now), DaemonRows.ports(row),
 				TextFormat.labels(row.path("Labels")), row.path("Command").asString(""),

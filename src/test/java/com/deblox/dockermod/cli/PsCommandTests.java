@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.cluster.membership.NodeState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,18 @@ class PsCommandTests {
 		assertThat(result.status()).isEqualTo(4);
 		assertThat(result.lines()).hasSize(2);
 		assertThat(result.err()).isEqualTo("This list is incomplete: node2 is lost\n");
+	}
+
+	@Test
+	void psWhenHostIsDownSaysSoInPlaceOfTheLastState() {
+		this.node.json("/cluster/containers", page(2,
+				container("web", "node1", "running") + "," + container("db", "node2", "running"),
+				", \"nodes\": [{\"dockerInstance\": \"node1\", \"state\": \"%s\"}, {\"dockerInstance\": \"node2\", \"state\": \"%s\"}]"
+					.formatted(NodeState.LOST.label(), NodeState.ENGINE_DOWN.label())));
+		assertThat(CommandResult.at(this.node, "ps").out()).contains("host lost", "engine down")
+			.doesNotContain("running");
+		assertThat(CommandResult.at(this.node, "ps", "--format", "{{.State}}").lines()).containsExactly("host lost",
+				"engine down");
 	}
 
 }

@@ -92,6 +92,14 @@ final class IndexedLocations implements Locations {
 	}
 
 	@Override
+	public List<ContainerEntry> containers(NodeName node, Caller caller) {
+		return this.containers.all()
+			.stream()
+			.filter((one) -> one.node().equals(node) && one.isVisibleTo(caller) && !this.containers.isSuperseded(one))
+			.toList();
+	}
+
+	@Override
 	public boolean isSuperseded(NodeName node, String id) {
 		return this.containers.isSuperseded(node, id);
 	}

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.placement;
 
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -86,6 +87,12 @@ public interface Locations {
 	 * @return the container, or {@code null} if the index has none
 	 */
 	@Nullable ContainerEntry anyContainer(NodeName node, Caller caller);
+
+	/**
+	 * Finds the containers of a node, lost or not, that no other host has replaced. It
+	 * scans the index. For users, the containers of others do not exist.
+	 */
+	List<ContainerEntry> containers(NodeName node, Caller caller);
 
 	/**
 	 * Remembers a container that a client removed, since the client may recreate it.

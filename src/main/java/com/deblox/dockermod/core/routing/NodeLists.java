@@ -237,6 +237,11 @@ public final class NodeLists implements AutoCloseable {
 			this.length = length;
 		}
 
+		/** Creates an item that no daemon has sent. */
+		public static Item of(NodeName node, byte[] json) {
+			return new Item(node, json, 0, json.length);
+		}
+
 		public NodeName node() {
 			return this.node;
 		}

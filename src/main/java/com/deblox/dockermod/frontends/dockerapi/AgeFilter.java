@@ -59,12 +59,16 @@ final class AgeFilter {
 		}
 	}
 
+	boolean isEmpty() {
+		return this.since.isEmpty() && this.before.isEmpty();
+	}
+
 	/**
 	 * Returns the list request for the daemons, without these filters.
 	 * @param limit the maximum number of rows that the client wants
 	 */
 	EngineRequest strip(EngineRequest request, int limit) {
-		if (this.since.isEmpty() && this.before.isEmpty()) {
+		if (isEmpty()) {
 			return request;
 		}
 		DockerPath path = request.path().without(SINCE).without(BEFORE);

@@ -58,9 +58,13 @@ final class ContainerList implements Engine {
 				&& (copy == null || row.isIn(copy)) && !isHidden.test(row.node(), row.id());
 		NodeLists lists = this.requests.cluster().listOnAll(ages.strip(request, limit));
 		try {
+			// only a daemon knows the exact order that these need
+			List<Row> absent = (limit < Integer.MAX_VALUE || !ages.isEmpty()) ? List.of()
+					: read(lists, new AbsentContainers(this.requests.cluster(), this.projects.locations()).find(request,
+							lists.responses()), isShown);
 			EngineResponse response = new ResponseMerger(this.requests.cluster()).merge(request, lists.responses(),
-					(answered) -> read(lists, answered.node(), isShown),
-					(parts, head) -> write(lists, newest(lists, parts, ages, limit), head));
+					(answered) -> read(lists, lists.of(answered.node()), isShown),
+					(parts, head) -> write(lists, newest(lists, parts, absent, ages, limit), head));
 			if (response.bodyInMemory() != null) {
 				lists.close();
 			}
@@ -83,12 +87,12 @@ final class ContainerList implements Engine {
 		}
 	}
 
-	private static List<Row> read(NodeLists lists, NodeName node, Predicate<ContainerRow> isShown) {
+	private static List<Row> read(NodeLists lists, List<NodeLists.Item> items, Predicate<ContainerRow> isShown) {
 		List<Row> rows = new ArrayList<>();
-		for (NodeLists.Item item : lists.of(node)) {
+		for (NodeLists.Item item : items) {
 			JsonSlice json = lists.read(item);
 			if (json.isObject()) {
-				ContainerRow row = new ContainerRow(node, json);
+				ContainerRow row = new ContainerRow(item.node(), json);
 				if (isShown.test(row)) {
 					rows.add(new Row(item, row.created(), row.hasPorts(), hashes(row.names())));
 				}
@@ -97,9 +101,9 @@ final class ContainerList implements Engine {
 		return rows;
 	}
 
-	private static List<Row> newest(NodeLists lists, List<ResponseMerger.Part<List<Row>>> parts, AgeFilter ages,
-			int limit) {
-		List<Row> rows = new ArrayList<>();
+	private static List<Row> newest(NodeLists lists, List<ResponseMerger.Part<List<Row>>> parts, List<Row> absent,
+			AgeFilter ages, int limit) {
+		List<Row> rows = new ArrayList<>(absent);
 		parts.forEach((part) -> rows.addAll(part.content()));
 		rows.sort(Comparator.comparingLong(Row::created).reversed());
 		if (limit < rows.size()) {

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.frontends.dockerapi;
 
+import java.util.List;
+
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -8,6 +10,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.placement.Locations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +49,20 @@ class ContainerListTests {
 					+ "{\"Id\":\"1\",\"Names\":[\"/a/web\"],\"Created\":10,\"Ports\":[{\"IP\":\"10.0.0.1\",\"PublicPort\":80}],"
 					+ "\"Big\":12345678901234567890,\"Nodes\":[\"a\"]}]");
 		assertThat(response.header(EngineResponse.INCOMPLETE)).isNull();
+	}
+
+	@Test
+	void executeWhenHostIsLostShowsItsContainersOnlyAmongAll() {
+		this.nodes.locations.containers.put("db", IndexFixtures.entry("d1", "b", "db"));
+		assertThat(text(list("all=1"))).isEqualTo("[]");
+		this.nodes.cluster.lose("b");
+		for (String query : List.of("all=1", "all=true&filters={\"name\":[\"^/d\"],\"id\":[\"d\"]}")) {
+			assertThat(text(list(query))).contains("[\"/db\"]", "\"Host Down (b is lost)\"", "\"Nodes\":[\"b\"]");
+		}
+		for (String query : List.of("all=0", "all=1&limit=1", "all=1&filters={\"label\":[\"a\"]}",
+				"all=1&filters={\"status\":[\"dead\"]}", "all=1&filters={\"name\":[\"web\"]}")) {
+			assertThat(text(list(query))).as(query).isEqualTo("[]");
+		}
 	}
 
 	@Test

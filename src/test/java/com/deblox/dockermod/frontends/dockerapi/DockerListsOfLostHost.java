@@ -59,7 +59,11 @@ public final class DockerListsOfLostHost implements OutageCheck {
 		assertThat(list.header("X-DockerMod-Incomplete")).contains("node3");
 		Set<String> reachable = new HashSet<>(lab.engine("node1").ids());
 		reachable.addAll(lab.engine("node2").ids());
-		assertThat(list.json().findValuesAsString("Id")).containsExactlyInAnyOrderElementsOf(reachable);
+		assertThat(list.json()).filteredOn((row) -> !row.path("Status").asString().startsWith("Host Down"))
+			.extracting((row) -> row.path("Id").asString())
+			.containsExactlyInAnyOrderElementsOf(reachable);
+		assertThat(lab.docker("node1", "ps", "-a", "-f", "id=" + this.before).output())
+			.contains("Host Down (node3 is lost)");
 		assertThat(list.json()).filteredOn((row) -> row.path("Id").asString().equals(here))
 			.extracting((row) -> row.path("Nodes").path(0).asString())
 			.containsExactly("node1");

@@ -3,6 +3,7 @@ package com.deblox.dockermod.frontends.dockerapi;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -35,6 +36,11 @@ final class FakeLocations implements Locations {
 	final Set<String> apart = new HashSet<>();
 
 	final Set<String> superseded = new HashSet<>();
+
+	@Override
+	public List<ContainerEntry> containers(NodeName node, Caller caller) {
+		return this.containers.values().stream().filter((container) -> container.node().equals(node)).toList();
+	}
 
 	@Override
 	public boolean isSuperseded(NodeName node, String id) {
