@@ -27,7 +27,8 @@ record IdentityConflicts(HostIdentity own, Members members, String rival) {
 	/** Returns {@code null} if this node may serve. */
 	@Nullable Conflict find(Collection<NodeRecord> records) {
 		for (NodeRecord other : records) {
-			if ((hasName(other) || hasEngine(other)) && !other.member().equals(this.members.self().getUuid())) {
+			if ((hasName(other) || hasEngine(other)) && !other.isRemembered()
+					&& !other.member().equals(this.members.self().getUuid())) {
 				Member member = this.members.find(other.member());
 				if (!(member == null && isThisHost(other)) && !wins(other, member)) {
 					return describe(other, member);

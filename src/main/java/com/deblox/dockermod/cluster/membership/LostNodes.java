@@ -108,7 +108,8 @@ final class LostNodes {
 	 * On another host, the daemon can be a clone.
 	 */
 	private boolean isRenamed(NodeRecord node) {
-		return this.nodes.isLost(node) && hasSuccessor(node, (other) -> other.host().equals(node.host()));
+		return this.nodes.isLost(node)
+				&& hasSuccessor(node, (other) -> node.isRemembered() || other.host().equals(node.host()));
 	}
 
 	/**

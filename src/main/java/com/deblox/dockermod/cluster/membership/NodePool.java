@@ -1,8 +1,11 @@
 package com.deblox.dockermod.cluster.membership;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -133,6 +136,39 @@ public final class NodePool {
 	void restore() {
 		Map.copyOf(this.entries.all())
 			.forEach((name, own) -> updateShared(name, (shared) -> own.isNewerThan(shared) ? own : shared));
+	}
+
+	/** Returns what this node should keep on its disk. Does not block. */
+	public KnownHosts known() {
+		Map<String, KnownHosts.State> pool = new TreeMap<>();
+		this.entries.all().forEach((name, entry) -> pool.put(name, KnownHosts.State.of(entry)));
+		return new KnownHosts(pool,
+				this.nodes.records()
+					.stream()
+					.filter((node) -> !node.name().equals(this.nodes.self()))
+					.map(KnownHosts.Host::of)
+					.toList());
+	}
+
+	/**
+	 * Adds what this node has read from its disk, unless the cluster knows better. A host
+	 * that nobody knows becomes a lost node. Blocks.
+	 * @return the hosts that are known only from disks
+	 */
+	public List<NodeName> remember(KnownHosts known) {
+		known.pool()
+			.forEach((name, state) -> update(new NodeName(name),
+					(shared) -> state.entry().isNewerThan(shared) ? state.entry() : shared));
+		List<NodeName> absent = new ArrayList<>();
+		for (KnownHosts.Host host : known.hosts()) {
+			NodeRecord record = host.remembered();
+			if (!this.nodes.isForgotten(record) && Members.of(this.hazelcast).of(record.name()) == null) {
+				this.records.shared().putIfAbsent(host.name(), record);
+				this.records.reload(Set.of(host.name()));
+				absent.add(record.name());
+			}
+		}
+		return absent.stream().filter(this.nodes::isRemembered).toList();
 	}
 
 	private void update(NodeName node, UnaryOperator<PoolEntry> change) {

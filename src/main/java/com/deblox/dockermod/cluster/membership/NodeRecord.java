@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.membership;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -38,6 +39,19 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 	NodeRecord lost(Instant when) {
 		return new NodeRecord(this.name, this.member, this.address, this.labels, this.engineUp, this.since, when,
 				this.engine, this.version, this.tracking, this.leaving, this.page, this.disk, this.identity);
+	}
+
+	/** No real member has this id. */
+	static UUID rememberedMember(NodeName name) {
+		return UUID.nameUUIDFromBytes(name.value().getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Whether the record comes from the disk of another node. It can be of any age, so it
+	 * yields to every host that is present.
+	 */
+	boolean isRemembered() {
+		return this.member.equals(rememberedMember(this.name));
 	}
 
 	String host() {

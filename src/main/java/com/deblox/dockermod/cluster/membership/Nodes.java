@@ -326,7 +326,16 @@ public final class Nodes {
 
 	/** Whether this record is left over from a forgotten node. */
 	boolean isForgotten(NodeRecord node) {
-		return isLost(node) && node.member().equals(poolEntry(node.name()).forgotten());
+		UUID forgotten = poolEntry(node.name()).forgotten();
+		return forgotten != null && isLost(node) && (node.member().equals(forgotten) || node.isRemembered());
+	}
+
+	/**
+	 * Whether a node is known only from a disk, and has not run since all nodes stopped.
+	 */
+	public boolean isRemembered(NodeName name) {
+		NodeRecord node = this.records.get(name.value());
+		return node != null && node.isRemembered() && !isForgotten(node);
 	}
 
 	/** The time in the record, or else the time at which this node noticed the loss. */

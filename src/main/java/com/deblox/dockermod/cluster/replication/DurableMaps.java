@@ -53,12 +53,19 @@ public final class DurableMaps implements AutoCloseable {
 	 * @param name the name of the shared map, and of the file
 	 */
 	public <V extends DurableMap.Value> DurableMap<V> open(String name, Class<V> type) {
-		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name,
-				new SealedFile(this.files.inState(name), this.secret), type);
+		DurableMap<V> map = new DurableMap<>(this.hazelcast, this.handlers, name, file(name), type);
 		this.opened.add(map);
 		this.membership.maintain(map.mirror(), (value) -> false, map::restore);
 		map.restore();
 		return map;
+	}
+
+	/**
+	 * Locates a file for what each node has in memory anyway, so that no map need send
+	 * it.
+	 */
+	public SealedFile file(String name) {
+		return new SealedFile(this.files.inState(name), this.secret);
 	}
 
 	private void tidy() {

@@ -45,7 +45,7 @@ public final class SealedFile {
 		this.secret = secret;
 	}
 
-	synchronized List<String> read() {
+	public synchronized List<String> read() {
 		List<String> texts = new ArrayList<>();
 		try {
 			List<byte[]> keys = this.seal.keys();
@@ -70,7 +70,7 @@ public final class SealedFile {
 	}
 
 	/** Whether the last write succeeded, and used the current secret. */
-	synchronized boolean isCurrent() {
+	public synchronized boolean isCurrent() {
 		return !this.file.isStored() || Arrays.equals(this.secretOfFile, this.secret.fileKeys().getFirst());
 	}
 
@@ -80,7 +80,7 @@ public final class SealedFile {
 	}
 
 	/** Replaces the texts, and returns whether they are on the disk. */
-	synchronized boolean write(Map<String, String> texts) {
+	public synchronized boolean write(Map<String, String> texts) {
 		return store(texts, false);
 	}
 
@@ -125,7 +125,7 @@ public final class SealedFile {
 		return line;
 	}
 
-	boolean isStored() {
+	public boolean isStored() {
 		return this.file.isStored();
 	}
 

@@ -91,6 +91,15 @@ final class ShardWriter<V> {
 		}
 	}
 
+	/** Unlike other edits, these do not come back after another node has removed them. */
+	void restore(NodeName lost, List<EntryChange<V>> changes) {
+		synchronized (this.shards) {
+			write(lost, changes);
+			settle(lost, true);
+			this.shards.of(lost).added.clear();
+		}
+	}
+
 	private void writeOwn(Shard<V> shard, List<EntryChange<V>> changes) {
 		List<String> keys = this.shards.setAll(shard, changes);
 		if (isClaimed()) {

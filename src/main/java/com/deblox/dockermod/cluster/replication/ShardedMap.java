@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -102,6 +103,15 @@ public final class ShardedMap<V> {
 				put(key, value);
 			}
 		}
+	}
+
+	/** Adds those of some entries that the shard of a lost node lacks. */
+	public void restore(NodeName lost, Collection<V> values, Function<V, String> key) {
+		this.writes.restore(lost,
+				values.stream()
+					.filter((value) -> get(lost, key.apply(value)) == null)
+					.map((value) -> new EntryChange<V>(key.apply(value), value))
+					.toList());
 	}
 
 	/** Removes an entry of any node. */

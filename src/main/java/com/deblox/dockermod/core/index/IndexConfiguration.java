@@ -12,7 +12,9 @@ import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Membership;
+import com.deblox.dockermod.cluster.membership.NodePool;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.recreation.RecordedImages;
@@ -56,6 +58,12 @@ class IndexConfiguration {
 		ContainerIndex index = new ContainerIndex(containers, clock);
 		logger.info("This node has read the index of the cluster: {} containers", index.all().size());
 		return index;
+	}
+
+	@Bean(initMethod = "start")
+	OtherHostsFile otherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
+			ShardedMap<ResourceEntry> resources, DurableMaps maps) {
+		return new OtherHostsFile(nodes, pool, containers, resources, maps.file(OtherHostsFile.NAME));
 	}
 
 	@Bean

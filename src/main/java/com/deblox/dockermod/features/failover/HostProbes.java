@@ -57,7 +57,9 @@ record HostProbes(Nodes nodes, PeerStreams streams) {
 		if (node == null) {
 			return this.nodes.isGone(name) ? FailoverPolicy.Loss.UNREGISTERED : FailoverPolicy.Loss.PLANNED;
 		}
-		return node.leaving() ? FailoverPolicy.Loss.PLANNED : FailoverPolicy.Loss.SUDDEN;
+		// after a stop of all nodes, it may still be booting
+		return (node.leaving() || this.nodes.isRemembered(name)) ? FailoverPolicy.Loss.PLANNED
+				: FailoverPolicy.Loss.SUDDEN;
 	}
 
 	/**
@@ -67,7 +69,7 @@ record HostProbes(Nodes nodes, PeerStreams streams) {
 	boolean isMinority(Collection<CopyRecord> copies) {
 		List<Node> listed = this.nodes.all();
 		long missing = Stream
-			.concat(listed.stream().map(Node::name),
+			.concat(listed.stream().map(Node::name).filter((name) -> !this.nodes.isRemembered(name)),
 					copies.stream().filter((copy) -> !copy.isEnded()).map(CopyRecord::host))
 			.distinct()
 			.filter((name) -> this.nodes.member(name) == null && !this.nodes.isForgotten(name) && !isStopped(name))

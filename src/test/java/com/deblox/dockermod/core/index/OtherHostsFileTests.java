@@ -1,0 +1,79 @@
+package com.deblox.dockermod.core.index;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.cluster.membership.TestMembers;
+import com.deblox.dockermod.cluster.membership.TestNode;
+import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.released.Released;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class OtherHostsFileTests {
+
+	private static final NodeName B = new NodeName("b");
+
+	@TempDir
+	private Path folder;
+
+	private ShardedMap<ContainerEntry> containers = IndexFixtures.containers("a");
+
+	private ShardedMap<ResourceEntry> resources = IndexFixtures.resources("a");
+
+	@BeforeEach
+	void stopAllNodes() {
+		try (TestNode a = TestNode.start("a", null); TestNode _ = TestNode.start("b", a); OtherHostsFile _ = open(a)) {
+			this.containers.put("1", IndexFixtures.of("ada", IndexFixtures.entry("1", "b", "db")));
+			IndexFixtures.put(this.resources, IndexFixtures.volume("data", "b", "shop"));
+			a.pool.drain("a");
+		}
+	}
+
+	@Test
+	void startWhenHostHasNotReturnedKeepsItsNamesUntilItIsUnregistered() {
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
+			assertThat(a.nodes.get("a").draining()).isTrue();
+			assertThat(a.nodes.isLost(B)).isTrue();
+			assertThat(this.containers.values()).containsExactly(IndexFixtures.of("ada", IndexFixtures.entry("1", "b", "db")));
+			assertThat(this.resources.values()).containsExactly(IndexFixtures.volume("data", "b", "shop"));
+			a.pool.unregister("b");
+		}
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
+			assertThat(a.nodes.find(B)).isNull();
+			assertThat(this.containers.values()).isEmpty();
+		}
+	}
+
+	@Test
+	void startWhenClusterKnowsBetterRestoresNothing() {
+		try (TestNode a = TestNode.start("a", null); TestNode _ = TestNode.start("b", a)) {
+			a.pool.undrain("a");
+			open(a).close();
+			assertThat(a.nodes.get("a").draining()).isFalse();
+			assertThat(a.nodes.isLost(B)).isFalse();
+			assertThat(this.containers.values()).isEmpty();
+		}
+	}
+
+	@Test
+	void fileKeepsItsFields() throws IOException {
+		Released.assertRecord("other-hosts", StoredHosts.class);
+	}
+
+	private OtherHostsFile open(TestNode node) {
+		this.containers = IndexFixtures.containers("a");
+		this.resources = IndexFixtures.resources("a");
+		OtherHostsFile file = new OtherHostsFile(node.nodes, node.pool, this.containers, this.resources,
+				new SealedFile(new CacheFile(this.folder.resolve("other-hosts")), TestMembers.SECRET));
+		file.start();
+		return file;
+	}
+
+}
