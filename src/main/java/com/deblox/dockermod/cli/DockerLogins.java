@@ -36,7 +36,7 @@ record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 	 */
 	ObjectNode of(Collection<String> images) {
 		ObjectNode logins = JsonNodeFactory.instance.objectNode();
-		JsonNode config = new DockerFolder(new LoginContext(this.environment).dockerConfig()).config();
+		JsonNode config = config();
 		for (String registry : images.stream().map(ImageReference::registry).distinct().toList()) {
 			String usual = registry.equals(HUB) ? HUB_KEY : registry;
 			JsonNode auths = config.path("auths");
@@ -53,6 +53,21 @@ record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 			}
 		}
 		return logins;
+	}
+
+	boolean mayHaveAny() {
+		try {
+			JsonNode config = config();
+			return !config.path("auths").isEmpty() || config.has("credsStore") || config.has("credHelpers");
+		}
+		catch (CommandException ex) {
+			this.warn.accept("Warning: " + ex.getMessage());
+			return false;
+		}
+	}
+
+	private JsonNode config() {
+		return new DockerFolder(new LoginContext(this.environment).dockerConfig()).config();
 	}
 
 	/** Older versions of docker wrote URLs as keys. */

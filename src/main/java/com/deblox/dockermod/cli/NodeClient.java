@@ -104,8 +104,12 @@ final class NodeClient implements AutoCloseable {
 	 * keep-alives. The caller closes the response.
 	 */
 	BufferedReader lines(String method, DockerPath path, @Nullable JsonNode body) {
-		return new BufferedReader(new InputStreamReader(withIdleTimeout(open(method, path, body, TIMEOUT), TIMEOUT),
-				StandardCharsets.UTF_8));
+		return lines(method, path, body, Map.of());
+	}
+
+	BufferedReader lines(String method, DockerPath path, @Nullable JsonNode body, Map<String, String> headers) {
+		return new BufferedReader(new InputStreamReader(
+				withIdleTimeout(open(method, path, body, TIMEOUT, headers), TIMEOUT), StandardCharsets.UTF_8));
 	}
 
 	/** Posts a request whose response has any size. The caller closes the stream. */
@@ -134,9 +138,18 @@ final class NodeClient implements AutoCloseable {
 	}
 
 	private EngineResponse open(String method, DockerPath path, @Nullable JsonNode body, Duration timeout) {
+		return open(method, path, body, timeout, Map.of());
+	}
+
+	private EngineResponse open(String method, DockerPath path, @Nullable JsonNode body, Duration timeout,
+			Map<String, String> more) {
 		EngineRequest request = request(method, path, Deadline.in(timeout));
-		return (body != null) ? open(request.withBody(body.toString().getBytes(StandardCharsets.UTF_8)),
-				Map.of("Content-Type", "application/json")) : open(request, Map.of());
+		if (body == null) {
+			return open(request, more);
+		}
+		Map<String, String> headers = new HashMap<>(more);
+		headers.put("Content-Type", "application/json");
+		return open(request.withBody(body.toString().getBytes(StandardCharsets.UTF_8)), headers);
 	}
 
 	private EngineResponse open(EngineRequest request, Map<String, String> headers) {

@@ -40,6 +40,8 @@ final class Subcommands {
 							new Entry("login", "Sign in with your company's provider", LoginCommand::new),
 							new Entry("logout", "Sign out", LogoutCommand::new),
 							new Entry("token", "Issue, list, revoke and renew tokens", TokenCommand::new),
+							new Entry("registry", "Store logins for private registries in the cluster",
+									RegistryCommand::new),
 							new Entry("share", "Let others read the states and logs of a project", ShareCommand::new),
 							new Entry("limits", "Show your limits, and what uses them", LimitsCommand::new),
 							new Entry("audit", "List who changed what", AuditCommand::new),

@@ -193,7 +193,8 @@ final class UpdateCommand implements Callable<Integer> {
 
 	/** Prints the lines of the response, and returns the last one. */
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body, String brokeOff) {
-		try (BufferedReader lines = this.parent.node().lines(method, path, body)) {
+		try (BufferedReader lines = this.parent.node()
+			.lines(method, path, body, new UpdateLogins(this.parent).headers(path, body))) {
 			for (String text = lines.readLine(); text != null; text = lines.readLine()) {
 				JsonNode line = CliJson.read(text);
 				print(line);

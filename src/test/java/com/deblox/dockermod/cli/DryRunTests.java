@@ -103,8 +103,8 @@ class DryRunTests {
 			.map((spec) -> spec.qualifiedName().substring("dockermod ".length())))
 			.as("The commands without --dry-run. Give the option to one that changes something, or else list it here")
 			.containsExactlyInAnyOrder("ps", "problems", "projects", "projects list", "logs", "events", "nodes",
-					"cluster", "cluster invite", "doctor", "token", "token list", "limits", "audit", "authority",
-					"help", "manual", "completion", "version");
+					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "limits",
+					"audit", "authority", "help", "manual", "completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

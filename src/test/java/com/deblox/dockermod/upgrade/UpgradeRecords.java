@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,31 @@ final class UpgradeRecords {
 			JsonNode answer = ok(via.send("GET", "/cluster/audit?who=" + who));
 			assertThat(answer.path("complete").asBoolean()).as(answer.toString()).isTrue();
 			return answer.path("records");
+		}
+
+	}
+
+	/** A registry login stays on the disk of the node that stored it. */
+	static final class Logins implements UpgradeFeature {
+
+		private final Map<String, List<String>> registries = new HashMap<>();
+
+		@Override
+		public void use(LabNode via, LabNode host, int round) {
+			String registry = "round" + round + ".invalid";
+			// an older node lacks the route
+			if (via.send("PUT", "/cluster/registries/" + registry, "{\"auth\": \"YTpi\"}").status() == 200) {
+				this.registries.computeIfAbsent(via.name(), (node) -> new ArrayList<>()).add(registry);
+			}
+		}
+
+		@Override
+		public void checkStored(LabNode via) {
+			Answer stored = via.send("GET", "/cluster/registries");
+			if (stored.status() == 200) {
+				assertThat(stored.json().findValuesAsString("registry"))
+					.containsAll(this.registries.getOrDefault(via.name(), List.of()));
+			}
 		}
 
 	}

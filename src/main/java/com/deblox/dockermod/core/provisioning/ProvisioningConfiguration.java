@@ -19,6 +19,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import tools.jackson.databind.node.MissingNode;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RegistryProperties.class)
@@ -70,8 +71,8 @@ class ProvisioningConfiguration {
 	}
 
 	@Bean
-	RegistryLogins registryLogins(RegistryProperties properties, NodeName self) {
-		return new RegistryLogins(properties.credentials(), self);
+	RegistryLogins registryLogins(RegistryProperties properties, NodeName self, RegistryLogins.Stored stored) {
+		return new RegistryLogins(properties.credentials(), self, MissingNode.getInstance(), stored);
 	}
 
 }

@@ -24,6 +24,7 @@ import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.leases.LeaseAcquirer;
@@ -81,16 +82,17 @@ class FailoverConfiguration {
 	}
 
 	@Bean
-	Rescheduler rescheduler(CopyRecords copies, Placement placement, ImageSupply.Sources images, Engines engines) {
-		return new Rescheduler(copies, new FailoverTargets(placement), new FailoverImages(images), engines,
+	Rescheduler rescheduler(CopyRecords copies, Placement placement, ImageSupply.Sources images, Engines engines,
+			RegistryLogins logins) {
+		return new Rescheduler(copies, new FailoverTargets(placement), new FailoverImages(images, logins), engines,
 				new PendingReasons());
 	}
 
 	@Bean
 	Takeover takeover(LocalCopies local, GuardedCopies guarded, LeaseProperties properties, ImageSupply.Sources images,
-			NetworkSupply networks, ContainerIndex index, PlaceClaims claims) {
+			NetworkSupply networks, ContainerIndex index, PlaceClaims claims, RegistryLogins logins) {
 		return new Takeover(local, guarded, new WitnessSelector(properties.witnesses(), images.nodes(), local.copies()),
-				new FailoverImages(images), networks, index, claims);
+				new FailoverImages(images, logins), networks, index, claims);
 	}
 
 	@Bean

@@ -13,13 +13,14 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Brings exactly the same image that a container uses to another host, so that a failover
  * never updates the container.
  */
-record FailoverImages(ImageSupply.Sources sources) {
+record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 
 	/** Returns those of some nodes that have the image of a container. */
 	List<NodeName> holders(CopyRecord copy, List<NodeName> nodes) {
@@ -73,14 +74,28 @@ record FailoverImages(ImageSupply.Sources sources) {
 	private String pull(CopyRecord copy, NodeName target) {
 		for (String digest : PortableSpec.of(copy).digests()) {
 			this.sources.fanOut()
-				.askOne(target, EngineRequest.of("POST", DockerPath.of("images", "create").with("fromImage", digest),
-						RequestContext.ofNode(), this.sources.deadlines().pull()));
+				.askOne(target,
+						withLogin(digest,
+								EngineRequest.of("POST", DockerPath.of("images", "create").with("fromImage", digest),
+										RequestContext.ofNode(), this.sources.deadlines().pull())));
 			if (!holders(copy, List.of(target)).isEmpty()) {
 				return digest;
 			}
 		}
-		throw new EngineException(ErrorCode.NOT_FOUND, target, "No host that answers has its image "
-				+ copy.summary().image() + ", and no registry gives it without a login: pull or load this image");
+		throw new EngineException(ErrorCode.NOT_FOUND, target,
+				"No host that answers has its image " + copy.summary().image()
+						+ ", and no registry gives it: pull or load this image, or use 'dockermod registry login'");
+	}
+
+	private EngineRequest withLogin(String image, EngineRequest pull) {
+		try {
+			String login = this.logins.find(image);
+			return (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull;
+		}
+		catch (EngineException ex) {
+			// a mistake in the file must not stop the failover of a public image
+			return pull;
+		}
 	}
 
 }

@@ -63,6 +63,17 @@ public final class ContainerUpdater {
 	}
 
 	/**
+	 * Returns an updater that also uses the logins in a {@link RegistryLogins#HEADER}.
+	 */
+	ContainerUpdater withLogins(@Nullable String header) {
+		return (header == null) ? this
+				: new ContainerUpdater(this.cluster, this.images,
+						new Registries(this.cluster, this.registries.index(),
+								this.registries.logins().withSent(header)),
+						this.rights, this.names, this.failures, this.lifecycle);
+	}
+
+	/**
 	 * Checks which of the client's containers have a newer image, and changes nothing.
 	 * Outdated images come first.
 	 */
@@ -225,7 +236,7 @@ public final class ContainerUpdater {
 	private @Nullable String login(String image, UpdateTarget old, Caller caller) {
 		String tag = old.tag();
 		return (caller.isAdmin() || (tag != null && tag.equals(UpdateTarget.tagOf(image))))
-				? this.registries.logins().find(image) : null;
+				? this.registries.logins().find(image) : this.registries.logins().findSent(image);
 	}
 
 	private NodeResponse send(EngineRequest request, NodeName node, String purpose) {

@@ -205,7 +205,8 @@ final class ImageCheck {
 	private String explain(NodeResponse refusal) {
 		String message = refusal.errorMessage().strip().replaceAll("\\s+", " ");
 		return Stream.of("unauthorized", "denied", "credentials").anyMatch(message.toLowerCase(Locale.ROOT)::contains)
-				? message + ". If the image is private, check the file in dockermod.update.credentials of "
+				? message
+						+ ". If the image is private, use 'dockermod registry login', or check the file in dockermod.update.credentials of "
 						+ this.registries.cluster().self()
 				: message;
 	}

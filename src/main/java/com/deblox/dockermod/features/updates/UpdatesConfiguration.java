@@ -33,7 +33,7 @@ import org.springframework.scheduling.support.CronTrigger;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(UpdateProperties.class)
-@Import({ UpdatesController.class, NameLocks.class, Registries.class, UpdateTargets.class })
+@Import({ UpdatesController.class, RegistriesController.class, NameLocks.class, Registries.class, UpdateTargets.class })
 class UpdatesConfiguration {
 
 	/** The longest time that a container waits for the others of its service. */
@@ -48,6 +48,11 @@ class UpdatesConfiguration {
 	@Bean
 	FailedUpdates failedUpdates(DurableMaps maps, ContainerIndex index, NodeName self, Clock clock) {
 		return new FailedUpdates(maps.open("failed-updates", FailedUpdate.class), index, self, clock);
+	}
+
+	@Bean
+	StoredLogins storedLogins(DurableMaps maps, NodeName self, Clock clock) {
+		return new StoredLogins(maps.open("registry-logins", StoredLogins.Login.class), self, clock);
 	}
 
 	@Bean

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.server.observability.EntryPoint;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -22,12 +23,14 @@ import com.deblox.dockermod.server.web.BadRequests;
 import com.deblox.dockermod.server.web.KeepAlive;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.propertyeditors.CustomCollectionEditor;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,13 +61,15 @@ class UpdatesController {
 	}
 
 	@GetMapping("/cluster/updates")
-	void check(@ModelAttribute UpdateTargets.Choice choice, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
+	void check(@ModelAttribute UpdateTargets.Choice choice,
+			@RequestHeader(name = RegistryLogins.HEADER, required = false) @Nullable String logins,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		RequestContext context = begin(request, "ask registries for newer images");
 		try (PermitPool.Permit _ = this.permits.acquire(context.caller())) {
 			UpdateTargets.Found found = this.targets.find(choice, context);
 			response.setContentType("application/json");
-			List<ImageVersion> versions = await(() -> this.updater.check(found.targets(), context), response);
+			ContainerUpdater updater = this.updater.withLogins(logins);
+			List<ImageVersion> versions = await(() -> updater.check(found.targets(), context), response);
 			ObjectNode body = summary(found);
 			if (!choice.isEmpty()) {
 				await(() -> this.updater.plan(found.targets(), body.objectNode(), null, context,
@@ -80,8 +85,9 @@ class UpdatesController {
 	}
 
 	@PostMapping("/cluster/updates")
-	void update(@ModelAttribute UpdateTargets.Choice choice, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
+	void update(@ModelAttribute UpdateTargets.Choice choice,
+			@RequestHeader(name = RegistryLogins.HEADER, required = false) @Nullable String logins,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		RequestContext context = begin(request, "update containers");
 		if (choice.isEmpty()) {
 			throw BadRequests
@@ -93,9 +99,8 @@ class UpdatesController {
 			String login = request.getHeader(EngineRequest.REGISTRY_AUTH);
 			UpdateAudit audit = new UpdateAudit(this.observations, EntryPoint.API, CurrentCaller.from(request));
 			UpdateTargets.Found found = this.targets.find(choice, context);
-			updateEach(found,
-					this.updater.plan(found.targets(), change, login, context,
-							(target, update) -> audit.run(target, context, update)),
+			updateEach(found, this.updater.withLogins(logins)
+				.plan(found.targets(), change, login, context, (target, update) -> audit.run(target, context, update)),
 					keepsGoing && !change.has("image"), response);
 		}
 	}

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -81,6 +83,23 @@ class RegistryLoginsTests {
 	private static String config(String address, String login) {
 		return "{\"auths\": {\"" + address + "\": {\"auth\": \""
 				+ Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)) + "\"}}}";
+	}
+
+	@Test
+	void findPrefersTheFileThenTheClientThenTheCluster() throws IOException {
+		Path file = logins("{\"auths\": {\"a.io\": {\"username\": \"file\"}}}", StandardCharsets.UTF_8).file();
+		String sent = "{\"a.io\": {\"username\": \"client\"}, \"https://index.docker.io/v1/\": {\"username\": \"client\"}}";
+		RegistryLogins logins = new RegistryLogins(file, new NodeName("a"), MissingNode.getInstance(),
+				(registry) -> JsonMapper.shared().createObjectNode().put("username", "cluster"))
+			.withSent(Base64.getUrlEncoder().encodeToString(sent.getBytes(StandardCharsets.UTF_8)));
+		assertThat(List.of("a.io/x", "ada/x", "c.io/x"))
+			.map((image) -> JsonMapper.shared()
+				.readTree(logins.configFor(List.of(image)))
+				.findValuesAsString("username")
+				.getFirst())
+			.containsExactly("file", "client", "cluster");
+		assertThat(logins.findSent("c.io/x")).isNull();
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> logins.withSent("?"));
 	}
 
 	private RegistryLogins logins(String config, Charset encoding) throws IOException {

@@ -23,6 +23,7 @@ import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.RoutingCluster;
 import com.deblox.dockermod.features.leases.Guard;
 import com.deblox.dockermod.features.leases.Lease;
@@ -88,12 +89,14 @@ final class TestHost {
 		GuardedCopies guarded = new GuardedCopies(lease(), acquirer(), local, locks);
 		ImageSupply.Sources images = new ImageSupply.Sources(cluster.images, cluster.nodeA.nodes, cluster.fanOut,
 				cluster.deadlines, cluster.copies);
-		Rescheduler rescheduler = beans.rescheduler(this.copies, cluster.placement, images, cluster.nodeA.engines);
+		RegistryLogins logins = new RegistryLogins(null, RoutingCluster.A);
+		Rescheduler rescheduler = beans.rescheduler(this.copies, cluster.placement, images, cluster.nodeA.engines,
+				logins);
 		Takeover takeover = beans.takeover(local, guarded,
 				new LeaseProperties(List.of(), Duration.ofSeconds(20), group), images,
 				new NetworkSupply(cluster.fanOut::askNames, cluster.networkUse(), cluster.deadlines::quick,
 						OverlayPlanners.idle()),
-				cluster.index, cluster.places);
+				cluster.index, cluster.places, logins);
 		this.reconciler = beans.reconciler(takeover, rescheduler, cluster.nodeA.notices);
 		services.put("",
 				beans.failoverServices(takeover, this.reconciler,

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -150,6 +151,40 @@ class NewerImagesLabTests extends LabTests {
 			.map((image) -> image.path("status").asString() + " " + image.path("containers").size()
 					+ image.path("error").asString(""))
 			.toList();
+	}
+
+	@Test
+	@Tag("release-variants")
+	void updateOfPrivateImageUsesTheLoginOfTheUserOrOfTheCluster() {
+		String output = lab.run("shell", "node2", "bash", "-ec", """
+				cat >registry.yaml <<END
+				version: 0.1
+				storage: {inmemory: {}}
+				http: {addr: "127.0.0.1:5001"}
+				auth: {htpasswd: {realm: lab, path: $PWD/users}}
+				END
+				echo 'ada:%s' >users
+				docker-registry serve registry.yaml >/dev/null 2>&1 &
+				trap "kill $!" EXIT
+				timeout 20 sh -c 'until curl -s 127.0.0.1:5001 >/dev/null; do sleep 0.1; done'
+				exec 2>&1
+				image=127.0.0.1:5001/private:1
+				own() { docker -H unix:///var/run/docker.sock "$@" >/dev/null; }
+				export DOCKER_CONFIG=$PWD/ada
+				echo secret | own login -u ada --password-stdin 127.0.0.1:5001
+				own tag busybox $image; own push $image; own rmi $image
+				own run -d --name private $image sleep 1000
+				timeout 20 sh -c 'until dockermod ps | grep -q private; do sleep 0.1; done'
+				anybody() { DOCKER_CONFIG=$PWD/nobody dockermod update private || true; }
+				echo "without: $(anybody 2>&1 | tail -1)"
+				echo "own: $(dockermod update private | tail -1)"
+				dockermod registry login 127.0.0.1:5001
+				echo "stored: $(anybody | tail -1)"
+				dockermod registry logout 127.0.0.1:5001
+				own rm -f private; own rmi $image
+				""".formatted(BCrypt.hashpw("secret", BCrypt.gensalt(4))));
+		assertThat(output).containsPattern("without: private is not updated")
+			.contains("own: private has the newest image already", "stored: private has the newest image already");
 	}
 
 }

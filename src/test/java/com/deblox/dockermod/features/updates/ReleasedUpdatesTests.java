@@ -21,6 +21,11 @@ class ReleasedUpdatesTests {
 	}
 
 	@Test
+	void storedLoginKeepsItsFieldsAndKey() throws IOException {
+		Released.assertRecord("registry-login", StoredLogins.Login.class);
+	}
+
+	@Test
 	void labelOfTheNewContainerKeepsItsFormat() throws IOException {
 		FakeEngine daemon = new FakeEngine("node1");
 		daemon.answers(200, "{\"Id\":\"the-id\",\"Name\":\"/web.dockermod-old\"}");

@@ -1,8 +1,16 @@
 package com.deblox.dockermod.features.updates;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 
+import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.images.ImageFixtures;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
@@ -39,6 +47,14 @@ public class UpdateBeans {
 						new ImageCopier(node.engines::of, deadlines::pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
 				(name, caller) -> name, List::of, NoTraffic.LIFECYCLE);
+	}
+
+	@Bean
+	StoredLogins storedLogins(TestNode node) throws IOException {
+		Path folder = Files.createTempDirectory(Path.of("target"), "logins");
+		return new StoredLogins(new DurableMap<>(node.hazelcast, node.handlers, "registry-logins",
+				new SealedFile(new CacheFile(folder.resolve("registry-logins")), TestMembers.SECRET),
+				StoredLogins.Login.class), node.nodes.self(), Clock.systemUTC());
 	}
 
 }

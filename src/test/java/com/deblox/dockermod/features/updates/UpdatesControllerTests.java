@@ -48,13 +48,13 @@ class UpdatesControllerTests {
 				for (int i = 0; i < 32; i++) {
 					MockHttpServletRequest request = silent("user/silent" + i % 2 + "/");
 					Future<?> _ = threads.submit(() -> {
-						controller.update(CHOICE, request, new MockHttpServletResponse());
+						controller.update(CHOICE, null, request, new MockHttpServletResponse());
 						return null;
 					});
 				}
 				await().until(() -> this.reading.getCount() == 0);
 				MockHttpServletResponse response = new MockHttpServletResponse();
-				controller.check(CHOICE, silent("user/bob/"), response);
+				controller.check(CHOICE, null, silent("user/bob/"), response);
 				assertThat(response.getContentAsString()).contains("\"complete\":true");
 			}
 			finally {

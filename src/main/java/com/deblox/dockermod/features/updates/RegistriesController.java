@@ -1,0 +1,92 @@
+package com.deblox.dockermod.features.updates;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Locale;
+
+import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import com.deblox.dockermod.server.rest.ApiController;
+import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.BadRequests;
+import com.deblox.dockermod.server.web.BodyReader;
+import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Stores, lists and removes the registry logins of the cluster. No response has a login.
+ */
+@ApiController
+class RegistriesController {
+
+	private static final int MAX_BODY = 16 * 1024;
+
+	private final StoredLogins logins;
+
+	private final RoleRights rights;
+
+	RegistriesController(StoredLogins logins, RoleRights rights) {
+		this.logins = logins;
+		this.rights = rights;
+	}
+
+	@GetMapping("/cluster/registries")
+	ObjectNode list(HttpServletRequest request) {
+		this.rights.checkAdministration(ObservedRequests.context(request), "list the logins for registries");
+		ObjectNode body = JsonNodeFactory.instance.objectNode();
+		ArrayNode list = body.putArray("registries");
+		this.logins.all()
+			.forEach((login) -> list.addObject()
+				.put("registry", login.registry())
+				.put("stored", Instant.ofEpochMilli(login.changed()).toString()));
+		return body;
+	}
+
+	@PutMapping("/cluster/registries/{registry}")
+	ObjectNode store(@PathVariable String registry, HttpServletRequest request) throws IOException {
+		String name = check(registry, request);
+		byte[] body = BodyReader.read(request.getInputStream(), MAX_BODY + 1,
+				ObservedRequests.context(request).caller());
+		// the message of a strict parser can quote the password
+		JsonNode entry = DockerFormat.readLeniently(body);
+		if (body.length > MAX_BODY || RegistryLogins.header(entry, name) == null) {
+			throw BadRequests.badRequest(
+					"The body is no login of at most 16 KiB: write it as in {\"username\": \"ada\", \"password\": \"secret\"}");
+		}
+		this.logins.put(name, entry.toString());
+		return list(request);
+	}
+
+	@DeleteMapping("/cluster/registries/{registry}")
+	ObjectNode remove(@PathVariable String registry, HttpServletRequest request) {
+		String name = check(registry, request);
+		if (this.logins.find(name) == null) {
+			throw new EngineException(ErrorCode.NOT_FOUND, null,
+					"The cluster has no login for " + name + ": 'dockermod registry list' shows those that it has");
+		}
+		this.logins.put(name, "");
+		return list(request);
+	}
+
+	private String check(String registry, HttpServletRequest request) {
+		this.rights.checkAdministration(ObservedRequests.context(request), "change the logins for registries");
+		String name = registry.toLowerCase(Locale.ROOT);
+		if (!name.matches("[a-z0-9.:\\[\\]-]{1,260}") || !ImageReference.registry(name + "/image").equals(name)) {
+			throw BadRequests.badRequest("\"" + BadRequests.shown(registry)
+					+ "\" is no registry: write it as in the name of an image, such as registry.example.com:5000 or docker.io");
+		}
+		return name;
+	}
+
+}

@@ -1,0 +1,66 @@
+package com.deblox.dockermod.features.updates;
+
+import java.time.Clock;
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The registry logins of the cluster, which each node has encrypted on its disk.
+ */
+record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implements RegistryLogins.Stored {
+
+	@Override
+	public @Nullable JsonNode find(String registry) {
+		Login login = this.map.copy().get(registry);
+		return (login != null && login.exists()) ? JsonMapper.shared().readTree(login.entry()) : null;
+	}
+
+	List<Login> all() {
+		return this.map.copy().all().values().stream().filter(Login::exists).toList();
+	}
+
+	/** Stores a login, or removes it if the entry is empty. */
+	void put(String registry, String entry) {
+		Login before = this.map.copy().get(registry);
+		long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
+		if (!this.map.put(new Login(registry, entry, now))) {
+			throw new EngineException(ErrorCode.INTERNAL, this.self,
+					"The change holds, but a restart of all nodes can undo it, because " + this.self + " "
+							+ this.map.failure());
+		}
+	}
+
+	/**
+	 * Its JSON is the format between nodes and on their disks: other versions read these
+	 * names.
+	 *
+	 * @param entry the JSON of an entry of {@code auths}. Empty after the removal, so
+	 * that a node that was off does not bring the login back
+	 */
+	record Login(String registry, String entry, long changed) implements DurableMap.Value {
+
+		@Override
+		public String key() {
+			return this.registry;
+		}
+
+		boolean exists() {
+			return !this.entry.isEmpty();
+		}
+
+		@Override
+		public String toString() {
+			return "Login[" + this.registry + "]";
+		}
+
+	}
+
+}
