@@ -48,6 +48,8 @@ public final class ContainerIndex {
 
 	private final RecentRemovals removals;
 
+	private final Set<String> ownCopies = ConcurrentHashMap.newKeySet();
+
 	private volatile BiPredicate<@Nullable NodeName, String> isSuperseded = (node, id) -> false;
 
 	ContainerIndex(ShardedMap<ContainerEntry> map, Clock clock) {
@@ -135,6 +137,15 @@ public final class ContainerIndex {
 	 */
 	public RecentRemovals removals() {
 		return this.removals;
+	}
+
+	/**
+	 * Returns the compose projects whose copy on this host a client of this node has
+	 * removed, while other hosts had copies of their own. The caller may change the
+	 * result, which survives a restart.
+	 */
+	public Set<String> ownCopies() {
+		return this.ownCopies;
 	}
 
 	/**

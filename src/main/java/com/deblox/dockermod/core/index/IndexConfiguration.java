@@ -62,8 +62,9 @@ class IndexConfiguration {
 
 	@Bean(initMethod = "start")
 	OtherHostsFile otherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
-			ShardedMap<ResourceEntry> resources, DurableMaps maps) {
-		return new OtherHostsFile(nodes, pool, containers, resources, maps.file(OtherHostsFile.NAME));
+			ShardedMap<ResourceEntry> resources, ContainerIndex index, DurableMaps maps) {
+		return new OtherHostsFile(nodes, pool, containers, resources, index.ownCopies(),
+				maps.file(OtherHostsFile.NAME));
 	}
 
 	@Bean
@@ -81,7 +82,8 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, StateFiles files, @Qualifier("runsNode") Predicate<String> runsNode) {
+			ShardedMap<ContainerEntry> containers, StateFiles files,
+			@Qualifier("runsNode") Predicate<String> runsNode) {
 		return new HostChanges(nodes,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
 				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);

@@ -3,7 +3,9 @@ package com.deblox.dockermod.core.index;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -29,7 +31,9 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(OtherHostsFile.class);
 
-	/** A change of the index waits this long for others, and longer in a large cluster. */
+	/**
+	 * A change of the index waits this long for others, and longer in a large cluster.
+	 */
 	private static final Duration DELAY = Duration.ofSeconds(2);
 
 	private static final int CONTAINERS_PER_SECOND = 1000;
@@ -42,6 +46,8 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private final ShardedMap<ResourceEntry> resources;
 
+	private final Set<String> ownCopies;
+
 	private final SealedFile file;
 
 	private final AtomicBoolean isIndexChanged = new AtomicBoolean();
@@ -51,10 +57,13 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private volatile KnownHosts saved = KnownHosts.NONE;
 
+	private volatile List<String> savedCopies = List.of();
+
 	private volatile Duration delay = DELAY;
 
 	OtherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
-			ShardedMap<ResourceEntry> resources, SealedFile file) {
+			ShardedMap<ResourceEntry> resources, Set<String> ownCopies, SealedFile file) {
+		this.ownCopies = ownCopies;
 		this.nodes = nodes;
 		this.pool = pool;
 		this.containers = containers;
@@ -75,7 +84,8 @@ final class OtherHostsFile implements AutoCloseable {
 			}
 		});
 		this.containers.addListener((id, before, now) -> {
-			if (before == null || now == null || !StoredHosts.Container.of(before).equals(StoredHosts.Container.of(now))) {
+			if (before == null || now == null
+					|| !StoredHosts.Container.of(before).equals(StoredHosts.Container.of(now))) {
 				indexChanged();
 			}
 		});
@@ -92,27 +102,53 @@ final class OtherHostsFile implements AutoCloseable {
 		try {
 			StoredHosts stored = StoredHosts.decode(text);
 			this.saved = stored.known();
+			this.ownCopies.addAll(stored.ownCopies());
 			for (NodeName host : this.pool.remember(stored.known())) {
-				this.containers.restore(host, stored.containers().stream().filter((one) -> one.node().equals(host.value())).map(StoredHosts.Container::entry).toList(), ContainerEntry::id);
-				this.resources.restore(host, stored.resources().stream().filter((one) -> one.node().equals(host.value())).map(StoredHosts.Resource::entry).toList(), ResourceEntry::key);
+				this.containers.restore(host,
+						stored.containers()
+							.stream()
+							.filter((one) -> one.node().equals(host.value()))
+							.map(StoredHosts.Container::entry)
+							.toList(),
+						ContainerEntry::id);
+				this.resources.restore(host,
+						stored.resources()
+							.stream()
+							.filter((one) -> one.node().equals(host.value()))
+							.map(StoredHosts.Resource::entry)
+							.toList(),
+						ResourceEntry::key);
 			}
 		}
 		catch (IOException | JacksonException ex) {
-			logger.warn("This node cannot read its file {} ({}): check the drains with 'dockermod nodes'", NAME, ex.toString());
+			logger.warn("This node cannot read its file {} ({}): check the drains with 'dockermod nodes'", NAME,
+					ex.toString());
 		}
 	}
 
 	private synchronized void save() {
 		KnownHosts known = this.pool.known();
-		boolean isOutdated = this.isIndexChanged.getAndSet(false) || !this.file.isCurrent();
+		List<String> copies = this.ownCopies.stream().sorted().toList();
+		boolean isOutdated = this.isIndexChanged.getAndSet(false) || !copies.equals(this.savedCopies)
+				|| !this.file.isCurrent();
 		if (known.equals(this.saved) && (!isOutdated || known.equals(KnownHosts.NONE))) {
 			return;
 		}
 		this.saved = known;
+		this.savedCopies = copies;
 		NodeName self = this.nodes.self();
 		StoredHosts stored = new StoredHosts(known,
-				this.containers.values().stream().filter((one) -> !one.node().equals(self)).map(StoredHosts.Container::of).toList(),
-				this.resources.values().stream().filter((one) -> !one.node().equals(self)).map(StoredHosts.Resource::of).toList());
+				this.containers.values()
+					.stream()
+					.filter((one) -> !one.node().equals(self))
+					.map(StoredHosts.Container::of)
+					.toList(),
+				this.resources.values()
+					.stream()
+					.filter((one) -> !one.node().equals(self))
+					.map(StoredHosts.Resource::of)
+					.toList(),
+				copies);
 		this.delay = DELAY.plusSeconds(stored.containers().size() / CONTAINERS_PER_SECOND);
 		try {
 			this.file.write(Map.of(NAME, stored.encode()));

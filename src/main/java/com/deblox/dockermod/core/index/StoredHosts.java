@@ -21,8 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param containers those of the other hosts
  * @param resources their volumes and networks
+ * @param ownCopies see {@link ContainerIndex#ownCopies()}
  */
-record StoredHosts(KnownHosts known, List<Container> containers, List<Resource> resources) {
+record StoredHosts(KnownHosts known, List<Container> containers, List<Resource> resources, List<String> ownCopies) {
 
 	/** The text of a large cluster would not fit into the heap without compression. */
 	String encode() throws IOException {
@@ -49,8 +50,8 @@ record StoredHosts(KnownHosts known, List<Container> containers, List<Resource> 
 		}
 
 		ContainerEntry entry() {
-			return new ContainerEntry(this.id, new NodeName(this.node), this.names, this.image, this.state, null, null, 0,
-					this.labels, this.created, this.networks, this.files);
+			return new ContainerEntry(this.id, new NodeName(this.node), this.names, this.image, this.state, null, null,
+					0, this.labels, this.created, this.networks, this.files);
 		}
 
 	}
@@ -60,13 +61,15 @@ record StoredHosts(KnownHosts known, List<Container> containers, List<Resource> 
 			String network) {
 
 		static Resource of(ResourceEntry entry) {
-			return new Resource(entry.kind() == ResourceEntry.Kind.VOLUME, entry.name(), entry.node().value(), entry.project(),
-					entry.owner(), entry.storage().toString(), (entry.network() != null) ? entry.network().text() : "");
+			return new Resource(entry.kind() == ResourceEntry.Kind.VOLUME, entry.name(), entry.node().value(),
+					entry.project(), entry.owner(), entry.storage().toString(),
+					(entry.network() != null) ? entry.network().text() : "");
 		}
 
 		ResourceEntry entry() {
 			return new ResourceEntry(this.volume ? ResourceEntry.Kind.VOLUME : ResourceEntry.Kind.NETWORK, this.name,
-					new NodeName(this.node), this.project, this.owner, VolumeStorage.parse(this.storage), NetworkDefinition.ofText(this.network));
+					new NodeName(this.node), this.project, this.owner, VolumeStorage.parse(this.storage),
+					NetworkDefinition.ofText(this.network));
 		}
 
 	}

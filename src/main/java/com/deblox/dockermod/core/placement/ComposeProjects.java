@@ -88,6 +88,20 @@ final class ComposeProjects {
 		return homes;
 	}
 
+	/** Clients of this node mean its own copy for as long as other hosts have theirs. */
+	private Set<NodeName> homes(String project, @Nullable NodeName asked) {
+		Set<NodeName> homes = homes(project);
+		if (this.nodes.self().equals(asked) && this.containers.ownCopies().contains(project)) {
+			if (homes.isEmpty() || this.claims.isMoved(project)) {
+				this.containers.ownCopies().remove(project);
+			}
+			else {
+				homes.add(this.nodes.self());
+			}
+		}
+		return homes;
+	}
+
 	/**
 	 * Finds the home of the copy that a client means.
 	 * @param asked the node that the client is connected to, or {@code null} if this does
@@ -97,7 +111,7 @@ final class ComposeProjects {
 	 * client is connected to
 	 */
 	@Nullable NodeName home(String project, @Nullable NodeName asked) {
-		Set<NodeName> homes = homes(project);
+		Set<NodeName> homes = homes(project, asked);
 		if (homes.isEmpty()) {
 			return this.claims.find(PlaceClaims.Kind.PROJECT, project);
 		}
@@ -175,7 +189,7 @@ final class ComposeProjects {
 	 * @return the copy, or {@code null} if the project has one copy only
 	 */
 	Locations.@Nullable ProjectCopy copy(String project, @Nullable NodeName asked) {
-		Set<NodeName> homes = project.isEmpty() ? Set.of() : homes(project);
+		Set<NodeName> homes = project.isEmpty() ? Set.of() : homes(project, asked);
 		return (homes.size() < 2) ? null : new Locations.ProjectCopy(project,
 				(asked != null && homes.contains(asked)) ? asked : null, this.containers::on);
 	}

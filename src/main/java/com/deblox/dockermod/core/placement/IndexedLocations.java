@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.placement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -107,6 +108,27 @@ final class IndexedLocations implements Locations {
 	@Override
 	public void removedContainer(ContainerEntry container) {
 		this.containers.removals().add(container);
+		if (container.home().equals(this.nodes.self()) && copy(container.project(), container.home()) != null) {
+			this.containers.ownCopies().add(container.project());
+		}
+	}
+
+	@Override
+	public List<String> warnings(CreateOrder order, NodeName node) {
+		Predicate<String> isOfHost = (file) -> file.startsWith("/") && !this.placement.properties().isShared(file);
+		ContainerEntry old = (order.name() != null && order.hostPaths().stream().anyMatch(isOfHost))
+				? this.containers.formerly(order.name()) : null;
+		if (old == null || old.files() == null || old.node().equals(node) || !order.caller().owns(old.owner())) {
+			return List.of();
+		}
+		return old.files()
+			.stream()
+			.filter(isOfHost)
+			.limit(1)
+			.map((file) -> "The last container named " + order.name() + " used " + file + " of " + old.node()
+					+ ", and this one is on " + node + ". If it needs the files of " + old.node()
+					+ ", create it again with constraint:node==" + old.node())
+			.toList();
 	}
 
 	@Override

@@ -95,6 +95,13 @@ public interface Locations {
 	List<ContainerEntry> containers(NodeName node, Caller caller);
 
 	/**
+	 * Warns if a new container with host files may replace one whose files are on another
+	 * node. Only the client knows whether the two have more in common than the name.
+	 * @param node the node of the new container
+	 */
+	List<String> warnings(CreateOrder order, NodeName node);
+
+	/**
 	 * Remembers a container that a client removed, since the client may recreate it.
 	 */
 	void removedContainer(ContainerEntry container);

@@ -57,8 +57,8 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 	}
 
 	/**
-	 * Whether the new container mounts what the old one did. An update can add or remove
-	 * some of it. Another container that only has the name has other files.
+	 * Whether the new container mounts what the old one did. An update can add, remove or
+	 * change some of it. Another container that only has the name has other files.
 	 */
 	private boolean hasFilesOf(ContainerEntry replaced) {
 		Set<String> files = withoutShared(this.order.files());
@@ -70,7 +70,7 @@ record Predecessor(CreateOrder order, LocalityFilter.Index index, PlacementPrope
 			return true;
 		}
 		Set<String> old = withoutShared(replaced.files());
-		return old.containsAll(files) || (!old.isEmpty() && files.containsAll(old));
+		return old.stream().anyMatch(files::contains);
 	}
 
 	private Set<String> withoutShared(Collection<String> files) {

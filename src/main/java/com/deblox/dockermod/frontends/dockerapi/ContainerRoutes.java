@@ -86,9 +86,15 @@ final class ContainerRoutes {
 				request.node(), this.cluster.self(), request.path().parameter("platform"), request.path().version(),
 				null, request.context());
 		return switch (this.creator.apply(order).getFirst()) {
-			case NodeResponse.Answered answered -> ResponseMerger.toResponse(answered);
+			case NodeResponse.Answered answered -> withWarnings(answered, order);
 			case NodeResponse.Failed failed -> throw failed.failure();
 		};
+	}
+
+	private EngineResponse withWarnings(NodeResponse.Answered created, CreateOrder order) {
+		List<String> warnings = created.isError() ? List.of() : this.locations.warnings(order, created.node());
+		EngineResponse response = ResponseMerger.toResponse(created);
+		return warnings.isEmpty() ? response : response.withBody(DockerFormat.withWarnings(created.body(), warnings));
 	}
 
 	/** Remembers the container, since a tool that updates it creates the new one next. */

@@ -2,6 +2,8 @@ package com.deblox.dockermod.core.index;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.discovery.CacheFile;
@@ -27,11 +29,14 @@ class OtherHostsFileTests {
 
 	private ShardedMap<ResourceEntry> resources = IndexFixtures.resources("a");
 
+	private final Set<String> ownCopies = ConcurrentHashMap.newKeySet();
+
 	@BeforeEach
 	void stopAllNodes() {
 		try (TestNode a = TestNode.start("a", null); TestNode _ = TestNode.start("b", a); OtherHostsFile _ = open(a)) {
 			this.containers.put("1", IndexFixtures.of("ada", IndexFixtures.entry("1", "b", "db")));
 			IndexFixtures.put(this.resources, IndexFixtures.volume("data", "b", "shop"));
+			this.ownCopies.add("agent");
 			a.pool.drain("a");
 		}
 	}
@@ -41,8 +46,10 @@ class OtherHostsFileTests {
 		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
 			assertThat(a.nodes.get("a").draining()).isTrue();
 			assertThat(a.nodes.isLost(B)).isTrue();
-			assertThat(this.containers.values()).containsExactly(IndexFixtures.of("ada", IndexFixtures.entry("1", "b", "db")));
+			assertThat(this.containers.values())
+				.containsExactly(IndexFixtures.of("ada", IndexFixtures.entry("1", "b", "db")));
 			assertThat(this.resources.values()).containsExactly(IndexFixtures.volume("data", "b", "shop"));
+			assertThat(this.ownCopies).containsExactly("agent");
 			a.pool.unregister("b");
 		}
 		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
@@ -70,7 +77,8 @@ class OtherHostsFileTests {
 	private OtherHostsFile open(TestNode node) {
 		this.containers = IndexFixtures.containers("a");
 		this.resources = IndexFixtures.resources("a");
-		OtherHostsFile file = new OtherHostsFile(node.nodes, node.pool, this.containers, this.resources,
+		this.ownCopies.clear();
+		OtherHostsFile file = new OtherHostsFile(node.nodes, node.pool, this.containers, this.resources, this.ownCopies,
 				new SealedFile(new CacheFile(this.folder.resolve("other-hosts")), TestMembers.SECRET));
 		file.start();
 		return file;

@@ -2,8 +2,10 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -72,6 +75,38 @@ class IndexedLocationsTests {
 		this.locations.removedVolume("shop_data", RoutingCluster.B);
 		await().untilAsserted(
 				() -> assertThat(this.locations.copy("shop", RoutingCluster.A)).as("the project ended").isNull());
+	}
+
+	@Test
+	void copyLongAfterAClientRemovedItIsStillThatOfItsNode() {
+		String project = "agent";
+		for (String node : List.of("a", "b")) {
+			this.cluster.containers.put(node, new ContainerEntry(node, new NodeName(node), List.of("agent-1"), "alpine",
+					"running", Map.of(Labels.PROJECT, project), 0, List.of()));
+		}
+		this.locations.removedContainer(Objects.requireNonNull(this.cluster.containers.get("a")));
+		this.cluster.containers.remove("a");
+		assertThat(this.cluster.index.formerHomes(project)).as("as after ten minutes").isEmpty();
+		assertThat(this.locations.copy(project, RoutingCluster.A)).extracting(Locations.ProjectCopy::home)
+			.isEqualTo(RoutingCluster.A);
+		assertThat(this.locations.copy(project, RoutingCluster.C)).isNull();
+		this.cluster.containers.remove("b");
+		assertThat(this.locations.copy(project, RoutingCluster.A)).isNull();
+		assertThat(this.cluster.index.ownCopies()).doesNotContain(project);
+	}
+
+	@Test
+	void warningsWhenSuccessorWithOtherFoldersIsElsewhereNameTheOldNode() {
+		this.cluster.containers.put("1", new ContainerEntry("1", RoutingCluster.B, List.of("site"), "alpine", "running",
+				null, null, 0, Map.of(), 1, List.of(), List.of("/srv/v1")));
+		this.cluster.containers.remove("1");
+		CreateOrder order = new CreateOrder(
+				(ObjectNode) JsonMapper.shared().readTree("{\"HostConfig\":{\"Binds\":[\"/srv/v2:/app\"]}}"), "site",
+				null, PullPolicy.NEVER, null, RoutingCluster.A, null, null, null, Requests.ORIGIN);
+		assertThat(this.locations.warnings(order, RoutingCluster.A)).singleElement()
+			.asString()
+			.contains("/srv/v1 of b", "constraint:node==b");
+		assertThat(this.locations.warnings(order, RoutingCluster.B)).isEmpty();
 	}
 
 	@Test

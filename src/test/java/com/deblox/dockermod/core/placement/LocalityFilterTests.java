@@ -174,6 +174,13 @@ class LocalityFilterTests {
 	}
 
 	@Test
+	void candidatesWhenAnUpdateChangesAMountAreTheOldNode() {
+		mounting(List.of("web"), "/srv/conf|/srv/v1");
+		assertThat(replacing("web", "{\"HostConfig\":{\"Binds\":[\"/srv/conf:/conf\",\"/srv/v2:/app\"]}}"))
+			.containsExactly(RoutingCluster.C);
+	}
+
+	@Test
 	void candidatesWhenAnUpdateMountsMoreAreTheOldNode() {
 		mounting(List.of("web"), "/srv/conf");
 		assertThat(replacing("web", """

@@ -67,6 +67,13 @@ class ContainerRoutesTests {
 	}
 
 	@Test
+	void createPassesOnTheWarningsOfThePlacement() {
+		this.nodes.a.answers(201, "{\"Id\":\"1\",\"Warnings\":[]}");
+		assertThat(execute("POST", "/containers/create?name=moved", "{}").readBody()).asString()
+			.contains("[\"elsewhere\"]");
+	}
+
+	@Test
 	void pruneWhenTheFilterMeansOneNodeLeavesTheOthersAlone() {
 		this.nodes.cluster.answers(200, "{\"ContainersDeleted\":null,\"SpaceReclaimed\":0}");
 		String path = "/containers/prune?filters=%7B%22label%22%3A%5B%22";

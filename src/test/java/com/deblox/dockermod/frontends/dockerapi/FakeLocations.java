@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.placement.ComposeProject;
+import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Locations;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +41,11 @@ final class FakeLocations implements Locations {
 	@Override
 	public List<ContainerEntry> containers(NodeName node, Caller caller) {
 		return this.containers.values().stream().filter((container) -> container.node().equals(node)).toList();
+	}
+
+	@Override
+	public List<String> warnings(CreateOrder order, NodeName node) {
+		return "moved".equals(order.name()) ? List.of("elsewhere") : List.of();
 	}
 
 	@Override
