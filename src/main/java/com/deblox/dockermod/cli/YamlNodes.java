@@ -3,7 +3,6 @@ package com.deblox.dockermod.cli;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -40,7 +39,10 @@ final class YamlNodes {
 
 	/** Compose takes a single value in place of a list. */
 	static List<Node> items(@Nullable Node node) {
-		return (node instanceof SequenceNode list) ? list.getValue() : Stream.ofNullable(node).toList();
+		if (node instanceof SequenceNode list) {
+			return list.getValue();
+		}
+		return (node != null) ? List.of(node) : List.of();
 	}
 
 	static String text(@Nullable Node node) {

@@ -103,8 +103,8 @@ class DryRunTests {
 			.map((spec) -> spec.qualifiedName().substring("dockermod ".length())))
 			.as("The commands without --dry-run. Give the option to one that changes something, or else list it here")
 			.containsExactlyInAnyOrder("ps", "problems", "projects", "projects list", "logs", "events", "nodes",
-					"cluster", "cluster invite", "doctor", "token", "token list", "limits", "audit", "authority",
-					"help", "manual", "completion", "version");
+					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "limits",
+					"audit", "authority", "help", "manual", "completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {
@@ -175,6 +175,12 @@ class DryRunTests {
 		this.node.json("/cluster/me", "{\"name\": \"ann\", \"role\": \"user\"}");
 		assertThat(run("drain node1 --dry-run")).isEqualTo(
 				new CommandResult(1, "", "ann has the role user, and may not drain a node: ask an administrator\n"));
+	}
+
+	@Test
+	void drainWithStopLeavesOutTheContainerOfTheNode() {
+		containers(SHOP, SHOP.replace("a1", "a2").replace("com.docker.compose.project", "dockermod.runs-node"));
+		assertThat(run("drain node1 --stop --dry-run").out()).contains("(a1) would stop").doesNotContain("a2");
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.index;
 
 import java.time.Clock;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
@@ -11,12 +12,15 @@ import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Membership;
+import com.deblox.dockermod.cluster.membership.NodePool;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.recreation.RecordedImages;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -56,6 +60,13 @@ class IndexConfiguration {
 		return index;
 	}
 
+	@Bean(initMethod = "start")
+	OtherHostsFile otherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
+			ShardedMap<ResourceEntry> resources, ContainerIndex index, DurableMaps maps) {
+		return new OtherHostsFile(nodes, pool, containers, resources, index.ownCopies(),
+				maps.file(OtherHostsFile.NAME));
+	}
+
 	@Bean
 	ResourceTracker resourceTracker(NodeName self, DockerEngine engine, IdentityGuard identity,
 			ShardedMap<ResourceEntry> resources, JsonMapper json, SharedFolders folders) {
@@ -71,10 +82,11 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, StateFiles files) {
+			ShardedMap<ContainerEntry> containers, StateFiles files,
+			@Qualifier("runsNode") Predicate<String> runsNode) {
 		return new HostChanges(nodes,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
-				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")));
+				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);
 	}
 
 	@Bean("indexHealthIndicator")

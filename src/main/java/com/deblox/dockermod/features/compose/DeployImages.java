@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -46,7 +47,7 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 	/** Finds the image that a name means for a client. It can be missing. */
 	ImageDetails find(String name, RequestContext context) {
 		String full = this.names.find(name, context.caller());
-		return Stream.ofNullable(full)
+		return Optional.ofNullable(full).stream()
 			.flatMap((one) -> send("GET", DockerPath.of("images", one, "json"), context).stream())
 			.flatMap((response) -> Stream.ofNullable(response.json()))
 			.map(ImageDetails::new)

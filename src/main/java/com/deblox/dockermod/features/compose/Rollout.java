@@ -69,7 +69,7 @@ final class Rollout {
 	private final Lock compose = new ReentrantLock();
 
 	/** After the first failure, no further old container stops. */
-	private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
+	private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
 	Rollout(Deployer.Run run, Project before, Deploy.Journal journal) {
 		this.run = run;

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -41,7 +40,7 @@ final class FailoverGroups {
 
 	/** Sorts copies so that each comes after those that it depends on. */
 	static List<CopyRecord> inStartOrder(List<CopyRecord> copies) {
-		Map<CopyRecord, ContainerDetails> views = new IdentityHashMap<>();
+		IdentityHashMap<CopyRecord, ContainerDetails> views = new IdentityHashMap<>();
 		copies.forEach((copy) -> views.put(copy,
 				new ContainerDetails(JsonNodeFactory.instance.objectNode()
 					.put("Name", copy.name())

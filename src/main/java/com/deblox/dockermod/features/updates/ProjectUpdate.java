@@ -132,9 +132,9 @@ final class ProjectUpdate {
 		Map<String, String> started = new HashMap<>();
 		this.project.containers()
 			.stream()
-			.filter((other) -> Project.restartsWith(other, container))
-			.forEach((other) -> Stream.ofNullable(find(other))
-				.forEach((now) -> started.put(other.id(), now.startedAt())));
+			.filter((dependent) -> Project.restartsWith(dependent, container))
+.forEach((dependent) -> Stream.ofNullable(find(dependent))
+.forEach((now) -> started.put(dependent.id(), now.startedAt())));
 		NodeResponse response = this.order.around()
 			.run(target(container), () -> this.order.updater()
 				.replace(target(container), change, this.order.login(), this.changing != null, this.order.context()));

@@ -3,6 +3,7 @@ package com.deblox.dockermod.frontends.dockerapi;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -11,6 +12,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.placement.ComposeProject;
+import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Locations;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +37,16 @@ final class FakeLocations implements Locations {
 	final Set<String> apart = new HashSet<>();
 
 	final Set<String> superseded = new HashSet<>();
+
+	@Override
+	public List<ContainerEntry> containers(NodeName node, Caller caller) {
+		return this.containers.values().stream().filter((container) -> container.node().equals(node)).toList();
+	}
+
+	@Override
+	public List<String> warnings(CreateOrder order, NodeName node) {
+		return "moved".equals(order.name()) ? List.of("elsewhere") : List.of();
+	}
 
 	@Override
 	public boolean isSuperseded(NodeName node, String id) {
