@@ -60,7 +60,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		return "Deploy[" + key() + "]";
 	}
 
-		/** How far a deploy is. A forgotten one keeps only its number. */
+	/** How far a deploy is. A forgotten one keeps only its number. */
 	enum State {
 
 		RUNNING, DONE, FORGOTTEN

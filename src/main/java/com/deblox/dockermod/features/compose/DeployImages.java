@@ -47,7 +47,8 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 	/** Finds the image that a name means for a client. It can be missing. */
 	ImageDetails find(String name, RequestContext context) {
 		String full = this.names.find(name, context.caller());
-		return Optional.ofNullable(full).stream()
+		return Optional.ofNullable(full)
+			.stream()
 			.flatMap((one) -> send("GET", DockerPath.of("images", one, "json"), context).stream())
 			.flatMap((response) -> Stream.ofNullable(response.json()))
 			.map(ImageDetails::new)

@@ -76,7 +76,8 @@ record Obstacle(String reason, String remedy) {
 			.stream()
 			.filter(Map.Entry::getValue)
 			.findFirst()
-			.flatMap((mount) -> of("it writes to " + mount.getKey(), "mount that read-only" + OVERRIDE + " (they ruin the files of a database)"));
+			.flatMap((mount) -> of("it writes to " + mount.getKey(),
+					"mount that read-only" + OVERRIDE + " (they ruin the files of a database)"));
 	}
 
 	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {

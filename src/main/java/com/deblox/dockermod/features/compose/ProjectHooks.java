@@ -69,7 +69,7 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 						"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
 	}
 
-		private static boolean isUnreadable(NodeResponse response) {
+	private static boolean isUnreadable(NodeResponse response) {
 		return response instanceof NodeResponse.Failed failed && failed.failure().errorCode() == ErrorCode.BAD_REQUEST;
 	}
 

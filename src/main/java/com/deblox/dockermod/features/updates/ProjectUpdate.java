@@ -133,8 +133,8 @@ final class ProjectUpdate {
 		this.project.containers()
 			.stream()
 			.filter((dependent) -> Project.restartsWith(dependent, container))
-.forEach((dependent) -> Stream.ofNullable(find(dependent))
-.forEach((now) -> started.put(dependent.id(), now.startedAt())));
+			.forEach((dependent) -> Stream.ofNullable(find(dependent))
+				.forEach((now) -> started.put(dependent.id(), now.startedAt())));
 		NodeResponse response = this.order.around()
 			.run(target(container), () -> this.order.updater()
 				.replace(target(container), change, this.order.login(), this.changing != null, this.order.context()));

@@ -35,7 +35,7 @@ record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
 		return (this.kind == Kind.UPDATE) ? json : json.put("step", this.kind.name().toLowerCase(Locale.ROOT));
 	}
 
-		/** What a step does to its container. */
+	/** What a step does to its container. */
 	enum Kind {
 
 		/** Replaces a chosen container. */

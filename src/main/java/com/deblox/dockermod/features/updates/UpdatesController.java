@@ -100,8 +100,8 @@ class UpdatesController {
 			String login = request.getHeader(EngineRequest.REGISTRY_AUTH);
 			UpdateAudit audit = new UpdateAudit(this.observations, EntryPoint.API, CurrentCaller.from(request));
 			UpdateTargets.Found found = this.targets.find(choice, context);
-			UpdatePlan plan = this.updater.withLogins(logins).plan(found.targets(), change, login, context,
-					(target, update) -> audit.run(target, context, update));
+			UpdatePlan plan = this.updater.withLogins(logins)
+				.plan(found.targets(), change, login, context, (target, update) -> audit.run(target, context, update));
 			try {
 				updateEach(found, plan, keepsGoing && !change.has("image"), response);
 			}

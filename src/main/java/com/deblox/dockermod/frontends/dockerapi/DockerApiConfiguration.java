@@ -50,9 +50,8 @@ class DockerApiConfiguration {
 	@Bean
 	RouteTable routeTable(Cluster cluster, OperationDeadlines deadlines, ContainerCreator creator, ImageRoutes images,
 			Locations locations, NetworkSupply networks, SupportedVersions versions, Departures departures) {
-		return RouteTable
-			.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations, networks, versions,
-					departures);
+		return RouteTable.of(new ClusterRequests(cluster, deadlines::quick), creator::create, images, locations,
+				networks, versions, departures);
 	}
 
 	@Bean
@@ -72,12 +71,13 @@ class DockerApiConfiguration {
 
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
-			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys, UserBuilds builds) {
+			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys,
+			UserBuilds builds) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);
 		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
-				new DockerApiFilter(paths, routes.withBuildsOfUsers(builds::execute).behind(deploys), versions, new RequestReader(), rights, streams,
-						new WaitingClients(new TaskClock()), observations));
+				new DockerApiFilter(paths, routes.withBuildsOfUsers(builds::execute).behind(deploys), versions,
+						new RequestReader(), rights, streams, new WaitingClients(new TaskClock()), observations));
 		registration.setOrder(AFTER_SECURITY);
 		return registration;
 	}
