@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 @Import({ ProjectsController.class, ProjectContainers.class, Projects.class, VolumeWriter.class, FileVolumes.class,
 		FileSupplyFilter.class, ComposeRuns.class, ProjectBackups.class, ProjectHooks.class, LocalProjects.class,
 		DraftChecker.class, DeployOrders.class, DeployImages.class, DeployPlanner.class, Deployer.class,
-		Deployer.Parts.class, DeployRecovery.class, ComposeFilter.Services.class })
+		Deployer.Parts.class, DeployRecovery.class, RunningDeploys.class, ComposeFilter.Services.class })
 class ComposeConfiguration {
 
 	@Bean

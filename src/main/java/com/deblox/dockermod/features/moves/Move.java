@@ -11,10 +11,10 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.compose.Projects;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +92,7 @@ final class Move {
 		journal.remove(this.source, MoveJournal.Phase.COPYING);
 		this.parts.hosts().checkUp(this.target.name());
 		enter(new MoveJournal.Entry(journal, MoveJournal.Phase.STOPPING));
-		this.parts.traffic().withoutReplicas(now.containers(), () -> {
+		this.parts.lifecycle().traffic().withoutReplicas(now.containers(), () -> {
 			this.status.beginDowntime();
 			new SourceCopy(this.source, journal).stop();
 		});
@@ -118,6 +118,7 @@ final class Move {
 	private MoveSelection readAgain(MoveSelection before) {
 		MoveSelection now = MoveSelection.of(this.source, before.order());
 		now.checkMovable();
+		now.containers().forEach(this.parts.lifecycle().deploys()::checkNoneChanges);
 		if (!identity(now).equals(identity(before))) {
 			throw MoveHost.refusal("Somebody has changed the containers, volumes or networks of "
 					+ before.order().name() + " during the copy: move it again");
@@ -325,7 +326,7 @@ final class Move {
 	 * @param projects keeps the compose files of the web UI
 	 */
 	record Parts(MoveHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
-			Traffic traffic) {
+			Lifecycle lifecycle) {
 	}
 
 }

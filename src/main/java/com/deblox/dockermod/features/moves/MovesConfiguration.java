@@ -9,11 +9,11 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -46,8 +46,8 @@ class MovesConfiguration {
 
 	@Bean
 	LocalMoves localMoves(MovePlanner planner, ImageCopier images, NetworkSupply networks, PlaceClaims claims,
-			Projects projects, Traffic traffic) {
-		return new LocalMoves(new Move.Parts(planner.hosts(), images, networks, claims, projects, traffic), planner);
+			Projects projects, Lifecycle lifecycle) {
+		return new LocalMoves(new Move.Parts(planner.hosts(), images, networks, claims, projects, lifecycle), planner);
 	}
 
 	@Bean

@@ -57,6 +57,7 @@ final class Recreation {
 			BiConsumer<String, String> whenRolledBack) {
 		List<ContainerDetails> group = Stream.concat(Stream.of(old), followers.all().stream()).toList();
 		group.forEach(Recreation::check);
+		group.forEach(this.lifecycle.deploys()::checkNoneChanges);
 		Map<String, Hooks> hooks = new HashMap<>();
 		group.stream()
 			.filter(ContainerDetails::isRunningOrRestarting)

@@ -12,7 +12,8 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 public class NoTraffic implements Traffic {
 
 	/** For containers without hooks. */
-	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic());
+	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic(), (container) -> {
+	});
 
 	@Override
 	public void without(List<? extends ContainerView> containers, Runnable stop) {

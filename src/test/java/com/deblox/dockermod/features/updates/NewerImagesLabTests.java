@@ -38,6 +38,8 @@ class NewerImagesLabTests extends LabTests {
 	void callersAtOnceBringTheNewerImageToOneContainerAfterTheOther() {
 		runOnEachHost();
 		assertThat(check()).as("two hosts have copies").containsExactly("current 3");
+		this.releases.publishOtherPlatform("s390x");
+		assertThat(check()).as("only another platform is new").containsExactly("current 3");
 		this.releases.publish("2", Releases.SERVER);
 		assertThat(check()).containsExactly("outdated 3");
 		assertThat(atOnce(3,
@@ -69,6 +71,8 @@ class NewerImagesLabTests extends LabTests {
 			assertThat(check()).containsExactly("current 3");
 			assertThat(versions()).containsOnly(version);
 		}
+		this.releases.publishOtherPlatform("s390x");
+		assertThat(check()).containsExactly("current 3");
 	}
 
 	@Test

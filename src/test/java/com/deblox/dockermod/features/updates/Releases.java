@@ -78,6 +78,15 @@ public final class Releases {
 		put(this.uri + "/manifests/1", index, INDEX);
 	}
 
+	/** Changes the index of the tag, and nothing of the platform that the hosts run. */
+	void publishOtherPlatform(String architecture) {
+		ObjectNode index = (ObjectNode) Http.send("GET", this.uri + "/manifests/1", null, "Accept", INDEX).json();
+		ObjectNode entry = (ObjectNode) index.at("/manifests/0").deepCopy();
+		entry.withObjectProperty("platform").put("architecture", architecture);
+		index.withArrayProperty("manifests").add(entry);
+		put(this.uri + "/manifests/1", index, INDEX);
+	}
+
 	private static String describe(JsonNode content, ObjectNode descriptor) {
 		String digest = "sha256:" + Sha256.hex(content.toString());
 		descriptor.put("digest", digest).put("size", content.toString().getBytes(StandardCharsets.UTF_8).length);
