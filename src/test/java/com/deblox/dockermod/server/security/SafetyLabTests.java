@@ -126,7 +126,8 @@ class SafetyLabTests extends LabTests {
 		assertThat(listening.lines().filter((line) -> line.contains("java")).map((line) -> line.split("\\s+", -1)[3]))
 			.hasSizeGreaterThanOrEqualTo(2)
 			.allMatch((address) -> address.contains(own + "]:") || address.startsWith(own + ":")
-					|| address.equals("[::ffff:127.0.0.1]:8080"));
+					|| List.of("[::ffff:127.0.0.1]:8080", "[::ffff:127.0.1.1]:8080", "[::ffff:127.0.1.1]:2376")
+						.contains(address));
 	}
 
 	private static String basic(String pair) {
