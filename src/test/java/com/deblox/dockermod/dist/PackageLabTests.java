@@ -53,7 +53,7 @@ class PackageLabTests {
 	void installWhenFreshListensOnLoopbackAndSocketOnly() {
 		assertThat(this.host.state()).isEqualTo("active");
 		List<String> ports = this.host.run("ss -Hltunp").lines().filter((line) -> line.contains("\"java\"")).toList();
-		assertThat(ports).isNotEmpty().allMatch((line) -> line.contains("127.0.0.1"));
+		assertThat(ports).isNotEmpty().allMatch((line) -> line.contains("127.0.0.1") || line.contains("127.0.1.1"));
 		assertThat(this.host.run("ss -Hlxp").lines().filter((line) -> line.contains("\"java\"")))
 			.allMatch((line) -> line.contains(" /run/dockermod/docker.sock "));
 		assertThat(this.host.run("docker -H unix:///run/dockermod/docker.sock run --rm busybox echo served"))

@@ -68,9 +68,10 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 				this.exitCode, this.since, this.labels, this.created, this.networks, this.files);
 	}
 
-	ContainerEntry withLabel(String key, String value) {
+	/** Sets a label, or removes it if the value is {@code null}. */
+	ContainerEntry withLabel(String key, @Nullable String value) {
 		Map<String, String> labels = new HashMap<>(this.labels);
-		labels.put(key, value);
+		labels.compute(key, (same, before) -> value);
 		return new ContainerEntry(this.id, this.node, this.names, this.image, this.state, this.health, this.exitCode,
 				this.since, Map.copyOf(labels), this.created, this.networks, this.files);
 	}

@@ -29,9 +29,16 @@ record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots
 			this.snapshots.check(missing);
 		}
 		this.snapshots.note(entries.values());
-		entries.replaceAll((id,
-				entry) -> withPresentHome(this.runsNode.test(id) ? entry.withLabel(Labels.RUNS_NODE, "true") : entry));
+		entries.replaceAll((id, entry) -> withPresentHome(withNodeMark(entry)));
 		this.clones.mark(entries, missing != null);
+	}
+
+	/** The author of an image can write this label, too. */
+	private ContainerEntry withNodeMark(ContainerEntry entry) {
+		if (this.runsNode.test(entry.id())) {
+			return entry.withLabel(Labels.RUNS_NODE, "true");
+		}
+		return entry.labels().containsKey(Labels.RUNS_NODE) ? entry.withLabel(Labels.RUNS_NODE, null) : entry;
 	}
 
 	private ContainerEntry withPresentHome(ContainerEntry entry) {

@@ -90,7 +90,8 @@ class ContainerTrackerTests {
 
 	@Test
 	void reconcileMarksTheContainerOfTheNode() {
-		node.engine.answers(200, "[" + A + ",{\"Id\":\"of-the-node\"}]");
+		node.engine.answers(200, "[" + A + ",{\"Id\":\"of-the-node\"},{\"Id\":\"other\",\"Labels\":{\""
+				+ Labels.RUNS_NODE + "\":\"true\"}}]");
 		this.tracker.reconcile(Map.of());
 		assertThat(this.map.values()).filteredOn((entry) -> entry.labels().containsKey(Labels.RUNS_NODE))
 			.extracting(ContainerEntry::id)

@@ -199,7 +199,10 @@ class WebUiComposeLabTests extends LabTests {
 		assertThat(send("up", edited("compose.yaml", services.formatted(3, SLEEPER, "true"))).text())
 			.contains("paged-job-1 has failed: it ended with exit code 3. Its last lines:", "migrated");
 		assertThat(node3.send("GET", PATH + "files").json().path("previous")).isEqualTo(good.path("files"));
-		up(edited("compose.yaml", services.formatted(0, SLEEPER, "true")));
+		assertThat(send("up", edited("compose.yaml", services.formatted(0, SLEEPER, "true"))).text())
+			.as("the rollbacks have left the good containers")
+			.contains("{\"done\":true}")
+			.doesNotContain("recreate");
 		assertThat(node3.send("GET", PATH + "files").json().required("previous")).isEmpty();
 	}
 

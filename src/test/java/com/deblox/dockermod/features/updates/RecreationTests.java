@@ -143,7 +143,7 @@ class RecreationTests {
 	void rollbackWhenTheOldContainerDoesNotStartGoesOnAndNamesBothErrors() {
 		String old = runWeb();
 		EngineClient client = new EngineClient(
-				(request) -> (request.path().segments().equals(List.of("containers", old, "start")))
+				(request) -> request.path().segments().equals(List.of("containers", old, "start"))
 						? EngineResponse.error(new NodeName("a"), 500, "port is taken") : this.daemon.execute(request),
 				RequestContext.ofNode());
 		ContainerDetails web = client.inspect("web");
