@@ -51,10 +51,10 @@ final class DeployMeasurement {
 			    ports: ['18082:80']
 			    configs: [{source: caddy, target: /etc/caddy/Caddyfile}]
 			  traefik:
-			    image: busybox
+			    image: nginx:1.29-alpine    # has the loader that this build of Traefik needs
 			    ports: ['18083:80']
 			    volumes: ['${TRAEFIK}:/traefik:ro', '${SOCKETS}:/run/dockermod:ro']
-			    command: /traefik --providers.docker.endpoint=unix:///run/dockermod/docker.sock --providers.docker.exposedByDefault=false
+			    entrypoint: /traefik --providers.docker.endpoint=unix:///run/dockermod/docker.sock --providers.docker.exposedByDefault=false
 			configs:
 			  web:
 			    content: 'server { access_log off; return ${STATUS} ${VERSION}; }'

@@ -79,7 +79,7 @@ class StoredFilesTests {
 		}
 		Stream<String> plain = firstArguments("\\.(?:inCache|inState)", source);
 		Stream<String> sealed = find("DurableMaps (\\w+)", source)
-			.flatMap((maps) -> firstArguments(maps + "\\s*\\.open", source))
+			.flatMap((maps) -> firstArguments(maps + "\\s*\\.(?:open|file)", source))
 			.flatMap((name) -> Stream.of(name, name + ".key"));
 		return Stream.concat(plain, sealed).toList();
 	}
@@ -87,9 +87,21 @@ class StoredFilesTests {
 	/** Resolves literals and constants. Anything else stays, so the page lacks it. */
 	private static Stream<String> firstArguments(String method, String source) {
 		return find(method + "\\(\\s*([^,)]+)", source).map((argument) -> {
-			String constant = "String " + Pattern.quote(argument) + " = ([^;]+);";
-			return find(constant, source).findFirst().orElse(argument).replace("\"", "");
+			int dot = argument.indexOf('.');
+			String constant = "String " + Pattern.quote(argument.substring(dot + 1)) + " = ([^;]+);";
+			return find(constant, (dot < 0) ? source : sourceOf(argument.substring(0, dot))).findFirst()
+				.orElse(argument)
+				.replace("\"", "");
 		});
+	}
+
+	private static String sourceOf(String type) {
+		return sources.entrySet()
+			.stream()
+			.filter((source) -> source.getKey().endsWith("/" + type + ".java"))
+			.map(Map.Entry::getValue)
+			.findFirst()
+			.orElse("");
 	}
 
 	private static String backupSection() throws IOException {

@@ -46,7 +46,7 @@ public record KnownHosts(Map<String, State> pool, List<Host> hosts) {
 					node.lostSince());
 		}
 
-		NodeRecord remembered() {
+		NodeRecord asLostNode() {
 			NodeName node = new NodeName(this.name);
 			return new NodeRecord(node, NodeRecord.rememberedMember(node), this.address, this.labels, false,
 					Instant.EPOCH, this.lostSince, this.engine, this.version, TrackingStatus.NONE, false, "", null,

@@ -161,7 +161,7 @@ public final class NodePool {
 					(shared) -> state.entry().isNewerThan(shared) ? state.entry() : shared));
 		List<NodeName> absent = new ArrayList<>();
 		for (KnownHosts.Host host : known.hosts()) {
-			NodeRecord record = host.remembered();
+			NodeRecord record = host.asLostNode();
 			if (!this.nodes.isForgotten(record) && Members.of(this.hazelcast).of(record.name()) == null) {
 				this.records.shared().putIfAbsent(host.name(), record);
 				this.records.reload(Set.of(host.name()));

@@ -62,9 +62,9 @@ class IndexConfiguration {
 
 	@Bean(initMethod = "start")
 	OtherHostsFile otherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
-			ShardedMap<ResourceEntry> resources, ContainerIndex index, DurableMaps maps) {
+			ShardedMap<ResourceEntry> resources, ContainerIndex index, DurableMaps durable) {
 		return new OtherHostsFile(nodes, pool, containers, resources, index.ownCopies(),
-				maps.file(OtherHostsFile.NAME));
+				durable.file(OtherHostsFile.NAME));
 	}
 
 	@Bean
