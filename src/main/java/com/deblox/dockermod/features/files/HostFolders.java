@@ -113,8 +113,8 @@ public final class HostFolders {
 		}
 
 		/**
-		 * Writes files, and replaces none until the disk has all. One that exists keeps
-		 * its owner and mode.
+		 * Writes files with their folders, and replaces none until the disk has all. One
+		 * that exists keeps its owner and mode.
 		 * @param texts the texts by their paths in the folder
 		 * @param modes gives the permissions of a new file
 		 */
@@ -123,6 +123,7 @@ public final class HostFolders {
 			try {
 				texts.forEach((name, text) -> {
 					byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+					HostFolders.this.uploads.addFolders(this.tree, FileTree.clean(name));
 					files.add(HostFolders.this.uploads.stage(this.tree, FileTree.clean(name), true,
 							() -> new ByteArrayInputStream(bytes), bytes.length, modes.applyAsLong(name)));
 				});

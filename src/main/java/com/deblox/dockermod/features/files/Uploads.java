@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.docker.IdMapping;
 import com.deblox.dockermod.base.docker.TarHeaders;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -33,6 +34,8 @@ final class Uploads {
 	static final long LARGEST = 100L * 1024 * 1024;
 
 	static final long NEW_MODE = 0b110_100_100;
+
+	private static final long FOLDER_MODE = 0b111_101_101;
 
 	private final PermitPool permits = new PermitPool(null, "This host receives too many uploads", 8, 2);
 
@@ -103,8 +106,31 @@ final class Uploads {
 		}
 		String real = (old != null) ? old.path() : path;
 		String folder = tree.get(FileTree.clean(real + "/..")).path();
+		TarArchiveEntry model = readModel(tree, (old != null) ? real : folder, path);
+		TarArchiveEntry file = TarHeaders.file(real.substring(real.lastIndexOf('/') + 1), size,
+				(old != null) ? model.getMode() : newMode, model.getLongUserId(), model.getLongGroupId(),
+				this.clock.instant().getEpochSecond());
+		return new StagedFile(tree, folder, file, content);
+	}
+
+	/** Creates the missing folders above a path, each with the owner of its parent. */
+	void addFolders(FileTree tree, String path) {
+		String folder = FileTree.clean(path + "/..");
+		if (folder.equals("/") || tree.find(folder) != null) {
+			return;
+		}
+		addFolders(tree, folder);
+		String parent = tree.get(FileTree.clean(folder + "/..")).path();
+		TarArchiveEntry model = readModel(tree, parent, folder);
+		TarArchiveEntry entry = TarHeaders.folder(folder.substring(folder.lastIndexOf('/') + 1) + "/", FOLDER_MODE,
+				model.getLongUserId(), model.getLongGroupId(), this.clock.instant().getEpochSecond());
+		tree.write(parent, TarHeaders.archive(entry, InputStream.nullInputStream()), Deadline.in(FileTree.TIME));
+	}
+
+	/** Reads the owner and the mode that a new file or folder at a path takes over. */
+	private static TarArchiveEntry readModel(FileTree tree, String existing, String path) {
 		TarArchiveEntry model;
-		try (EngineResponse archive = tree.read((old != null) ? real : folder)) {
+		try (EngineResponse archive = tree.read(existing)) {
 			model = FileTree.first(archive);
 		}
 		IdMapping ids = tree.ids();
@@ -113,10 +139,7 @@ final class Uploads {
 					+ " its owner, who exists only on the host: write the file on the host");
 		}
 		ids.toContainer(model);
-		TarArchiveEntry file = TarHeaders.file(real.substring(real.lastIndexOf('/') + 1), size,
-				(old != null) ? model.getMode() : newMode, model.getLongUserId(), model.getLongGroupId(),
-				this.clock.instant().getEpochSecond());
-		return new StagedFile(tree, folder, file, content);
+		return model;
 	}
 
 }
