@@ -116,37 +116,30 @@ class LostNodesTests {
 		node.pool.setRegistered(name, false);
 		awaitLoss(name);
 		clock.goOn(TestNode.RETENTION.plusMillis(1));
-		node.lostNodes.checkRetention();
-		assertThat(node.nodes.isForgotten(name)).isTrue();
+		awaitForgotten(name);
 	}
 
 	@Test
 	void checkRetentionWhenNodeHasAnotherNameNowForgetsTheOldOne() {
-		NodeName name = new NodeName(addLostNode());
-		setEngineOfA(name, Objects.requireNonNull(node.records.get("a")).host() + ":1");
-		node.lostNodes.checkRetention();
-		assertThat(node.nodes.isForgotten(name)).isTrue();
+		awaitForgotten(addLostNodeWithEngineOfA(Objects.requireNonNull(node.records.get("a")).host() + ":1").name());
 	}
 
 	@Test
 	void checkRetentionWhenAnotherHostHasTheDaemonForgetsLostOneLater() {
-		NodeName name = new NodeName(addLostNode());
-		setEngineOfA(name, "192.0.2.1:1");
+		NodeName name = addLostNodeWithEngineOfA("192.0.2.1:1").name();
 		awaitLoss(name);
 		node.lostNodes.checkRetention();
 		assertThat(node.nodes.isForgotten(name)).as("it can be a clone that restarts").isFalse();
 		clock.goOn(TestNode.RETENTION.plusMillis(1));
-		node.lostNodes.checkRetention();
-		assertThat(node.nodes.isForgotten(name)).isTrue();
+		awaitForgotten(name);
 	}
 
 	/** A node has a new member id after a merge, and writes a new record then. */
 	@Test
 	void checkRetentionWhenNodeReturnsAtThisMomentKeepsIt() throws Exception {
-		NodeName name = new NodeName(addLostNode());
 		NodeRecord self = Objects.requireNonNull(node.records.get("a"));
-		setEngineOfA(name, self.host() + ":1");
-		NodeRecord lost = Objects.requireNonNull(node.records.get(name.value()));
+		NodeRecord lost = addLostNodeWithEngineOfA(self.host() + ":1");
+		NodeName name = lost.name();
 		NodeRecord back = new NodeRecord(name, self.member(), lost.address(), lost.labels(), true, lost.since(), null,
 				new DaemonInfo("other", "", "", "", "", 0, 0, "", "", "", "", "", Map.of()), "", TrackingStatus.NONE,
 				false, "", null, null);
@@ -179,11 +172,21 @@ class LostNodesTests {
 		assertThat(node.poolEntries.get(name.value())).as("a mark of a forgotten node").isNull();
 	}
 
-	private static void setEngineOfA(NodeName name, String address) {
-		NodeRecord lost = Objects.requireNonNull(node.records.get(name.value()));
+	/** Writes the record once, because the event of an earlier write could replace it. */
+	private static NodeRecord addLostNodeWithEngineOfA(String address) {
 		NodeRecord self = Objects.requireNonNull(node.records.get("a"));
-		node.records.put(name.value(), new NodeRecord(name, lost.member(), address, lost.labels(), true, lost.since(),
-				null, self.engine(), "", TrackingStatus.NONE, false, "", null, null));
+		NodeRecord lost = new NodeRecord(new NodeName("missed-" + UUID.randomUUID()), UUID.randomUUID(), address,
+				Map.of(), true, Instant.EPOCH, null, self.engine(), "", TrackingStatus.NONE, false, "", null, null);
+		node.records.put(lost.name().value(), lost);
+		return lost;
+	}
+
+	/** The event of an earlier write can hide the time of the loss for a moment. */
+	private static void awaitForgotten(NodeName name) {
+		await().until(() -> {
+			node.lostNodes.checkRetention();
+			return node.nodes.isForgotten(name);
+		});
 	}
 
 	private static void awaitLoss(NodeName name) {
