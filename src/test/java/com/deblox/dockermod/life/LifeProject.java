@@ -39,7 +39,7 @@ record LifeProject(List<LifeRow> rows, List<LifeStep> steps) {
 		for (LifeRow row : rows) {
 			hands.stream()
 				.filter((hand) -> hand.stream().allMatch(row::fits))
-				.min(Comparator.comparing(List::size))
+				.min(Comparator.comparingInt(List::size))
 				.orElseThrow()
 				.add(row);
 		}
