@@ -24,6 +24,8 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -33,6 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
  * time.
  */
 final class ProjectUpdate {
+
+	private static final int CREATED = 201;
 
 	private static final int NO_CONTENT = 204;
 
@@ -54,6 +58,11 @@ final class ProjectUpdate {
 	 * The start time of each container that must restart, unless it has done so since.
 	 */
 	private final Map<String, String> restarts = new HashMap<>();
+
+	/**
+	 * The names of the containers that have got their change as followers of another one.
+	 */
+	private final Set<String> followed = new HashSet<>();
 
 	private boolean hasChanged;
 
@@ -109,7 +118,7 @@ final class ProjectUpdate {
 
 	List<UpdateStep> steps() {
 		List<UpdateStep> steps = new ArrayList<>();
-		for (ContainerDetails container : this.project.inStartOrder()) {
+		for (ContainerDetails container : inOrder()) {
 			if (isNeededJob(container)) {
 				steps.add(new UpdateStep(target(container), UpdateStep.Kind.JOB, () -> runJob(container)));
 				continue;
@@ -128,6 +137,66 @@ final class ProjectUpdate {
 		return steps;
 	}
 
+	/**
+	 * Returns the start order, in which a container also comes after all that its chosen
+	 * followers need, where that is possible. They start when it is replaced.
+	 */
+	private List<ContainerDetails> inOrder() {
+		List<ContainerDetails> order = new ArrayList<>();
+		this.project.inStartOrder().forEach((container) -> add(container, List.of(), order));
+		return order;
+	}
+
+	private void add(ContainerDetails container, List<ContainerDetails> waiting, List<ContainerDetails> order) {
+		if (order.contains(container) || waiting.contains(container)) {
+			return;
+		}
+		List<ContainerDetails> path = Stream.concat(waiting.stream(), Stream.of(container)).toList();
+		needs(container).forEach((needed) -> add(needed, path, order));
+		chosenFollowers(container).flatMap(this::needs)
+			.filter((needed) -> path.stream().noneMatch((one) -> this.project.after(one).contains(needed)))
+			.forEach((needed) -> add(needed, path, order));
+		order.add(container);
+	}
+
+	private Stream<ContainerDetails> needs(ContainerDetails container) {
+		return this.project.containers().stream().filter((other) -> Project.follows(container, other));
+	}
+
+	private Stream<ContainerDetails> chosenFollowers(ContainerDetails container) {
+		return (!isChosen(container) || this.project.isJob(container)) ? Stream.empty()
+				: this.project.usersOf(container).stream().filter((one) -> isChosen(one) && !this.project.isJob(one));
+	}
+
+	/**
+	 * Adds the followers to a change that need nothing which comes later, and pulls their
+	 * images.
+	 */
+	private ObjectNode withFollowers(ContainerDetails container, ObjectNode change) {
+		List<ContainerDetails> followers = chosenFollowers(container).toList();
+		if (followers.isEmpty()) {
+			return change;
+		}
+		List<ContainerDetails> order = inOrder();
+		List<ContainerDetails> ready = new ArrayList<>(order.subList(0, order.indexOf(container) + 1));
+		ObjectNode together = change.deepCopy();
+		for (ContainerDetails follower : followers) {
+			if (needs(follower).allMatch(ready::contains)) {
+				ready.add(follower);
+				if (!this.followed.contains(follower.name())
+						&& ((this.changing != null) ? this.changing.contains(follower.id()) : prepare(follower))) {
+					together.withArrayProperty(SpecChange.FOLLOWERS).add(follower.name());
+				}
+			}
+		}
+		return together;
+	}
+
+	private boolean prepare(ContainerDetails container) {
+		return this.order.updater()
+			.prepare(target(container), changeOf(container), this.order.login(), this.order.context());
+	}
+
 	private NodeResponse replace(ContainerDetails container, ObjectNode change) {
 		Map<String, String> started = new HashMap<>();
 		this.project.containers()
@@ -136,11 +205,22 @@ final class ProjectUpdate {
 			.forEach((dependent) -> Stream.ofNullable(find(dependent))
 				.forEach((now) -> started.put(dependent.id(), now.startedAt())));
 		NodeResponse response = this.order.around()
-			.run(target(container), () -> this.order.updater()
-				.replace(target(container), change, this.order.login(), this.changing != null, this.order.context()));
+			.run(target(container),
+					() -> this.followed.contains(container.name())
+							? NodeResponse.Answered.of(EngineResponse.json(target(container).node(), CREATED,
+									JsonNodeFactory.instance.objectNode()
+										.put("Id", client(container).inspect(container.name()).id())))
+							: this.order.updater()
+								.replace(target(container), withFollowers(container, change), this.order.login(),
+										this.changing != null, this.order.context()));
 		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			this.hasChanged = true;
 			this.restarts.putAll(started);
+			// an older node names none, and they get their own update
+			JsonMapper.shared()
+				.readTree(answered.body())
+				.path(SpecChange.FOLLOWERS)
+				.forEach((name) -> this.followed.add(name.asString("")));
 		}
 		return response;
 	}
@@ -153,8 +233,7 @@ final class ProjectUpdate {
 		if (this.changing == null) {
 			this.changing = this.project.containers()
 				.stream()
-				.filter((one) -> (isChosen(one) || isNeededJob(one)) && this.order.updater()
-					.prepare(target(one), changeOf(one), this.order.login(), this.order.context()))
+				.filter((one) -> (isChosen(one) || isNeededJob(one)) && prepare(one))
 				.map(DockerObject::id)
 				.collect(Collectors.toSet());
 		}

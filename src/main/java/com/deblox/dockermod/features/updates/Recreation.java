@@ -49,12 +49,12 @@ final class Recreation {
 	/**
 	 * Replaces a container.
 	 * @param old the inspected container
-	 * @param whenRolledBack gets the id of the new image and the reason if a new
-	 * container does not run
+	 * @param whenRolledBack gets the old container whose change has failed, and the
+	 * reason
 	 * @throws DaemonError if the update is refused or rolled back
 	 */
 	Result run(ContainerDetails old, SpecChange change, Followers followers,
-			BiConsumer<String, String> whenRolledBack) {
+			BiConsumer<ContainerDetails, String> whenRolledBack) {
 		List<ContainerDetails> group = Stream.concat(Stream.of(old), followers.all().stream()).toList();
 		group.forEach(Recreation::check);
 		group.forEach(this.lifecycle.deploys()::checkNoneChanges);
@@ -68,6 +68,7 @@ final class Recreation {
 				List.of(replacement.create(old.isRunningOrRestarting(), tied.stream().map(DockerObject::id).toList())));
 		List<String> warnings = new ArrayList<>(replacement.warnings());
 		String failed = "The new container of " + old.name() + " does not run";
+		ContainerDetails culprit = old;
 		try {
 			// they keep their room in the owner's limits, for the new containers or the
 			// rollback
@@ -75,25 +76,23 @@ final class Recreation {
 			swap(pairs.getFirst(), hooks.getOrDefault(old.id(), Hooks.NONE), true);
 			for (ContainerDetails follower : followers.all()) {
 				failed = follower.name() + " needs " + old.name() + ", and does not run with its new container";
-				follow(follower, follower.isRunningOrRestarting(), hooks.getOrDefault(follower.id(), Hooks.NONE), pairs,
-						warnings);
+				boolean changes = change.followers().contains(follower.name());
+				culprit = changes ? follower : old;
+				follow(follower, changes ? change : null, follower.isRunningOrRestarting(),
+						hooks.getOrDefault(follower.id(), Hooks.NONE), pairs, warnings);
 			}
 		}
 		catch (DaemonError ex) {
 			String error = rollBack(pairs, followers, this.client::start);
-			whenRolledBack.accept(replacement.imageId(), ex.getMessage());
+			whenRolledBack.accept(culprit, ex.getMessage());
 			throw new DaemonError(CONFLICT,
 					failed + ((error == null) ? ", so the old one is back: " : ": ") + ex.getMessage()
 							+ (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts())
 							+ ((error == null) ? "" : ". The rollback has failed, too: " + error));
 		}
 		finish(pairs);
-		return new Result(pairs.getFirst().id(), warnings);
-	}
-
-	/** Whether a container has the image that its tag points to on this host. */
-	boolean isNewest(ContainerDetails container) {
-		return this.client.image(container.imageName()).id().equals(container.imageId());
+		return new Result(pairs.getFirst().id(), warnings,
+				followers.names().stream().filter(change.followers()::contains).sorted().toList());
 	}
 
 	private static void check(ContainerDetails old) {
@@ -114,19 +113,18 @@ final class Recreation {
 
 	/**
 	 * Replaces a container by one that uses the new containers of some pairs, and adds
-	 * its own pair to them. Nobody has asked for a newer image of it, and it could not
-	 * start again without the change, so a difference only warns.
+	 * its own pair to them.
+	 * @param change its own change, or {@code null} if it only follows
 	 */
-	void follow(ContainerDetails follower, boolean runs, Hooks hooks, List<Pair> pairs, List<String> warnings) {
-		ObjectNode spec = JsonNodeFactory.instance.objectNode();
-		spec.set("HostConfig",
-				Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id))));
-		Replacement replacement = new Replacement(this.client, follower, new SpecChange(null,
-				JsonNodeFactory.instance.objectNode(), spec, !this.client.findImageOf(follower).isMissing(), true));
+	void follow(ContainerDetails follower, @Nullable SpecChange change, boolean runs, Hooks hooks, List<Pair> pairs,
+			List<String> warnings) {
+		Replacement replacement = new Replacement(this.client, follower,
+				((change != null) ? change : SpecChange.none(!this.client.findImageOf(follower).isMissing()))
+					.with(Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id)))));
 		pairs.add(replacement.create(runs, List.of()));
 		warnings.addAll(replacement.warnings());
 		this.client.asNode().stop(follower);
-		swap(pairs.getLast(), hooks, follower.isWell());
+		swap(pairs.getLast(), hooks, change != null || follower.isWell());
 	}
 
 	/** Gives the place of a stopped container to the new one. */
@@ -251,8 +249,9 @@ final class Recreation {
 	 * The new container of a finished recreation.
 	 *
 	 * @param warnings its differences, and those of its followers
+	 * @param followers the names of the followers that have got the same change
 	 */
-	record Result(String id, List<String> warnings) {
+	record Result(String id, List<String> warnings, List<String> followers) {
 
 	}
 

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.updates;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -8,10 +9,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
@@ -153,30 +156,37 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	}
 
 	private EngineResponse recreate(String name, SpecChange change, EngineClient client) {
-		Recreation recreation = new Recreation(client, this.lifecycle.get());
 		ContainerDetails found = client.inspect(name);
-		if (change.isEmpty() && recreation.isNewest(found)) {
+		if (change.isEmpty() && client.image(found.imageName()).id().equals(found.imageId())) {
 			this.listener.get().succeeded(found, false);
-			return respond(new Recreation.Result(found.id(), List.of()), OK);
+			return respond(new Recreation.Result(found.id(), List.of(), List.of()), OK);
 		}
 		return this.updateLock.get().take(found, client.context(), () -> {
 			// its state can change while it waits
 			ContainerDetails old = client.inspect(found.id());
 			Followers followers = Followers.of(old, client);
 			return locked("A container that needs " + name, followers.names(),
-					() -> respond(interruptible(() -> replace(recreation, old, change, followers)), CREATED));
+					() -> respond(interruptible(() -> replace(client, old, change, followers)), CREATED));
 		});
 	}
 
-	private Recreation.Result replace(Recreation recreation, ContainerDetails old, SpecChange change,
+	private Recreation.Result replace(EngineClient client, ContainerDetails old, SpecChange change,
 			Followers followers) {
-		Recreation.Result result = recreation.run(old, change, followers, (image, reason) -> {
-			// any other change could be the cause, too
-			if (change.isEmpty() && !FullDisk.isCause(reason)) {
-				this.listener.get().failed(old, image, reason);
-			}
-		});
-		this.listener.get().succeeded(old, change.keepsImage());
+		List<ContainerDetails> changed = Stream
+			.concat(Stream.of(old), followers.all().stream().filter((one) -> change.followers().contains(one.name())))
+			.toList();
+		// a pull can move a tag meanwhile
+		Map<String, String> images = changed.stream()
+			.filter((one) -> change.isEmpty())
+			.collect(Collectors.toMap(DockerObject::id, (one) -> client.findImage(one.imageName()).id()));
+		Recreation.Result result = new Recreation(client, this.lifecycle.get()).run(old, change, followers,
+				(culprit, reason) -> {
+					// any other change could be the cause, too
+					if (change.isEmpty() && !FullDisk.isCause(reason)) {
+						this.listener.get().failed(culprit, images.getOrDefault(culprit.id(), ""), reason);
+					}
+				});
+		changed.forEach((one) -> this.listener.get().succeeded(one, change.keepsImage()));
 		return result;
 	}
 
@@ -208,6 +218,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		ObjectNode body = JsonNodeFactory.instance.objectNode().put("Id", result.id());
 		ArrayNode warnings = body.putArray("Warnings");
 		result.warnings().forEach(warnings::add);
+		result.followers().forEach((name) -> body.withArrayProperty(SpecChange.FOLLOWERS).add(name));
 		return EngineResponse.json(this.self, status, body);
 	}
 

@@ -169,7 +169,7 @@ final class RecreationRecovery {
 			Optional<Recreation.Pair> own = pairs.stream().filter((one) -> one.oldId().equals(follower.id())).findAny();
 			try {
 				if (own.isEmpty()) {
-					this.recreation.follow(follower, follower.isRunningOrRestarting(), Hooks.NONE, pairs,
+					this.recreation.follow(follower, null, follower.isRunningOrRestarting(), Hooks.NONE, pairs,
 							new ArrayList<>());
 				}
 				else {

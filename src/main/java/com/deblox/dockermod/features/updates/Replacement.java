@@ -57,8 +57,6 @@ final class Replacement {
 
 	private String doubts = "";
 
-	private String imageId = "";
-
 	Replacement(EngineClient client, ContainerDetails old, SpecChange change) {
 		this.client = client;
 		this.builder = new ContainerBuilder(client);
@@ -82,7 +80,7 @@ final class Replacement {
 		String imageName = asked.path(IMAGE).asString("");
 		String reference = this.change.keepsImage() ? referenceToOwnImage(imageName) : imageName;
 		ImageDetails image = this.client.image(reference);
-		this.imageId = image.id();
+
 		AmbiguousValues settled = AmbiguousValues.settle(before.doubts(), spec, image);
 		dropLostSources(spec);
 		SpecDiff differences = new SpecDiff(this.old, spec);
@@ -253,10 +251,6 @@ final class Replacement {
 	 */
 	String doubts() {
 		return this.doubts;
-	}
-
-	String imageId() {
-		return this.imageId;
 	}
 
 	List<String> warnings() {

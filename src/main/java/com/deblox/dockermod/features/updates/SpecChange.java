@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.updates;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.MergePatch;
 import com.deblox.dockermod.core.recreation.SpecDiff;
@@ -10,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -21,8 +24,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param keepsImage whether the container keeps its current image
  * @param acceptsDifferences whether the client accepts the differences that
  * {@link SpecDiff} finds
+ * @param followers the names of those {@link Followers} that get the same change, so that
+ * their old version never starts again
  */
-record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean keepsImage, boolean acceptsDifferences) {
+record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean keepsImage, boolean acceptsDifferences,
+		Set<String> followers) {
+
+	static final String FOLLOWERS = "followers";
 
 	private static final String ENV = "Env";
 
@@ -30,7 +38,25 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 		JsonNode json = JsonMapper.shared()
 			.readTree((body != null && body.length > 0) ? body : new byte[] { '{', '}' });
 		return new SpecChange(json.path("image").asString(null), json.path("env"), json.path("spec"),
-				json.path("keepImage").asBoolean(false), json.path("acceptDifferences").asBoolean(false));
+				json.path("keepImage").asBoolean(false), json.path("acceptDifferences").asBoolean(false),
+				json.path(FOLLOWERS).valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()));
+	}
+
+	/**
+	 * Returns the change for a follower that only has to follow. Nobody has asked for a
+	 * newer image of it, and it could not start again without the change, so a difference
+	 * only warns.
+	 */
+	static SpecChange none(boolean keepsImage) {
+		return new SpecChange(null, MissingNode.getInstance(), MissingNode.getInstance(), keepsImage, true, Set.of());
+	}
+
+	/** Adds fields of the host configuration. */
+	SpecChange with(ObjectNode hostConfig) {
+		ObjectNode patch = (this.spec instanceof ObjectNode own) ? own.deepCopy()
+				: JsonNodeFactory.instance.objectNode();
+		patch.withObjectProperty("HostConfig").setAll(hostConfig);
+		return new SpecChange(this.image, this.env, patch, this.keepsImage, this.acceptsDifferences, Set.of());
 	}
 
 	/** Whether only a newer image of the same name is wanted. */

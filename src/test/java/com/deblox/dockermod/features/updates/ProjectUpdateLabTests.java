@@ -93,6 +93,23 @@ class ProjectUpdateLabTests extends LabTests {
 	}
 
 	@Test
+	void updateStartsAContainerThatFollowsAnotherOnceAndAfterAllThatItNeeds() throws IOException {
+		up("""
+				x-logged: &logged {image: busybox, command: [sh, -c, 'echo $$NAME$$V >>/data/log; sleep 1000'], volumes: [data:/data], SERVICE}
+				services:
+				  a-proxy: {<<: *logged, environment: {NAME: proxy}}
+				  base: {<<: *logged, environment: {NAME: base}}
+				  cache: {<<: *logged, environment: {NAME: cache}, depends_on: [base]}
+				  app: {<<: *logged, environment: {NAME: app}, depends_on: [cache], network_mode: 'service:a-proxy'}
+				volumes: {data: {}}
+				""");
+		Dockermod update = Dockermod.run(node2, "update", "-e", "V=2", "shop");
+		assertThat(update.status()).as(update.toString()).isZero();
+		assertThat(update.out()).contains("shop-app-1 is updated");
+		assertThat(log().stream().skip(4)).containsExactly("base2", "cache2", "proxy2", "app2");
+	}
+
+	@Test
 	void updateKeepsASubpathAndNamesANewAddressAndAStoppedContainer() throws IOException {
 		up("""
 				services:

@@ -66,7 +66,7 @@ class RecreationTests {
 		SpecChange change = SpecChange.of("{\"spec\": {\"HostConfig\": {\"RestartPolicy\": {\"Name\": \"allways\"}}}}"
 			.getBytes(StandardCharsets.UTF_8));
 		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE)
-			.run(client.inspect("web"), change, Followers.of(client.inspect("web"), client), (image, reason) -> {
+			.run(client.inspect("web"), change, Followers.of(client.inspect("web"), client), (culprit, reason) -> {
 			})).withMessageContaining("invalid restart policy");
 		checkOneRuns("OLD");
 	}
@@ -150,7 +150,7 @@ class RecreationTests {
 		assertThatExceptionOfType(DaemonError.class)
 			.isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE).run(web,
 					SpecChange.of(Requests.bytes("{\"env\": {\"A\": \"BAD\"}}")), Followers.of(web, client),
-					(image, reason) -> {
+					(culprit, reason) -> {
 					}))
 			.withMessageMatching(".*health check fails.*The rollback has failed, too: web: port is taken");
 		assertThat(client.list()).map(DockerObject::name).containsExactly("web");
@@ -214,7 +214,7 @@ class RecreationTests {
 		}, RequestContext.ofNode());
 		ContainerDetails web = client.inspect("web");
 		assertThatExceptionOfType(DaemonError.class).isThrownBy(() -> new Recreation(client, NoTraffic.LIFECYCLE)
-			.run(web, SpecChange.of(null), Followers.of(web, client), (image, reason) -> {
+			.run(web, SpecChange.of(null), Followers.of(web, client), (culprit, reason) -> {
 			})).withMessageContaining("the old one is back");
 		checkOneRuns("OLD");
 	}
@@ -293,7 +293,7 @@ class RecreationTests {
 		EngineClient client = containers();
 		return new Recreation(client, NoTraffic.LIFECYCLE).run(client.inspect("web"),
 				SpecChange.of(("{\"env\": {\"A\": \"" + quality + "\"}}").getBytes(StandardCharsets.UTF_8)),
-				Followers.of(client.inspect("web"), client), (image, reason) -> {
+				Followers.of(client.inspect("web"), client), (culprit, reason) -> {
 				});
 	}
 
