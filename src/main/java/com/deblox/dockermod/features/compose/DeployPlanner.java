@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -27,7 +28,8 @@ import com.deblox.dockermod.core.projects.Dependency;
  * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
  * whether new replicas start first, which jobs run, and what restarts.
  */
-record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory history, FileHosts hosts) {
+record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImages images, DeployHistory history,
+		FileHosts hosts) {
 
 	private static final String RECREATE = "recreate";
 
@@ -65,20 +67,50 @@ record DeployPlanner(ComposeRuns runs, DeployImages images, DeployHistory histor
 			}
 			versions.put(name, now);
 		});
-		return new Goal(model, files, hashes, versions, outdated, changesNetwork(model, existing, context));
+		Set<String> networks = existing.values()
+			.stream()
+			.flatMap(List::stream)
+			.flatMap(ContainerView::networks)
+			.collect(Collectors.toSet());
+		boolean changesNetwork = changes(model.onlyNetworks(networks), context);
+		if (changesNetwork) {
+			networks.stream()
+				.filter((name) -> changes(model.onlyNetworks(Set.of(name)), context))
+				.forEach((name) -> checkAlone(name, project, model, existing, context));
+		}
+		return new Goal(model, files, hashes, versions, outdated, changesNetwork);
+	}
+
+	/**
+	 * Compose would stop the project, and then fail to remove a network that another
+	 * container uses.
+	 */
+	private void checkAlone(String network, ProjectId project, ComposeModel model,
+			Map<String, List<ContainerSummary>> existing, RequestContext context) {
+		Set<String> own = existing.entrySet()
+			.stream()
+			.filter((service) -> !model.keeps(service.getKey()))
+			.flatMap((service) -> service.getValue().stream())
+			.map(DockerObject::id)
+			.collect(Collectors.toSet());
+		List<String> others = this.containers.listIn(network, this.hosts.spans(model), project, context)
+			.filter((row) -> !own.contains(row.id()))
+			.map(DockerObject::name)
+			.sorted()
+			.toList();
+		if (!others.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"The settings of the network " + network + " change, and Docker cannot create it again while "
+							+ String.join(", ", others)
+							+ " uses it: stop or disconnect that container, or give the changed network another name");
+		}
 	}
 
 	/**
 	 * Only compose knows whether it would create a network again. So it gets the networks
 	 * alone, and a socket that refuses each change.
 	 */
-	private boolean changesNetwork(ComposeModel model, Map<String, List<ContainerSummary>> existing,
-			RequestContext context) {
-		ComposeModel networks = model.onlyNetworks(existing.values()
-			.stream()
-			.flatMap(List::stream)
-			.flatMap(ContainerView::networks)
-			.collect(Collectors.toSet()));
+	private boolean changes(ComposeModel networks, RequestContext context) {
 		AtomicBoolean changes = new AtomicBoolean();
 		if (networks.all("networks").anyMatch((network) -> !network.path("external").asBoolean(false))) {
 			this.runs.call(networks.command("create", "--no-build", "--pull=never"), context.caller(),

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Concurrently;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -61,7 +62,7 @@ final class DeployRun {
 		}
 		this.run.progress().add(Map.of("plan", plan));
 		boolean isAtOnce = existing.isEmpty() || this.loaded.goal().changesNetwork();
-		String error = isAtOnce ? upAtOnce(existing) : rollOut(plan, existing, restoreFiles);
+		String error = isAtOnce ? upAtOnce(plan, existing) : rollOut(plan, existing, restoreFiles);
 		if (error != null) {
 			return error;
 		}
@@ -93,7 +94,18 @@ final class DeployRun {
 	}
 
 	/** Leaves all to compose. Containers that fail stay, with their logs. */
-	private @Nullable String upAtOnce(Map<String, List<ContainerSummary>> existing) throws InterruptedException {
+	private @Nullable String upAtOnce(List<ComposePlan.Step> plan, Map<String, List<ContainerSummary>> existing)
+			throws InterruptedException {
+		// compose removes them last, and they would keep the network in use
+		EngineClient client = this.parts.containers().client(this.run.context());
+		Concurrently.forEach(plan.stream()
+			.filter((step) -> step.is("remove"))
+			.flatMap((step) -> existing.getOrDefault(step.service(), List.of()).stream())
+			.toList(), (row) -> {
+				client.stop(client.inspect(row.id()));
+				client.remove(row.id(), false);
+				this.run.progress().print(row.name(), "Removed");
+			});
 		String error = this.parts.runs()
 			.call(this.run.model()
 				.command("up", "--detach", "--no-build", "--pull=never", "--remove-orphans",

@@ -96,14 +96,14 @@ final class ProjectContainers {
 			.orElse(host.value());
 	}
 
-	/** Returns the home of a container's project. */
-	NodeName homeOf(ContainerDetails container) {
-		return this.index.byId(container.id())
-			.stream()
-			.map(this::homeOf)
-			.map(NodeName::new)
-			.findFirst()
-			.orElse(this.cluster.self());
+	/** Returns the project of a container that compose has created. */
+	ProjectId projectOf(ContainerDetails container) {
+		return new ProjectId(container.label(Labels.PROJECT), container.owner(),
+				this.index.byId(container.id())
+					.stream()
+					.map(this::homeOf)
+					.findFirst()
+					.orElse(this.cluster.self().value()));
 	}
 
 	/** Returns the other homes at which a project's name has containers or volumes. */
@@ -257,6 +257,21 @@ final class ProjectContainers {
 			.flatMap((response) -> json(response).valueStream()
 				.map((row) -> new ContainerSummary(((ObjectNode) row).put(NODE, String.valueOf(response.node())))))
 			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE), TreeMap::new, Collectors.toList()));
+	}
+
+	/**
+	 * Lists the running containers in a network of a project.
+	 * @param spans whether the network can be on any host
+	 */
+	Stream<ContainerSummary> listIn(String network, boolean spans, ProjectId project, RequestContext context) {
+		return this.cluster
+			.executeOn(spans ? this.cluster.nodes().stream().map(Node::name).filter(this::isUp).toList()
+					: nodesOf(project, context), get(DockerPath.of("containers", "json"), context))
+			.stream()
+			.filter((response) -> !isUnavailable(response))
+			.flatMap((response) -> json(response).valueStream())
+			.map(ContainerSummary::new)
+			.filter((row) -> row.networks().anyMatch(network::equals));
 	}
 
 	/** Asks the daemons for the volumes that compose has created for a project. */

@@ -45,8 +45,9 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		}
 		RequestContext context = owner.isEmpty() ? RequestContext.ofNode()
 				: new RequestContext(Caller.ofOwner(owner), RequestId.random());
-		NodeName home = this.containers.homeOf(container);
-		StoredProject stored = this.store.find(new ProjectId(name, owner, home.value()));
+		ProjectId project = this.containers.projectOf(container);
+		NodeName home = new NodeName(project.node());
+		StoredProject stored = this.store.find(project);
 		boolean hasHooks = stored != null && mayHaveHooks(stored.files());
 		if (!hasHooks && (!owner.isEmpty() || (stored != null && !stored.layout().hasFilesOnHost()))) {
 			return Hooks.NONE;

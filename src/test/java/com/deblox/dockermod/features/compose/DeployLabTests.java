@@ -198,6 +198,12 @@ class DeployLabTests extends LabTests {
 		assertThat(shop.deploy()).contains("because front gets its port 18099");
 
 		shop.write("compose.yaml", file.replace("edition: first", "edition: second"));
+		DeployLab.docker("run", "-d", "--name=guest", "--network=shop_default", "--stop-signal=KILL", "busybox",
+				"sleep", "1000");
+		List<String> before = DeployLab.containers();
+		assertThat(shop.tryDeploy().err()).contains("cannot create it again while guest uses it");
+		assertThat(DeployLab.containers()).isEqualTo(before);
+		DeployLab.docker("rm", "-f", "guest");
 		assertThat(shop.deploy()).contains("because a network of the project changes");
 		assertThat(DeployLab.docker("network", "inspect", "shop_default")).contains("second");
 	}
