@@ -268,6 +268,11 @@ class TourLabTests extends LabTests {
 			assertThat(exec("site-web-2", "cat /page")).isEqualTo("2");
 			assertThat(Dockermod.run(node2, "deploy", "--project-directory", site.toString(), "--dry-run").out())
 				.doesNotContain("recreate");
+			assertThat(Dockermod.run(node2, "rollback", "site").err())
+				.as("Docker cannot write a file of the host's root")
+				.contains("give it to the user 200000");
+			assertThat(exec("site-web-1", "cat /page")).isEqualTo("2");
+			Lab.execute(List.of("chown", "-R", "200000:200000", site.toString()));
 			succeed("rollback", "site");
 			assertThat(exec("site-web-1", "cat /page")).isEqualTo("1");
 			Files.writeString(site.resolve("compose.yaml"), file.replace("first", "second"));

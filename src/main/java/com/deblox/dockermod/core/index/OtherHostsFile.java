@@ -134,8 +134,6 @@ final class OtherHostsFile implements AutoCloseable {
 		if (known.equals(this.saved) && (!isOutdated || known.equals(KnownHosts.NONE))) {
 			return;
 		}
-		this.saved = known;
-		this.savedCopies = copies;
 		NodeName self = this.nodes.self();
 		StoredHosts stored = new StoredHosts(known,
 				this.containers.values()
@@ -151,7 +149,10 @@ final class OtherHostsFile implements AutoCloseable {
 				copies);
 		this.delay = DELAY.plusSeconds(stored.containers().size() / CONTAINERS_PER_SECOND);
 		try {
-			this.file.write(Map.of(NAME, stored.encode()));
+			if (this.file.write(Map.of(NAME, stored.encode()))) {
+				this.saved = known;
+				this.savedCopies = copies;
+			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -136,7 +136,8 @@ final class Uploads {
 		IdMapping ids = tree.ids();
 		if (!ids.covers(model)) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "With userns-remap, Docker cannot give " + path
-					+ " its owner, who exists only on the host: write the file on the host");
+					+ " its owner, who exists only on the host: write the file on the host, or give it to the user "
+					+ ids.user());
 		}
 		ids.toContainer(model);
 		return model;

@@ -27,6 +27,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
+import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.recreation.TakenNames;
 import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
@@ -39,7 +40,7 @@ import org.springframework.util.unit.DataSize;
  * @param isShared whether all hosts share a folder
  */
 record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
-		Predicate<String> isShared) {
+		Deploys deploys, Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
 
@@ -48,6 +49,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		MoveHost source = this.hosts.self(context);
 		MoveSelection selection = MoveSelection.of(source, order);
 		selection.checkMovable();
+		selection.containers().forEach(this.deploys::checkNoneChanges);
 		selection.containers().forEach((container) -> checkNetworks(container, source));
 		TargetSelector choice = new TargetSelector(this.placement, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();

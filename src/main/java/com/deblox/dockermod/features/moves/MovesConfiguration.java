@@ -9,6 +9,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
@@ -40,8 +41,8 @@ class MovesConfiguration {
 
 	@Bean
 	MovePlanner movePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
-			Projects projects, ProjectBackups files) {
-		return new MovePlanner(hosts, placement, index, projects, files, properties::isShared);
+			Projects projects, ProjectBackups files, Deploys deploys) {
+		return new MovePlanner(hosts, placement, index, projects, files, deploys, properties::isShared);
 	}
 
 	@Bean
