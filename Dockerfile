@@ -27,6 +27,10 @@ LABEL org.opencontainers.image.title="DockerMod" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
 
+RUN { timeout 120 apt-get -q -o Acquire::Retries=0 update && apt-get -q install -y --no-install-recommends rsync; } || \
+    echo "The base image cannot install rsync, so moves will copy large files whole, with a longer downtime." >&2; \
+    rm -rf /var/lib/apt/lists/*
+
 # Debian does not use the number 5701. Other users must not enter the directory of the socket, nor a volume mounted there.
 RUN echo dockermod:x:5701:5701::/etc/dockermod:/usr/sbin/nologin >>/etc/passwd && echo dockermod:x:5701: >>/etc/group && \
     mkdir -p /etc/dockermod /run/dockermod /var/cache/dockermod /var/lib/dockermod && \

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -18,7 +19,9 @@ import tools.jackson.databind.node.MissingNode;
  */
 final class MoveMeasurement {
 
-	private static final Figure AWAY = Figure.atMost("move.away", 10, "s");
+	private static final Figure AWAY = Figure.atMost("move.away", 3, "s");
+
+	private static final Figure OWN = Figure.atMost("move.own", 3, "s");
 
 	private static final Figure LOST = Figure.atMost("move.lost", 0, "rows");
 
@@ -65,7 +68,7 @@ final class MoveMeasurement {
 	}
 
 	static Measurement create() {
-		return new Measurement(List.of(AWAY, LOST, DURATION, RATIO), (lab, report) -> {
+		return new Measurement(List.of(AWAY, OWN, LOST, DURATION, RATIO), (lab, report) -> {
 			Path folder = Files.createDirectories(Path.of("target", PROJECT).toAbsolutePath());
 			MoveMeasurement measurement = new MoveMeasurement(lab,
 					Files.writeString(folder.resolve("compose.yaml"), COMPOSE));
@@ -87,19 +90,25 @@ final class MoveMeasurement {
 		List<Round> moves = new ArrayList<>();
 		List<Round> copies = new ArrayList<>();
 		try (Transactions client = new Transactions(hosts, scale * ACCOUNTS_OF_A_SCALE)) {
+			client.awaitMore(500);
+			String megabytesOnDisk = size(hosts.getFirst());
+			client.takeLongestGap();
+			shell(docker(hosts.getFirst()) + " restart " + PROJECT + "-db-1");
+			client.awaitMore(1);
+			report.add(OWN, client.takeLongestGap(), "the downtime of a docker restart");
 			// in turns, so that disturbances of the machine affect both
-			for (int i = 0; i < 2 * hosts.size(); i++) {
+			for (int i = 0; i < 2 * Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_ROUNDS", "3")); i++) {
 				boolean isMove = i % 2 == 0;
 				(isMove ? moves : copies)
 					.add(round(client, hosts.get(i % hosts.size()), hosts.get((i + 1) % hosts.size()), isMove));
 			}
 			double away = median(moves, Round::away);
 			double plain = median(copies, Round::away);
-			report.add(AWAY, away, "as a client sees it; %.1f, %.1f and %.1f s", moves.get(0).away(),
-					moves.get(1).away(), moves.get(2).away());
+			report.add(AWAY, away, "as a client sees it; %s s",
+					moves.stream().map((move) -> "%.1f".formatted(move.away())).collect(Collectors.joining(", ")));
 			report.add(LOST, moves.stream().mapToInt(Round::lost).max().orElseThrow(), "of %d", client.confirmed());
 			report.add(DURATION, median(moves, Round::duration), "a volume of %s MB, %.0f transactions a second",
-					size(hosts.getFirst()), median(moves, Round::rate));
+					megabytesOnDisk, median(moves, Round::rate));
 			report.add(RATIO, away / plain, "%.1f s away with stop, docker cp and start", plain);
 		}
 	}

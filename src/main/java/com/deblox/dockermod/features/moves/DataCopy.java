@@ -8,7 +8,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 
 /**
  * Makes the volumes and folders of the target equal to those of the source. Each pass
- * sends only the files that differ.
+ * sends only the files that differ, and of a large one only the blocks that differ.
  */
 final class DataCopy {
 
@@ -83,21 +83,23 @@ final class DataCopy {
 	}
 
 	/**
-	 * Copies while the containers run, as long as each pass shrinks the difference by a
-	 * quarter.
+	 * Copies while the containers run, as long as each pass is a quarter shorter than the
+	 * one before.
 	 */
 	void whileRunning() {
 		long last = Long.MAX_VALUE;
 		for (int pass = 0; pass < MOST_PASSES; pass++) {
+			long began = System.nanoTime();
 			Difference difference = compare("live");
-			if (pass > 0 && (difference.bytes() < FEW_BYTES || difference.bytes() > last / 4 * 3)) {
+			if (pass > 0 && difference.bytes() < FEW_BYTES) {
 				return;
 			}
 			send("live", difference);
-			last = difference.bytes();
-			if (last < FEW_BYTES) {
+			long time = System.nanoTime() - began;
+			if (difference.bytes() < FEW_BYTES || time > last / 4 * 3) {
 				return;
 			}
+			last = time;
 		}
 	}
 
@@ -112,13 +114,17 @@ final class DataCopy {
 		String[] numbers = this.source
 			.feed(this.target.open(this.trees, "list"), this.trees, "compare", mode, String.valueOf(this.since))
 			.split(" ", -1);
-		return new Difference(began, !numbers[0].equals("0"), Long.parseLong(numbers[1]));
+		return new Difference(began, !numbers[0].equals("0"), Long.parseLong(numbers[1]), !numbers[2].equals("0"));
 	}
 
 	private void send(String mode, Difference difference) {
 		this.status.beginPass(difference.bytes());
 		if (difference.hasExtra()) {
 			this.target.feed(this.source.open(List.of(), "extra"), List.of(), "remove");
+		}
+		if (difference.hasLargeFiles()) {
+			// now the target has no symbolic link through which rsync could write
+			this.source.converse("patch", this.target, "serve");
 		}
 		String warning = this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees,
 				"receive", mode);
@@ -130,7 +136,7 @@ final class DataCopy {
 		this.since = difference.time();
 	}
 
-	private record Difference(long time, boolean hasExtra, long bytes) {
+	private record Difference(long time, boolean hasExtra, long bytes, boolean hasLargeFiles) {
 	}
 
 }

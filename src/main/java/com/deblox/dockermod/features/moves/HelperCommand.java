@@ -138,15 +138,37 @@ public final class HelperCommand extends ProducedStream {
 	 * @return the output of the command
 	 */
 	String feed(InputStream input, LongConsumer progress) {
-		Thread.ofVirtual().name("move-copy").start(() -> send(input, progress));
+		Thread.ofVirtual().name("move-copy").start(() -> send(input, PIECE, progress));
 		return text();
 	}
 
-	private void send(InputStream input, LongConsumer progress) {
+	/**
+	 * Gives each of two commands the output of the other, and waits for the end of this
+	 * one.
+	 */
+	void converse(HelperCommand other) {
+		try (this; other) {
+			Thread.ofVirtual().name("move-copy").start(() -> send(other, 1, (bytes) -> {
+			}));
+			other.send(this, 1, (bytes) -> {
+			});
+			// if the other one has ended first, this one is about to
+			transferTo(OutputStream.nullOutputStream());
+		}
+		catch (IOException ex) {
+			throw reasonOf(ex, this.host.name());
+		}
+	}
+
+	/**
+	 * Copies a stream to the input of the command.
+	 * @param least the bytes to collect before a write
+	 */
+	private void send(InputStream input, int least, LongConsumer progress) {
 		HijackedConnection connection = Objects.requireNonNull(this.response.hijacked());
 		byte[] piece = new byte[PIECE];
 		try {
-			for (int read = take(input, piece); read > 0; read = take(input, piece)) {
+			for (int read = take(input, piece, least); read > 0; read = take(input, piece, least)) {
 				connection.output().write(piece, 0, read);
 				this.lastByte = System.nanoTime();
 				progress.accept(read);
@@ -162,9 +184,9 @@ public final class HelperCommand extends ProducedStream {
 		}
 	}
 
-	private int take(InputStream input, byte[] piece) {
+	private int take(InputStream input, byte[] piece, int least) {
 		try {
-			return input.readNBytes(piece, 0, piece.length);
+			return (least > 1) ? input.readNBytes(piece, 0, least) : input.read(piece);
 		}
 		catch (IOException ex) {
 			throw reasonOf(ex, this.host.name());
