@@ -1,8 +1,6 @@
 package com.deblox.dockermod.core.images;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.engine.IdField;
@@ -11,22 +9,20 @@ import com.deblox.dockermod.base.engine.Labels;
 /**
  * Writes the image's id into compose's image label, in the pieces of one container list.
  * With the containerd store, compose 5.4 and later put the digest of the platform's
- * manifest there. Where a node shows no manifests, they expect the id. Compose reads the
- * label only in the list, so an inspect keeps it, as a recreated container does.
+ * manifest there. Where a node shows no manifests, they expect the id. The container can
+ * have moved to the other store since. Compose reads the label only in the list, so an
+ * inspect keeps it, as a recreated container does.
  */
 final class ManifestLabels implements Consumer<byte[]> {
 
 	private static final String ALGORITHM = "sha256:";
 
-	/** A row has these three fields in this order. */
+	/** A row has these fields in this order. */
 	private static final IdField IMAGE = new IdField("ImageID", ALGORITHM);
-
-	private static final IdField MANIFEST = new IdField("digest", ALGORITHM);
 
 	private static final IdField LABEL = new IdField(Labels.COMPOSE_IMAGE, ALGORITHM);
 
-	/** The digests of the current row, which can have begun in an earlier piece. */
-	private final Set<String> digests = new HashSet<>();
+	/** The image of the current row, which can have begun in an earlier piece. */
 
 	private String image = "";
 
@@ -36,18 +32,15 @@ final class ManifestLabels implements Consumer<byte[]> {
 		for (int row = IMAGE.next(piece, 0, piece.length); row >= 0; row = IMAGE.next(piece, row, piece.length)) {
 			replace(piece, from, row);
 			this.image = new String(piece, row, IdField.LENGTH, StandardCharsets.US_ASCII);
-			this.digests.clear();
+
 			from = row;
 		}
 		replace(piece, from, piece.length);
 	}
 
 	private void replace(byte[] piece, int from, int to) {
-		for (int at = MANIFEST.next(piece, from, to); at >= 0; at = MANIFEST.next(piece, at, to)) {
-			this.digests.add(new String(piece, at, IdField.LENGTH, StandardCharsets.US_ASCII));
-		}
-		if (!this.digests.isEmpty() && !this.image.isEmpty()) {
-			LABEL.replace(piece, from, to, (label) -> this.digests.contains(label) ? this.image : label);
+		if (!this.image.isEmpty()) {
+			LABEL.replace(piece, from, to, (label) -> this.image);
 		}
 	}
 

@@ -87,7 +87,8 @@ class ImageIdFilterTests {
 		own("live:1");
 		String listed = "[" + row(OWN, MANIFEST, MANIFEST) + "," + row(SECOND, FIRST, MANIFEST) + "]";
 		this.daemon.answers(200, listed);
-		assertThat(list()).isEqualTo("[" + row(OWN, MANIFEST, OWN) + "," + row(SECOND, FIRST, MANIFEST) + "]");
+		assertThat(list()).as("also after a move, which leaves the label of another manifest")
+			.isEqualTo("[" + row(OWN, MANIFEST, OWN) + "," + row(SECOND, FIRST, SECOND) + "]");
 		this.isMixed = false;
 		assertThat(list()).isEqualTo(listed);
 		this.isMixed = true;
