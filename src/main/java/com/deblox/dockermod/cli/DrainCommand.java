@@ -1,14 +1,23 @@
 package com.deblox.dockermod.cli;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineResponse;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -42,6 +51,9 @@ final class DrainCommand implements Callable<Integer> {
 			description = "Move its projects and containers to other nodes, with their data, as 'dockermod move' does")
 	private boolean move;
 
+	@Option(names = { "-d", "--detach" }, description = "With --move: return at once, while the drain goes on")
+	private boolean detach;
+
 	@Option(names = { "-t", "--timeout" }, paramLabel = "SECONDS",
 			description = "Time to stop before a container is killed (default: the stop timeout of the container)")
 	private @Nullable Integer timeout;
@@ -66,6 +78,9 @@ final class DrainCommand implements Callable<Integer> {
 			return ExitStatus.SUCCESS;
 		}
 		path = path.with(this.move ? "move" : "stop", true).with("timeout", this.timeout);
+		if (this.detach) {
+			return detach(path.with("detach", true));
+		}
 		Duration silence = this.move ? MoveCommand.PLANNING_TIME : TIMEOUT;
 		if (this.move && !this.json) {
 			this.parent.err().printNow(MoveSeries.ON_INTERRUPT);
@@ -74,7 +89,31 @@ final class DrainCommand implements Callable<Integer> {
 		return printResult(moves.read(path, silence, this.json, this.move ? moves::show : this::printStop));
 	}
 
+	private int detach(DockerPath path) {
+		try (EngineResponse response = this.parent.node()
+			.open("POST", path, Map.of(), Deadline.in(MoveCommand.PLANNING_TIME));
+				InputStream body = this.parent.node().withIdleTimeout(response, MoveCommand.PLANNING_TIME)) {
+			String first = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)).readLine();
+			if (first == null || !CliJson.read(first).has("detached")) {
+				throw new CommandException(ExitStatus.FAILED,
+						"The node that you are connected to is older, and stops the drain after its first move: leave out --detach");
+			}
+		}
+		catch (IOException | JacksonException ex) {
+			return printResult(null);
+		}
+		this.parent.out()
+			.printNow(this.node
+					+ " takes no new containers, and its moves have begun. 'dockermod move --list' shows them, and 'dockermod drain "
+					+ this.node + " --move --dry-run' what is left.");
+		return ExitStatus.SUCCESS;
+	}
+
 	private void checkUsage() {
+		if (this.detach && (!this.move || this.json)) {
+			throw new CommandException(ExitStatus.USAGE, "--detach needs --move, and prints no progress: "
+					+ (this.move ? "leave out --json" : "add --move"));
+		}
 		if (this.stop && this.move) {
 			throw new CommandException(ExitStatus.USAGE, "--stop and --move exclude each other: use one of them");
 		}

@@ -140,9 +140,9 @@ public final class ContainerIndex {
 	}
 
 	/**
-	 * Returns the compose projects whose copy on this host a client of this node has
-	 * removed, while other hosts had copies of their own. The caller may change the
-	 * result, which survives a restart.
+	 * Returns the compose projects whose copy on this host somebody has removed, while
+	 * other hosts had copies of their own. The caller may change the result, which
+	 * survives a restart.
 	 */
 	public Set<String> ownCopies() {
 		return this.ownCopies;
@@ -178,6 +178,11 @@ public final class ContainerIndex {
 	 */
 	public Set<NodeName> formerHomes(String project) {
 		return this.formerHomes.find(project);
+	}
+
+	/** Finds the projects of which a node is one of the {@link #formerHomes}. */
+	public List<String> formerProjects(NodeName home) {
+		return this.formerHomes.projectsOf(home);
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.index;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -25,6 +26,10 @@ final class FormerHomes {
 
 	Set<NodeName> find(String project) {
 		return Set.copyOf(this.projects.find(project));
+	}
+
+	List<String> projectsOf(NodeName home) {
+		return this.projects.names().stream().filter((project) -> find(project).contains(home)).toList();
 	}
 
 }

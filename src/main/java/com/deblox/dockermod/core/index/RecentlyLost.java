@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import com.deblox.dockermod.base.engine.NodeName;
 
@@ -57,6 +58,10 @@ final class RecentlyLost<T> {
 		Instant oldest = this.clock.instant().minus(REMEMBERED);
 		ofName.values().removeIf((lost) -> !lost.since().isAfter(oldest));
 		return ofName.values().stream().map(Lost::thing).toList().reversed();
+	}
+
+	synchronized Set<String> names() {
+		return Set.copyOf(this.names.keySet());
 	}
 
 	private record Lost<T>(T thing, Instant since) {

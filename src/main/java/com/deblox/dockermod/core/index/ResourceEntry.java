@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A volume or a network of one host, in the index that all nodes share. Anonymous volumes
  * are left out, and so are the networks that every node has.
  *
- * @param project the compose project that it ties to this node, as in
+ * @param project the compose project that it ties to its home, as in
  * {@link ContainerEntry#project(String, String)}, or an empty string
  * @param owner the owner, or {@code null} if it belongs to the administrators
  * @param storage the storage of a volume; {@link VolumeStorage#HOST} for a network, and
@@ -19,9 +19,23 @@ import org.jspecify.annotations.Nullable;
  * @param network the network as a daemon shows it, if it belongs to the cluster: other
  * hosts can create it with the same id, also while this one is lost. {@code null} for a
  * volume, and for a network that was created directly at the daemon
+ * @param home its node, unless it is a volume that has moved away from the home of its
+ * project
  */
 public record ResourceEntry(Kind kind, String name, NodeName node, String project, @Nullable String owner,
-		VolumeStorage storage, @Nullable NetworkDefinition network) {
+		VolumeStorage storage, @Nullable NetworkDefinition network, NodeName home) {
+
+	/** Creates an entry that is at the home of its project. */
+	public ResourceEntry(Kind kind, String name, NodeName node, String project, @Nullable String owner,
+			VolumeStorage storage, @Nullable NetworkDefinition network) {
+		this(kind, name, node, project, owner, storage, network, node);
+	}
+
+	/** Returns the entry with a home, if the text names one. */
+	ResourceEntry withHome(@Nullable String home) {
+		return (home == null || !NodeName.isValid(home)) ? this : new ResourceEntry(this.kind, this.name, this.node,
+				this.project, this.owner, this.storage, this.network, new NodeName(home));
+	}
 
 	/** The key in the shared map. Entries of one name are adjacent. */
 	String key() {
@@ -58,11 +72,13 @@ public record ResourceEntry(Kind kind, String name, NodeName node, String projec
 
 		@Override
 		public ResourceEntry read(CompactReader reader) {
+			String away = CompactFields.textIfThere(reader, "awayProject");
 			return new ResourceEntry(CompactFields.text(reader, "kind").equals("volume") ? Kind.VOLUME : Kind.NETWORK,
 					CompactFields.text(reader, "name"), new NodeName(CompactFields.text(reader, "node")),
-					CompactFields.text(reader, "project"), owner(reader),
+					away.isEmpty() ? CompactFields.text(reader, "project") : away, owner(reader),
 					VolumeStorage.parse(CompactFields.textIfThere(reader, "storage")),
-					NetworkDefinition.ofText(CompactFields.textIfThere(reader, "network")));
+					NetworkDefinition.ofText(CompactFields.textIfThere(reader, "network")))
+				.withHome(CompactFields.textIfThere(reader, "home"));
 		}
 
 		private static @Nullable String owner(CompactReader reader) {
@@ -75,7 +91,11 @@ public record ResourceEntry(Kind kind, String name, NodeName node, String projec
 			writer.writeString("kind", (entry.kind() == Kind.VOLUME) ? "volume" : "network");
 			writer.writeString("name", entry.name());
 			writer.writeString("node", entry.node().value());
-			writer.writeString("project", entry.project());
+			// an older node would take the volume's node for a second home
+			boolean isAway = !entry.home().equals(entry.node());
+			writer.writeString("project", isAway ? "" : entry.project());
+			writer.writeString("awayProject", isAway ? entry.project() : null);
+			writer.writeString("home", isAway ? entry.home().value() : null);
 			writer.writeString("owner", entry.owner());
 			writer.writeString("storage", entry.storage().toString());
 			writer.writeString("network", (entry.network() != null) ? entry.network().text() : null);

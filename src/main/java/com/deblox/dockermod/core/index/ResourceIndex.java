@@ -140,7 +140,8 @@ public final class ResourceIndex {
 	}
 
 	/**
-	 * Finds the nodes with volumes of a compose project.
+	 * Finds the homes of the volumes of a compose project. A volume that has moved can
+	 * name a node that is gone.
 	 */
 	public Set<NodeName> nodesOfVolumes(String project) {
 		return this.volumesOfProjects.nodes(project);
@@ -184,8 +185,8 @@ public final class ResourceIndex {
 		count(before, -1);
 		if (before != null && before.kind() == ResourceEntry.Kind.VOLUME && !before.project().isEmpty()) {
 			Set<NodeName> nodes = nodesOfVolumes(before.project());
-			if (!nodes.isEmpty() && !nodes.contains(before.node())) {
-				this.formerHomes.remember(before.project(), before.node());
+			if (!nodes.isEmpty() && !nodes.contains(before.home())) {
+				this.formerHomes.remember(before.project(), before.home());
 			}
 		}
 	}
@@ -194,7 +195,7 @@ public final class ResourceIndex {
 		if (entry != null && !entry.project().isEmpty()) {
 			NodeCounts counts = (entry.kind() == ResourceEntry.Kind.VOLUME) ? this.volumesOfProjects
 					: this.networksOfProjects;
-			counts.add(entry.project(), entry.node(), difference);
+			counts.add(entry.project(), entry.home(), difference);
 		}
 	}
 

@@ -94,8 +94,8 @@ final class ResourceTracker {
 			VolumeStorage storage = VolumeStorage.of(volume);
 			boolean isOfHost = storage.kind() == VolumeStorage.Kind.HOST
 					|| (storage.kind() == VolumeStorage.Kind.FOLDER && !this.folders.isShared(storage.folder()));
-			ResourceEntry entry = entry(ResourceEntry.Kind.VOLUME, name, isOfHost, volume.path("Labels"), storage,
-					null);
+			ResourceEntry entry = entry(ResourceEntry.Kind.VOLUME, name, isOfHost, volume.path("Labels"), storage, null)
+				.withHome(volume.path("Labels").path(Labels.HOME).asString(""));
 			entries.put(entry.key(), entry);
 		}
 	}

@@ -58,18 +58,19 @@ record StoredHosts(KnownHosts known, List<Container> containers, List<Resource> 
 
 	/** A {@link ResourceEntry}. */
 	record Resource(boolean volume, String name, String node, String project, @Nullable String owner, String storage,
-			String network) {
+			String network, @Nullable String home) {
 
 		static Resource of(ResourceEntry entry) {
 			return new Resource(entry.kind() == ResourceEntry.Kind.VOLUME, entry.name(), entry.node().value(),
 					entry.project(), entry.owner(), entry.storage().toString(),
-					(entry.network() != null) ? entry.network().text() : "");
+					(entry.network() != null) ? entry.network().text() : "", entry.home().value());
 		}
 
 		ResourceEntry entry() {
 			return new ResourceEntry(this.volume ? ResourceEntry.Kind.VOLUME : ResourceEntry.Kind.NETWORK, this.name,
 					new NodeName(this.node), this.project, this.owner, VolumeStorage.parse(this.storage),
-					NetworkDefinition.ofText(this.network));
+					NetworkDefinition.ofText(this.network))
+				.withHome(this.home);
 		}
 
 	}

@@ -71,7 +71,10 @@ final class ComposeProjects {
 					.forEach((container) -> homes.add(container.node()));
 			}
 		}
-		homes.addAll(this.resources.nodesOfVolumes(project));
+		this.resources.nodesOfVolumes(project)
+			.stream()
+			.filter((home) -> this.nodes.find(home) != null)
+			.forEach(homes::add);
 		if (homes.isEmpty()) {
 			homes.addAll(this.resources.nodesOfNetworks(project));
 		}
@@ -86,6 +89,22 @@ final class ComposeProjects {
 			homes.addAll(former);
 		}
 		return homes;
+	}
+
+	/**
+	 * Remembers the copies that have left this host, also directly at its daemon, before
+	 * the index forgets them. A move or a failover leaves no copy.
+	 */
+	void keepOwnCopies() {
+		for (String project : this.containers.formerProjects(this.nodes.self())) {
+			if (this.claims.isMoved(project)) {
+				this.containers.ownCopies().remove(project);
+			}
+			else if (!this.containers.homes(project).contains(this.nodes.self())
+					&& !this.containers.homes(project).isEmpty()) {
+				this.containers.ownCopies().add(project);
+			}
+		}
 	}
 
 	/** Clients of this node mean its own copy for as long as other hosts have theirs. */

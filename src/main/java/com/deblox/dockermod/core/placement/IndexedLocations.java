@@ -177,7 +177,7 @@ final class IndexedLocations implements Locations {
 	private boolean isOfOtherCopy(String name, NodeName holder, NodeName asked) {
 		ResourceEntry volume = this.resources.volume(name, holder);
 		ProjectCopy copy = (volume != null) ? copy(volume.project(), asked) : null;
-		return copy != null && copy.home() != null && !copy.home().equals(holder);
+		return volume != null && copy != null && copy.isOther(volume);
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ResourceEntry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -172,6 +173,11 @@ public interface Locations {
 
 		public ProjectCopy(String project, @Nullable NodeName home) {
 			this(project, home, (node, id) -> null);
+		}
+
+		/** Whether a volume belongs to another copy of the project than this one. */
+		boolean isOther(ResourceEntry volume) {
+			return this.home != null && volume.project().equals(this.project) && !volume.home().equals(this.home);
 		}
 
 		/**

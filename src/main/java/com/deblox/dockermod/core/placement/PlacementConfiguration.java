@@ -1,5 +1,8 @@
 package com.deblox.dockermod.core.placement;
 
+import java.time.Duration;
+
+import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -21,6 +24,13 @@ class PlacementConfiguration {
 	Placement placement(Nodes nodes, Resolver resolver, FanOut fanOut, OperationDeadlines deadlines,
 			ContainerIndex containers, ResourceIndex resources, PlaceClaims claims, PlacementProperties properties) {
 		return new Placement(nodes, resolver, fanOut, deadlines, containers, resources, claims, properties);
+	}
+
+	@Bean
+	BackgroundTask ownCopiesTask(Placement placement) {
+		return BackgroundTask.of("own-copies", placement.projects()::keepOwnCopies)
+			.every(Duration.ofMinutes(1))
+			.start();
 	}
 
 }

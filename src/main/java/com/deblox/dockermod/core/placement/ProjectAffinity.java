@@ -68,8 +68,8 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 	/** Whether the home is unavailable, and the order needs none of its files. */
 	private static boolean canDoWithout(NodeName home, CreateOrder order, List<Node> chosen, VolumeFilter volumes,
 			PlacementProperties properties) {
-		return order.hostPaths().stream().allMatch(properties::isShared) && volumes.allowsAll()
-				&& chosen.stream().anyMatch((node) -> node.name().equals(home) && node.state() != NodeState.UP);
+		return order.hostPaths().stream().allMatch(properties::isShared) && volumes.allowsAll() && chosen.stream()
+			.anyMatch((node) -> node.name().equals(home) && (node.state() != NodeState.UP || node.draining()));
 	}
 
 	/** A changed service keeps its hosts, which have its image, if they can take it. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -60,8 +61,8 @@ final class VolumeFilter implements PlacementFilter {
 					nodes = search.apply(volume);
 				}
 			}
-			if (copy != null && copy.home() != null) {
-				nodes.removeIf((node) -> !node.equals(copy.home()) && isOf(copy, resources.volume(volume, node)));
+			if (copy != null) {
+				nodes.removeIf((node) -> Stream.ofNullable(resources.volume(volume, node)).anyMatch(copy::isOther));
 			}
 			if (isShared(volume, resources.storage(volume, nodes), nodes, order.asked(), properties)) {
 				continue;
@@ -108,10 +109,6 @@ final class VolumeFilter implements PlacementFilter {
 		if (!resources.nodes(ResourceEntry.Kind.VOLUME, volume).isEmpty()) {
 			throw EngineException.nameTaken("volume", volume);
 		}
-	}
-
-	private static boolean isOf(Locations.ProjectCopy copy, @Nullable ResourceEntry volume) {
-		return volume != null && volume.project().equals(copy.project());
 	}
 
 	@Override

@@ -4,9 +4,8 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 
 /**
- * Knows which projects are being deployed.
+ * Knows the deploys of projects.
  */
-@FunctionalInterface
 public interface Deploys {
 
 	/**
@@ -14,5 +13,10 @@ public interface Deploys {
 	 * @throws EngineException if its project is being deployed
 	 */
 	void checkNoneChanges(ContainerDetails container);
+
+	/**
+	 * Whether the last deploy has found that a second copy may run beside a container.
+	 */
+	boolean startsFirst(ContainerDetails container);
 
 }

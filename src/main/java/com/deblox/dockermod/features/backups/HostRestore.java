@@ -171,7 +171,7 @@ record HostRestore(BackupFilter.Services services) {
 		try {
 			volumes.openFolders(unpacked);
 			for (VolumeDetails spec : specs) {
-				volumes.createLike(spec);
+				volumes.createLike(spec, "");
 				created.add(spec.name());
 			}
 			volumes.moveDataInto(created, (name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));

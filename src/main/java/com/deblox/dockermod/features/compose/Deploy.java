@@ -22,11 +22,13 @@ import tools.jackson.databind.JsonNode;
  * @param rollbackTo the number of the deploy that this one repeats, or {@code null}
  * @param images the image of each service
  * @param versions the versions of each service's files
+ * @param overlapping compose's hash of each service whose new replicas can start first
  * @param journal what is left to finish or to roll back, or {@code null}
  */
 record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
-		Map<String, Map<String, String>> versions, @Nullable Journal journal) implements DurableMap.Value {
+		Map<String, Map<String, String>> versions, Map<String, String> overlapping,
+		@Nullable Journal journal) implements DurableMap.Value {
 
 	@Override
 	public String key() {
@@ -34,24 +36,24 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	}
 
 	/** Keeps the new containers, of which the journal no longer allows a rollback. */
-	Deploy succeeded(Map<String, Image> images) {
+	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping) {
 		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, images, this.versions, this.journal);
+				this.layout, this.files, images, this.versions, overlapping, this.journal);
 	}
 
 	Deploy withoutJournal() {
 		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, this.images, this.versions, null);
+				this.layout, this.files, this.images, this.versions, this.overlapping, null);
 	}
 
 	Deploy forgotten() {
 		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, "", null, this.layout,
-				Map.of(), Map.of(), Map.of(), null);
+				Map.of(), Map.of(), Map.of(), Map.of(), null);
 	}
 
 	Deploy at(ProjectId project, long changed) {
 		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
-				this.files, this.images, this.versions, this.journal);
+				this.files, this.images, this.versions, this.overlapping, this.journal);
 	}
 
 	/** Leaves out the files, which can hold secrets. */

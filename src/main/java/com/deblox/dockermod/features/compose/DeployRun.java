@@ -170,15 +170,17 @@ final class DeployRun {
 		long last = history.of(this.run.project()).stream().mapToLong(Deploy::number).findFirst().orElse(0);
 		return new Deploy(this.run.project(), last + 1, Deploy.State.RUNNING, 0, history.now(),
 				this.run.context().caller().name(), this.order.rollbackTo(), this.loaded.layout(),
-				this.loaded.goal().files(), Map.of(), this.loaded.goal().versions(), journal);
+				this.loaded.goal().files(), Map.of(), this.loaded.goal().versions(), Map.of(), journal);
 	}
 
 	/** A deploy that repeats the last one takes no place in the history. */
 	private @Nullable String succeed(Deploy running) {
 		DeployHistory history = this.parts.history();
 		List<Deploy> earlier = history.of(this.run.project());
-		Deploy deploy = running.succeeded(this.parts.images()
-			.describe(this.loaded.images(), list(), this.order.sent() != null, this.run.context()));
+		Map<String, List<ContainerSummary>> now = list();
+		Deploy deploy = running.succeeded(
+				this.parts.images().describe(this.loaded.images(), now, this.order.sent() != null, this.run.context()),
+				findOverlapping(now));
 		history.put(deploy);
 		String left = (deploy.journal() != null)
 				? new DeploySettlement(this.parts, deploy, this.run.context().id(), this.run.progress()).run(false)
@@ -189,6 +191,28 @@ final class DeployRun {
 		}
 		this.parts.images().release(history.trim(this.run.project()), history.all());
 		return (left == null) ? null : "The new version runs, and an old container is left: " + left;
+	}
+
+	/**
+	 * A move asks the history, since the containers do not show {@code update_config}.
+	 */
+	private Map<String, String> findOverlapping(Map<String, List<ContainerSummary>> now) {
+		ComposeModel model = this.run.model();
+		ComposePlan plan = new ComposePlan(model, now);
+		Map<String, String> hashes = new TreeMap<>();
+		model.services().forEach((name, service) -> {
+			List<ContainerSummary> rows = now.getOrDefault(name, List.of())
+				.stream()
+				.filter((row) -> !Deploy.Journal.isRetired(row.name()))
+				.toList();
+			if (!rows.isEmpty() && Obstacle
+				.find(service, this.parts.containers().inspect(rows.getFirst(), this.run.context()).image(), rows,
+						plan.shares(name))
+				.isEmpty()) {
+				hashes.put(name, rows.getFirst().label(Labels.CONFIG_HASH));
+			}
+		});
+		return hashes;
 	}
 
 	private static List<String> ids(Deploy deploy) {

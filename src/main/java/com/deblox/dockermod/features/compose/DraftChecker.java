@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodePorts;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.UnixPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -75,6 +76,7 @@ final class DraftChecker {
 		}
 		new MissingFiles(loaded.model(), layout, draft.files(), existing)
 			.report((names) -> this.files.findOnHost(layout, names, context), loaded.findings());
+		checkMovedFiles(project, loaded);
 		EnvReferences references = new EnvReferences(draft.files());
 		checkEnvFiles(references, draft, loaded.findings());
 		// a deploy has the variables of its shell
@@ -82,6 +84,26 @@ final class DraftChecker {
 			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
 		}
 		return loaded;
+	}
+
+	/**
+	 * A container that has moved mounts a copy of the home's folder, which no deploy
+	 * changes.
+	 */
+	private static void checkMovedFiles(ProjectId project, Loaded loaded) {
+		loaded.goal()
+			.outdated()
+			.stream()
+			.flatMap((service) -> loaded.containers().getOrDefault(service, List.of()).stream())
+			.filter((row) -> !ProjectContainers.nodeOf(row).value().equals(project.node()))
+			.forEach((row) -> row.mounts()
+				.filter((mount) -> !mount.isVolume()
+						&& UnixPaths.isIn(mount.source(), List.of(loaded.layout().folder())))
+				.forEach((mount) -> loaded.findings()
+					.add(true,
+							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
+									+ ", and the changed files are on " + project.node()
+									+ ": copy them there, unless both hosts share the folder.")));
 	}
 
 	/** Loads the model of some files, without a check. */

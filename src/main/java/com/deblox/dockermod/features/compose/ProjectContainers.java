@@ -109,7 +109,8 @@ final class ProjectContainers {
 	/** Returns the other homes at which a project's name has containers or volumes. */
 	Set<String> otherHomes(ProjectId project) {
 		String name = ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
-		return Stream.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream())
+		return Stream
+			.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream().filter(this::isKnown))
 			.map(NodeName::value)
 			.filter((node) -> !node.equals(project.node()))
 			.collect(Collectors.toSet());
@@ -142,7 +143,10 @@ final class ProjectContainers {
 	List<String> homes(String name, Caller caller) {
 		String project = ContainerEntry.project(name, caller.ownerOfNew(null));
 		Set<String> homes = indexed(name, caller).map(this::homeOf).collect(Collectors.toCollection(TreeSet::new));
-		this.resources.nodesOfVolumes(project).forEach((node) -> homes.add(node.value()));
+		this.resources.nodesOfVolumes(project)
+			.stream()
+			.filter(this::isKnown)
+			.forEach((node) -> homes.add(node.value()));
 		if (homes.isEmpty()) {
 			this.resources.nodesOfNetworks(project).forEach((node) -> homes.add(node.value()));
 		}
@@ -162,9 +166,11 @@ final class ProjectContainers {
 
 	/** The label can name a node that has another name now, or is gone for good. */
 	private String homeOf(ContainerEntry entry) {
-		return (this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(entry.home())) ? entry.home()
-				: entry.node())
-			.value();
+		return (isKnown(entry.home()) ? entry.home() : entry.node()).value();
+	}
+
+	private boolean isKnown(NodeName name) {
+		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(name));
 	}
 
 	/**

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.compose;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.projects.Deploys;
 
@@ -21,6 +22,15 @@ record RunningDeploys(ProjectContainers containers, DeployHistory history) imple
 			throw new EngineException(ErrorCode.CONFLICT, home, "A deploy of " + project.name() + " has not ended, so "
 					+ container.name() + " stays as it is: wait for its end, or deploy again");
 		}
+	}
+
+	@Override
+	public boolean startsFirst(ContainerDetails container) {
+		return this.history.of(this.containers.projectOf(container))
+			.stream()
+			.limit(1)
+			.anyMatch((deploy) -> container.label(Labels.CONFIG_HASH)
+				.equals(deploy.overlapping().get(container.label(Labels.SERVICE))));
 	}
 
 }

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.moves;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,16 +18,29 @@ import com.deblox.dockermod.core.networks.Overlay;
  * stay together if they share one.
  *
  * @param ids the ids of the networks by their names, without those that every daemon has
+ * @param overlays the names of the other networks
  */
-record BridgeNetworks(Map<String, String> ids) {
+record BridgeNetworks(Map<String, String> ids, Set<String> overlays) {
+
+	BridgeNetworks(Map<String, String> ids) {
+		this(ids, Set.of());
+	}
 
 	static BridgeNetworks of(MoveHost host) {
-		return new BridgeNetworks(host.get("networks")
+		Map<Boolean, List<NetworkDetails>> spanning = host.get("networks")
 			.valueStream()
 			.map(NetworkDetails::new)
-			.filter((network) -> Overlay.of(network.json()) == null)
 			.filter((network) -> !ContainerEntry.PREDEFINED_NETWORKS.contains(network.name()))
-			.collect(Collectors.toMap(DockerObject::name, DockerObject::id, (one, other) -> one)));
+			.collect(Collectors.partitioningBy((network) -> Overlay.of(network.json()) != null));
+		return new BridgeNetworks(
+				spanning.getOrDefault(false, List.of())
+					.stream()
+					.collect(Collectors.toMap(DockerObject::name, DockerObject::id, (one, other) -> one)),
+				spanning.getOrDefault(true, List.of()).stream().map(DockerObject::name).collect(Collectors.toSet()));
+	}
+
+	boolean isInOverlay(ContainerView container) {
+		return container.networks().anyMatch(this.overlays::contains);
 	}
 
 	static boolean hasPolicy(ContainerView container) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,7 +20,10 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.index.ContainerIndex;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,9 +31,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Empties a draining node: moves its projects, then its standalone containers, and then
- * its named volumes, one after the other. One that cannot move does not stop the others.
+ * its named volumes, one after the other. A project that has containers on other hosts
+ * leaves first, part by part. One that cannot move does not stop the others.
  */
 public final class Evacuation {
+
+	private static final Logger logger = LoggerFactory.getLogger(Evacuation.class);
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -39,7 +46,10 @@ public final class Evacuation {
 
 	private final MoveHosts hosts;
 
-	Evacuation(Moves moves, MoveHosts hosts) {
+	private final ContainerIndex index;
+
+	Evacuation(Moves moves, MoveHosts hosts, ContainerIndex index) {
+		this.index = index;
 		this.moves = moves;
 		this.hosts = hosts;
 	}
@@ -71,11 +81,16 @@ public final class Evacuation {
 		catch (EngineException | DaemonError ex) {
 			end.put("error", ex.getMessage());
 		}
+		if (end.path(FAILED).asInt() > 0 || end.has("error")) {
+			logger.warn(
+					"The drain has not emptied {}: 'dockermod drain {} --move --dry-run' lists the rest, with reasons",
+					node, node);
+		}
 		lines.write(end);
 	}
 
 	/** A move takes other containers along, so each choice reads the host again. */
-	private static @Nullable MoveOrder next(MoveHost host, Set<MoveOrder> tried) {
+	private @Nullable MoveOrder next(MoveHost host, Set<MoveOrder> tried) {
 		return orders(host).filter((order) -> !tried.contains(order)).findFirst().orElse(null);
 	}
 
@@ -92,29 +107,47 @@ public final class Evacuation {
 		return preview;
 	}
 
-	private static Stream<MoveOrder> orders(MoveHost host) {
+	private Stream<MoveOrder> orders(MoveHost host) {
 		List<ContainerSummary> rows = host.listContainers()
 			.stream()
 			.filter((row) -> !HelperContainer.isOfNode(row))
 			.toList()
 			.reversed();
 		Set<String> used = rows.stream().flatMap(ContainerView::volumes).collect(Collectors.toSet());
-		Stream<MoveOrder> ofContainers = rows.stream().map((row) -> order(row, MoveOrder.CONTAINER, host.name()));
+		BridgeNetworks networks = BridgeNetworks.of(host);
+		Map<Boolean, List<ContainerSummary>> isPart = rows.stream()
+			.collect(Collectors.partitioningBy((row) -> networks.isInOverlay(row) && hasOtherHosts(row, host.name())));
+		Stream<MoveOrder> ofParts = isPart.getOrDefault(true, List.of())
+			.stream()
+			.map((row) -> single(row, MoveOrder.CONTAINER, host.name()));
+		Stream<MoveOrder> ofContainers = isPart.getOrDefault(false, List.of())
+			.stream()
+			.map((row) -> order(row, MoveOrder.CONTAINER, host.name()));
 		Stream<MoveOrder> ofVolumes = host.listVolumes()
 			.stream()
 			.filter((volume) -> !HostVolumes.isShared(volume) && !HostVolumes.isOfMove(volume)
 					&& !DockerFormat.isId(volume.name()) && !used.contains(volume.name()))
 			.map((volume) -> order(volume, MoveOrder.VOLUME, host.name()));
-		return Stream.concat(ofContainers, ofVolumes)
-			.distinct()
-			.sorted(Comparator.comparing((order) -> !order.kind().equals(MoveOrder.PROJECT)));
+		return Stream.concat(ofParts,
+				Stream.concat(ofContainers, ofVolumes)
+					.distinct()
+					.sorted(Comparator.comparing((order) -> !order.kind().equals(MoveOrder.PROJECT))));
+	}
+
+	private boolean hasOtherHosts(ContainerSummary row, NodeName node) {
+		return row.hasLabel(Labels.PROJECT) && this.index.byProject(MoveSelection.projectOf(row))
+			.stream()
+			.anyMatch((entry) -> !entry.node().equals(node));
+	}
+
+	private static MoveOrder single(DockerObject object, String kind, NodeName node) {
+		return new MoveOrder(kind, object.name(), null, null, node.value(), List.of(), false);
 	}
 
 	static MoveOrder order(DockerObject object, String kind, NodeName node) {
 		String project = object.label(Labels.PROJECT);
-		return project.isEmpty() ? new MoveOrder(kind, object.name(), null, null, node.value(), List.of(), false)
-				: new MoveOrder(MoveOrder.PROJECT, project, MoveHost.owner(object), null, node.value(), List.of(),
-						false);
+		return project.isEmpty() ? single(object, kind, node) : new MoveOrder(MoveOrder.PROJECT, project,
+				MoveHost.owner(object), null, node.value(), List.of(), false);
 	}
 
 	/**
@@ -167,6 +200,20 @@ public final class Evacuation {
 		 * @throws IOException if the client has disconnected
 		 */
 		void write(JsonNode line) throws IOException;
+
+		/**
+		 * Returns lines that the client may miss, so that the work goes on without it.
+		 */
+		default Lines detached() {
+			return (line) -> {
+				try {
+					write(line);
+				}
+				catch (IOException ex) {
+					// the audit still learns of each move
+				}
+			};
+		}
 
 	}
 

@@ -100,18 +100,28 @@ public record HostVolumes(MoveHost host, String work) {
 
 	/**
 	 * Creates a volume like one of another host. An older one of the name is an error.
+	 * @param home the home that its project keeps, or an empty string if this host
+	 * becomes the home
 	 */
-	public void createLike(VolumeDetails volume) {
+	public void createLike(VolumeDetails volume, String home) {
 		ObjectNode spec = VolumeSupply.spec(volume.json());
 		String request = this.host.client().context().id().value();
 		spec.putObject("Labels").setAll(volume.labels().asObjectOpt().orElseGet(spec::objectNode));
-		spec.withObjectProperty("Labels").put(RequestId.LABEL, request);
+		spec.withObjectProperty("Labels").put(RequestId.LABEL, request).remove(Labels.HOME);
+		if (isAway(volume, home, this.host.name())) {
+			spec.withObjectProperty("Labels").put(Labels.HOME, home);
+		}
 		VolumeDetails created = this.host.client().createVolume(spec);
 		// a user can give a volume the label of any request
 		if (hasOwnData(volume)
 				&& !(created.label(RequestId.LABEL).equals(request) && created.owner().equals(volume.owner()))) {
 			throw exists(volume.name(), this.host.name());
 		}
+	}
+
+	/** Whether the copy of a volume on a host must name the home of its project. */
+	static boolean isAway(VolumeDetails volume, String home, NodeName host) {
+		return !home.isEmpty() && !home.equals(host.value()) && volume.hasLabel(Labels.PROJECT) && !isShared(volume);
 	}
 
 	public static EngineException exists(String volume, NodeName node) {

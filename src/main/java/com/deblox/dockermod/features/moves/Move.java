@@ -44,6 +44,12 @@ final class Move {
 
 	private volatile boolean isTargetAbandoned;
 
+	/**
+	 * Whether the old container runs until the end. After a crash, a rollback restarts
+	 * it.
+	 */
+	private boolean startsFirst;
+
 	Move(MoveJournal journal, Parts parts) {
 		this.parts = parts;
 		this.status = new MoveStatus(journal, parts.hosts().nodes().self());
@@ -92,16 +98,22 @@ final class Move {
 		journal.remove(this.source, MoveJournal.Phase.COPYING);
 		this.parts.hosts().checkUp(this.target.name());
 		enter(new MoveJournal.Entry(journal, MoveJournal.Phase.STOPPING));
-		this.parts.lifecycle().traffic().withoutReplicas(now.containers(), () -> {
-			this.status.beginDowntime();
-			new SourceCopy(this.source, journal).stop();
-		});
+		this.startsFirst = plan.startsFirst();
+		if (this.startsFirst) {
+			journal.members().forEach(new SourceCopy(this.source, journal)::freeName);
+		}
+		else {
+			this.parts.lifecycle().traffic().withoutReplicas(now.containers(), () -> {
+				this.status.beginDowntime();
+				new SourceCopy(this.source, journal).stop();
+			});
+		}
 		if (data != null) {
 			data.finish();
 		}
 		// their owner can have removed them meanwhile, and another one taken the names
 		ensureNetworks(plan);
-		builder.build(now.volumes(), preparedContainers, journal.members());
+		builder.build(now.volumes(), plan.home(), preparedContainers, journal.members());
 		journal.advance(this.source, MoveJournal.Phase.STOPPING, MoveJournal.Phase.STARTING);
 	}
 
@@ -211,7 +223,7 @@ final class Move {
 				if (isInterrupted) {
 					OrphanProcesses.kill(this.source, journal);
 				}
-				new SourceCopy(this.source, journal).resume(this.status::warn);
+				new SourceCopy(this.source, journal).resume(!this.startsFirst, this.status::warn);
 				this.status.endDowntime();
 				yield (phase == MoveJournal.Phase.RETURNING) ? MoveJournal.Phase.UNDOING : MoveJournal.Phase.RETIRING;
 			}
@@ -299,7 +311,9 @@ final class Move {
 						"The web UI finds the compose files only under " + this.source.name() + ". " + ex.getMessage());
 			}
 		}
-		new SourceCopy(this.source, journal).remove(this.status::warn);
+		SourceCopy copy = new SourceCopy(this.source, journal);
+		copy.stopRunning(this.parts.lifecycle().traffic());
+		copy.remove(this.status::warn);
 		this.status.kept(new HostVolumes(this.source, journal.id()).retired(journal.volumes()));
 	}
 

@@ -15,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A move that has passed its checks, and has not started.
  *
  * @param journal its first journal
+ * @param home the home that the project keeps, or an empty string
+ * @param startsFirst whether the old container runs until the new one is healthy
  * @param networks the inspected networks that the target must have, with its labels
  * @param survey the sizes of the volumes and folders
  * @param staying the reasons why some volumes and folders stay, by their names
@@ -23,9 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param warnings the consequences that the user may not expect
  * @param isComplete whether all data is copied. Otherwise, a warning names the rest
  */
-record MovePlan(MoveJournal journal, MoveSelection selection, List<NetworkDetails> networks, DiskSurvey survey,
-		Map<String, String> staying, List<String> left, List<MountReport> mounts, List<String> warnings,
-		boolean isComplete) {
+record MovePlan(MoveJournal journal, MoveSelection selection, String home, boolean startsFirst,
+		List<NetworkDetails> networks, DiskSurvey survey, Map<String, String> staying, List<String> left,
+		List<MountReport> mounts, List<String> warnings, boolean isComplete) {
 
 	/** A gigabit link with some other traffic. */
 	private static final long BYTES_A_SECOND = 80_000_000;
@@ -43,7 +45,7 @@ record MovePlan(MoveJournal journal, MoveSelection selection, List<NetworkDetail
 
 	/** Files that changed a short time ago will change again during the copy. */
 	private long downtimeSeconds() {
-		if (this.journal.members().stream().noneMatch(MoveJournal.Member::runs)) {
+		if (this.startsFirst || this.journal.members().stream().noneMatch(MoveJournal.Member::runs)) {
 			return 0;
 		}
 		long recent = sources().mapToLong((source) -> this.survey.get(source).recentBytes()).sum();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -58,7 +59,9 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		}
 		this.hosts.checkUp(node);
 		MoveHost target = this.hosts.open(node, context);
-		String project = keepsHome(selection, source) ? "" : selection.project();
+		String home = keptHome(selection, source);
+		String project = home.isEmpty() ? selection.project() : "";
+		checkKnowsHomes(selection, home, target);
 		List<ContainerSummary> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
 		checkProjectFiles(selection, target);
@@ -98,33 +101,50 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				new MoveJournal.Subject(order.kind(), order.name(), project, caller.name(), Instant.now().toString()),
 				node.value(), MoveJournal.membersOf(selection.containers()), selection.copiedVolumes(), chosen,
 				places(selection, project, networks, target));
-		return new MovePlan(journal, selection, networks, here, staying, folders.left(), mounts, warnings,
-				missing.isEmpty());
+		return new MovePlan(journal, selection, home, startsFirst(selection, journal), networks, here, staying,
+				folders.left(), mounts, warnings, missing.isEmpty());
 	}
 
 	/**
-	 * Whether the project has containers on other hosts, too. Their labels name its home
-	 * for ever, and its volumes must be there.
+	 * Returns the home of a project of which only a part moves, or else an empty string.
+	 * The labels of the other containers name that home for ever.
 	 */
-	private boolean keepsHome(MoveSelection selection, MoveHost source) {
-		String home = selection.containers()
-			.stream()
-			.map((container) -> homeOf(container, source))
+	private String keptHome(MoveSelection selection, MoveHost source) {
+		String home = Stream
+			.concat(selection.containers().stream().map((container) -> homeOf(container, source)),
+					selection.volumes().stream().map((volume) -> volume.label(Labels.HOME)))
 			.filter((label) -> NodeName.isValid(label) && this.hosts.nodes().find(new NodeName(label)) != null)
 			.findFirst()
 			.orElse(source.name().value());
-		String project = selection.project();
-		boolean spans = !project.isEmpty() && (!home.equals(source.name().value()) || this.index.all()
-			.stream()
-			.anyMatch((entry) -> entry.project().equals(project) && !entry.node().equals(source.name())
-					&& entry.home().value().equals(home)));
-		if (spans && selection.volumes()
-			.stream()
-			.anyMatch((volume) -> !HostVolumes.isShared(volume) && !volume.label(Labels.PROJECT).isEmpty())) {
-			throw MoveHost.refusal(selection.order().name() + " spans hosts, and its volumes tie it to " + source.name()
-					+ ": run docker compose down, move the project, and run docker compose up -d");
+		Set<String> projects = Stream
+			.<DockerObject>concat(selection.containers().stream(), selection.volumes().stream())
+			.filter((object) -> object.hasLabel(Labels.PROJECT))
+			.map(MoveSelection::projectOf)
+			.collect(Collectors.toSet());
+		boolean spans = !projects.isEmpty() && (selection.isPart() || !home.equals(source.name().value())
+				|| projects.stream()
+					.flatMap((project) -> this.index.byProject(project).stream())
+					.anyMatch((entry) -> !entry.node().equals(source.name()) && entry.home().value().equals(home)));
+		return spans ? home : "";
+	}
+
+	/** An older node would take itself for a second home of the project. */
+	private static void checkKnowsHomes(MoveSelection selection, String home, MoveHost target) {
+		try {
+			if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target.name()))) {
+				target.ask(MoveFilter.HOMES, null);
+			}
 		}
-		return spans;
+		catch (DaemonError ex) {
+			throw MoveHost.refusal(
+					NodeCalls.older(target.name(), "cannot take a volume of a project that spans hosts").getMessage());
+		}
+	}
+
+	private boolean startsFirst(MoveSelection selection, MoveJournal journal) {
+		return selection.isPart() && selection.containers().size() == 1 && journal.trees().isEmpty()
+				&& selection.containers().getFirst().isWell()
+				&& this.deploys.startsFirst(selection.containers().getFirst());
 	}
 
 	/** The label is wrong on a cloned host, and after a host has got another name. */

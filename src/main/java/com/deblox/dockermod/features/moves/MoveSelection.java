@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.projects.Project;
@@ -29,7 +30,8 @@ import com.deblox.dockermod.core.projects.Sharing;
 /**
  * The objects of the source that move together: those that the client named, and the
  * standalone containers that share a volume or a namespace with them, or one of the
- * {@link BridgeNetworks}.
+ * {@link BridgeNetworks}. In a project that spans hosts, a container moves with those to
+ * which it is tied in the same ways, or by a folder.
  *
  * @param order the order, with the kind that the subject has
  * @param others the containers that stay
@@ -76,6 +78,9 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 					source.name() + " has no " + order.kind() + " " + order.name());
 		}
 		selection.checkOwner();
+		if (!isBackup) {
+			selection.checkSeparable(bridges);
+		}
 		selection.volumes.sort(Comparator.comparing(DockerObject::name));
 		return selection;
 	}
@@ -111,13 +116,37 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			.filter((row) -> isNamed(row, MoveOrder.CONTAINER) || isTied(row)
 					|| this.containers.stream()
 						.anyMatch((container) -> bridges.ties(container, row)
-								|| (hasProjectLabel(row) && bridges.connect(container, row))))
+								|| (hasProjectLabel(row) && bridges.connect(container, row))
+								|| (isOfSameProject(container, row)
+										&& (bridges.connect(container, row) || sharesFolder(container, row)))))
 			.toList();
 		if (this.containers.size() + next.size() > MOST) {
 			throw MoveHost.refusal(this.order.name() + " has more than " + MOST
 					+ " containers, the most that one move takes: remove some replicas first");
 		}
 		return next;
+	}
+
+	private static boolean isOfSameProject(DockerObject one, DockerObject other) {
+		return !projectOf(one).isEmpty() && projectOf(one).equals(projectOf(other));
+	}
+
+	/** Returns the project of an object as the index names it, or an empty string. */
+	static String projectOf(DockerObject object) {
+		String owner = MoveHost.owner(object);
+		return ContainerEntry.project(object.label(Labels.PROJECT), owner.isEmpty() ? null : owner);
+	}
+
+	/**
+	 * Whether one of two containers writes to files of the host that the other one
+	 * mounts.
+	 */
+	private static boolean sharesFolder(ContainerView one, ContainerView other) {
+		return MovedFolder.bindsOf(one).anyMatch((own) -> MovedFolder.bindsOf(other).anyMatch((bind) -> {
+			List<String> paths = Stream.of(own, bind).map(MovedFolder::pathOf).sorted().toList();
+			return (own.isWritable() || bind.isWritable()) && paths.stream().noneMatch(HostPaths::isOfHost)
+					&& UnixPaths.isIn(paths.getLast(), List.of(paths.getFirst()));
+		}));
 	}
 
 	private boolean isTied(ContainerSummary row) {
@@ -130,14 +159,34 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 
 	private void checkPlain(ContainerSummary row) {
 		String project = row.label(Labels.PROJECT);
-		if (project.isEmpty() || (isProject() && project.equals(this.order.name()))) {
-			return;
+		String own = isProject() ? this.order.name() : projectNames().findFirst().orElse(project);
+		if (!project.isEmpty() && !project.equals(own)) {
+			throw MoveHost.refusal(row.name() + " of the project " + project + " shares a volume or a namespace with "
+					+ this.order.name() + ": remove that container first (docker compose -p " + project + " down)");
 		}
-		throw MoveHost.refusal(isProject()
-				? row.name() + " of the project " + project + " shares a volume or a namespace with "
-						+ this.order.name() + ": remove that container first (docker compose -p " + project + " down)"
-				: this.order.name() + " belongs to the compose project " + project + ", or " + row.name()
-						+ " of that project needs it: name the project instead");
+	}
+
+	private Stream<String> projectNames() {
+		return this.containers.stream().map((one) -> one.label(Labels.PROJECT)).filter((name) -> !name.isEmpty());
+	}
+
+	/**
+	 * Whether some containers of a project move, and the client has not named the
+	 * project.
+	 */
+	boolean isPart() {
+		return !isProject() && projectNames().findAny().isPresent();
+	}
+
+	/** Without a network that spans hosts, a part would lose the rest of its project. */
+	private void checkSeparable(BridgeNetworks bridges) {
+		if (isPart() && this.containers.stream()
+			.filter((one) -> one.hasLabel(Labels.PROJECT))
+			.noneMatch(bridges::isInOverlay)) {
+			throw MoveHost.refusal(
+					this.order.name() + " belongs to the compose project " + projectNames().findFirst().orElseThrow()
+							+ ", or a container of that project needs it: name the project instead");
+		}
 	}
 
 	/** The parts of a project can have several owners, and still need each other. */

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Concurrently;
 import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.core.traffic.Traffic;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -35,8 +36,25 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 			.reversed()
 			.forEach((level) -> Concurrently.forEach(level, (member) -> {
 				halt(this.host, member.id());
-				this.host.client().rename(member.id(), TemporaryName.MOVED.of(member.name()));
+				freeName(member);
 			}));
+	}
+
+	void freeName(MoveJournal.Member member) {
+		this.host.client().rename(member.id(), TemporaryName.MOVED.of(member.name()));
+	}
+
+	/**
+	 * Stops the containers that have run beside their copies, when they have left the
+	 * traffic.
+	 */
+	void stopRunning(Traffic traffic) {
+		List<ContainerDetails> running = this.journal.members()
+			.stream()
+			.flatMap((member) -> Stream.ofNullable(this.host.client().find(member.id())))
+			.filter(ContainerDetails::isRunningOrRestarting)
+			.toList();
+		traffic.without(running, () -> running.forEach((one) -> halt(this.host, one.id())));
 	}
 
 	/** Stops a container so that no restart of its daemon starts it. */
@@ -49,13 +67,18 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		}
 	}
 
-	/** Gives the containers their names and policies back, and starts those that ran. */
-	void resume(Consumer<String> warn) {
+	/**
+	 * Gives the containers their names and policies back, and starts those that ran.
+	 * @param mayBeStopping whether the move may have asked for their stop
+	 */
+	void resume(boolean mayBeStopping, Consumer<String> warn) {
 		EngineClient client = this.host.client();
 		Concurrently.forEach(this.journal.members(), (member) -> attempt(this.host, member, warn, () -> {
 			ContainerDetails container = client.inspect(member.id());
-			// a stop from before a crash must not complete after the start
-			client.stop(container);
+			if (mayBeStopping) {
+				// a stop from before a crash must not complete after the start
+				client.stop(container);
+			}
 			client.setRestartPolicy(member.id(), member.policy());
 			if (!container.name().equals(member.name())) {
 				client.rename(member.id(), member.name());

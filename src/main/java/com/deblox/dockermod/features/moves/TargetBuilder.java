@@ -113,10 +113,10 @@ final class TargetBuilder {
 	}
 
 	/** Creates the volumes and the containers, and gives the volumes their data. */
-	void build(List<VolumeDetails> volumes, List<PreparedContainer> preparedContainers,
+	void build(List<VolumeDetails> volumes, String home, List<PreparedContainer> preparedContainers,
 			List<MoveJournal.Member> members) {
 		HostVolumes here = new HostVolumes(this.target, this.journal.id());
-		Concurrently.forEach(volumes, here::createLike);
+		Concurrently.forEach(volumes, (volume) -> here.createLike(volume, home));
 		Map<PreparedContainer, String> created = new ConcurrentHashMap<>();
 		for (List<MoveJournal.Member> level : MoveJournal.levels(members)) {
 			Concurrently.forEach(preparedContainers.stream().filter((prepared) -> prepared.isIn(level)).toList(),

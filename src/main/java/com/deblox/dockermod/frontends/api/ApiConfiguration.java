@@ -25,6 +25,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 @Configuration(proxyBeanMethods = false)
 @Import({ ClusterController.class, PlacementController.class, EventsController.class, TokensController.class,
@@ -45,9 +46,15 @@ class ApiConfiguration {
 		return new DrainController(cluster, administration,
 				new DrainedContainers((node, request) -> cluster.executeOn(List.of(node), request).getFirst(),
 						deadlines, traffic, index),
-				(node, request, response) -> evacuation.run(node, ObservedRequests.context(request),
-						MovesController.lines(request, response)),
-				evacuation::preview, rights);
+				(node, detach, request, response) -> {
+					Evacuation.Lines lines = MovesController.lines(request, response);
+					if (detach) {
+						lines = lines.detached();
+						// an older node ignores the parameter
+						lines.write(JsonNodeFactory.instance.objectNode().put("detached", true));
+					}
+					evacuation.run(node, ObservedRequests.context(request), lines);
+				}, evacuation::preview, rights);
 	}
 
 	@Bean

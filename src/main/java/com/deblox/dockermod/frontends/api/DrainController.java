@@ -64,10 +64,13 @@ class DrainController {
 
 	@PostMapping("/cluster/nodes/{name}/drain")
 	void drain(@PathVariable String name, @RequestParam(defaultValue = "false") boolean stop,
-			@RequestParam(defaultValue = "false") boolean move,
+			@RequestParam(defaultValue = "false") boolean move, @RequestParam(defaultValue = "false") boolean detach,
 			@RequestParam(required = false) @Nullable Integer timeout, HttpServletRequest request,
 			HttpServletResponse response) {
 		check(stop, move, timeout);
+		if (detach && !move) {
+			throw BadRequests.badRequest("The parameter \"detach\" is about moving containers: it needs move=true");
+		}
 		if (move) {
 			ObservedRequests.describe(request, "move=true");
 		}
@@ -75,7 +78,8 @@ class DrainController {
 		RequestContext context = ObservedRequests.context(request);
 		this.administration.drain(node.value(), context);
 		if (stop || move) {
-			empty(node, move, timeout, request, response);
+			empty(node, move ? "moved" : "stopped", move ? () -> moveAll(node, detach, request, response)
+					: () -> stopAll(node, timeout, request, response));
 		}
 		else {
 			response.setStatus(HttpServletResponse.SC_NO_CONTENT);
@@ -99,9 +103,7 @@ class DrainController {
 	}
 
 	/** Two drains of one node would each report only some of the containers. */
-	private void empty(NodeName node, boolean move, @Nullable Integer timeout, HttpServletRequest request,
-			HttpServletResponse response) {
-		String verb = move ? "moved" : "stopped";
+	private void empty(NodeName node, String verb, Runnable work) {
 		Node now = this.cluster.node(node.value());
 		if (now.isLost()) {
 			throw new EngineException(ErrorCode.NODE_LOST, node,
@@ -110,12 +112,7 @@ class DrainController {
 		}
 		checkAlone(node, this.emptying.putIfAbsent(node, verb));
 		try {
-			if (move) {
-				moveAll(node, request, response);
-			}
-			else {
-				stopAll(node, timeout, request, response);
-			}
+			work.run();
 		}
 		finally {
 			this.emptying.remove(node);
@@ -146,10 +143,10 @@ class DrainController {
 		}
 	}
 
-	private void moveAll(NodeName node, HttpServletRequest request, HttpServletResponse response) {
+	private void moveAll(NodeName node, boolean detach, HttpServletRequest request, HttpServletResponse response) {
 		RequestContext context = ObservedRequests.context(request);
 		try {
-			this.mover.moveAll(node, request, response);
+			this.mover.moveAll(node, detach, request, response);
 		}
 		catch (IOException ex) {
 			logger.info(
@@ -178,7 +175,8 @@ class DrainController {
 	@FunctionalInterface
 	interface Mover {
 
-		void moveAll(NodeName node, HttpServletRequest request, HttpServletResponse response) throws IOException;
+		void moveAll(NodeName node, boolean detach, HttpServletRequest request, HttpServletResponse response)
+				throws IOException;
 
 	}
 

@@ -11,11 +11,15 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.routing.RoutingCluster;
 import com.deblox.dockermod.core.routing.SharedCluster;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -93,6 +97,34 @@ class IndexedLocationsTests {
 		this.cluster.containers.remove("b");
 		assertThat(this.locations.copy(project, RoutingCluster.A)).isNull();
 		assertThat(this.cluster.index.ownCopies()).doesNotContain(project);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void copyThatItsDaemonHasLostStaysThatOfItsNodeUnlessItHasMoved(boolean hasMoved) {
+		String project = "direct-" + hasMoved;
+		for (String node : List.of("a", "b")) {
+			this.cluster.containers.put(node, new ContainerEntry(node, new NodeName(node), List.of("direct-1"),
+					"alpine", "running", Map.of(Labels.PROJECT, project), 1, List.of()));
+		}
+		if (hasMoved) {
+			this.cluster.places.moved(project, RoutingCluster.B, Requests.ORIGIN);
+		}
+		this.cluster.containers.remove("a");
+		await().until(() -> this.cluster.index.formerHomes(project).contains(RoutingCluster.A));
+		this.cluster.placement.projects().keepOwnCopies();
+		assertThat(this.cluster.index.ownCopies().remove(project)).isEqualTo(!hasMoved);
+	}
+
+	@Test
+	void volumeThatHasMovedAwayFromItsHomeIsNoSecondCopy() {
+		container("1", "a");
+		ResourceEntry away = new ResourceEntry(ResourceEntry.Kind.VOLUME, "shop_data", RoutingCluster.B, "shop", null,
+				VolumeStorage.HOST, null, RoutingCluster.A);
+		this.cluster.resources.put("volume/shop_data/b", away);
+		assertThat(this.locations.copy("shop", RoutingCluster.A)).isNull();
+		container("2", "c");
+		assertThat(volumeFrom(RoutingCluster.A)).as("also beside another copy").isEqualTo(RoutingCluster.B);
 	}
 
 	@Test

@@ -2,7 +2,9 @@ package com.deblox.dockermod.core.traffic;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 
@@ -12,8 +14,8 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 public class NoTraffic implements Traffic {
 
 	/** For containers without hooks. */
-	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic(), (container) -> {
-	});
+	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic(),
+			new NoDeploys());
 
 	@Override
 	public void without(List<? extends ContainerView> containers, Runnable stop) {
@@ -23,6 +25,19 @@ public class NoTraffic implements Traffic {
 	@Override
 	public void withoutReplicas(List<? extends ContainerView> containers, Runnable stop) {
 		stop.run();
+	}
+
+	private static final class NoDeploys implements Deploys {
+
+		@Override
+		public void checkNoneChanges(ContainerDetails container) {
+		}
+
+		@Override
+		public boolean startsFirst(ContainerDetails container) {
+			return false;
+		}
+
 	}
 
 }

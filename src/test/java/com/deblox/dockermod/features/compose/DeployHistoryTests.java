@@ -62,7 +62,7 @@ class DeployHistoryTests {
 
 	private static Deploy deploy(ProjectId project, long number, String text) {
 		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
-				Map.of("compose.yaml", text), Map.of(), Map.of(), null);
+				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), null);
 	}
 
 }
