@@ -84,7 +84,10 @@ public final class HelperCommand extends ProducedStream {
 			.put("AttachStdin", hasInput)
 			.put("AttachStdout", true)
 			.put("AttachStderr", true);
-		arguments.forEach(spec.putArray("Cmd").add("bash").add("-c").add(SCRIPT).add("copy")::add);
+		// Docker's events show the command, and not its variables
+		spec.putArray("Env").add("SCRIPT=" + SCRIPT);
+		arguments.forEach(
+				spec.putArray("Cmd").add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy")::add);
 		this.host = host;
 		this.writesFolders = arguments.getFirst().equals("receive");
 		this.id = host.client().post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");

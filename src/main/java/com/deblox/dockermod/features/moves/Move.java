@@ -74,8 +74,7 @@ final class Move {
 	/** Copies everything, and ends in the phase {@code STARTING} unless it throws. */
 	void copy(MovePlan plan) {
 		MoveJournal first = plan.journal();
-		TargetBuilder builder = new TargetBuilder(this.source, this.target, first, this.parts.images(), this.status,
-				plan.selection().order().acceptsDifferences());
+		TargetBuilder builder = new TargetBuilder(this.source, this.target, plan, this.parts.images(), this.status);
 		ensureNetworks(plan);
 		plan.selection().containers().forEach(builder::prepare);
 		enter(new MoveJournal.Entry(first, MoveJournal.Phase.COPYING));
@@ -113,7 +112,7 @@ final class Move {
 		}
 		// their owner can have removed them meanwhile, and another one taken the names
 		ensureNetworks(plan);
-		builder.build(now.volumes(), plan.home(), preparedContainers, journal.members());
+		builder.build(now.volumes(), preparedContainers, journal.members());
 		journal.advance(this.source, MoveJournal.Phase.STOPPING, MoveJournal.Phase.STARTING);
 	}
 

@@ -31,6 +31,8 @@ final class TargetBuilder {
 
 	private final MoveHost target;
 
+	private final MovePlan plan;
+
 	private final MoveJournal journal;
 
 	private final ImageCopier images;
@@ -45,12 +47,12 @@ final class TargetBuilder {
 
 	private final boolean acceptsDifferences;
 
-	TargetBuilder(MoveHost source, MoveHost target, MoveJournal journal, ImageCopier images, MoveStatus status,
-			boolean acceptsDifferences) {
-		this.acceptsDifferences = acceptsDifferences;
+	TargetBuilder(MoveHost source, MoveHost target, MovePlan plan, ImageCopier images, MoveStatus status) {
+		this.acceptsDifferences = plan.selection().order().acceptsDifferences();
+		this.plan = plan;
 		this.source = source;
 		this.target = target;
-		this.journal = journal;
+		this.journal = plan.journal();
 		this.images = images;
 		this.status = status;
 	}
@@ -67,8 +69,11 @@ final class TargetBuilder {
 		String own = spec.path("Image").asString("");
 		SpecImages.replace(spec, (name) -> this.names.computeIfAbsent(List.of(name, name.equals(own) ? id : name),
 				(image) -> supply(image.getFirst(), image.getLast())));
-		// some servers name their files after it
-		ContainerBuilder.keepHostname(container, record);
+		// some servers name their files after it, but with the id of a container that
+		// leaves the traffic, its copy would leave, too
+		if (!this.plan.startsFirst()) {
+			ContainerBuilder.keepHostname(container, record);
+		}
 		ObjectNode labels = spec.withObjectProperty("Labels").put(RequestId.LABEL, this.journal.request());
 		labels.remove(Labels.REPLACES);
 		if (!labels.path(Labels.PROJECT).asString("").isEmpty()) {
@@ -113,10 +118,10 @@ final class TargetBuilder {
 	}
 
 	/** Creates the volumes and the containers, and gives the volumes their data. */
-	void build(List<VolumeDetails> volumes, String home, List<PreparedContainer> preparedContainers,
+	void build(List<VolumeDetails> volumes, List<PreparedContainer> preparedContainers,
 			List<MoveJournal.Member> members) {
 		HostVolumes here = new HostVolumes(this.target, this.journal.id());
-		Concurrently.forEach(volumes, (volume) -> here.createLike(volume, home));
+		Concurrently.forEach(volumes, (volume) -> here.createLike(volume, this.plan.home()));
 		Map<PreparedContainer, String> created = new ConcurrentHashMap<>();
 		for (List<MoveJournal.Member> level : MoveJournal.levels(members)) {
 			Concurrently.forEach(preparedContainers.stream().filter((prepared) -> prepared.isIn(level)).toList(),
