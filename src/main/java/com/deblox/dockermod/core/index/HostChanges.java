@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.index;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.engine.Labels;
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Detects the changes of a whole host that the labels of its containers do not show: a
  * rename, a clone, and a rollback to a snapshot. For one thread at a time.
  *
- * @param nodes knows the former names of nodes
+ * @param homes finds the present home of a container
  * @param runsNode whether this node runs in the container with an id
  */
-record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots, Predicate<String> runsNode) {
+record HostChanges(Nodes nodes, Function<ContainerEntry, NodeName> homes, ClonedContainers clones,
+		SnapshotCheck snapshots, Predicate<String> runsNode) {
 
 	/**
 	 * Corrects containers of this host before the index gets them.
@@ -45,7 +47,7 @@ record HostChanges(Nodes nodes, ClonedContainers clones, SnapshotCheck snapshots
 		if (!entry.labels().containsKey(Labels.HOME)) {
 			return entry;
 		}
-		NodeName home = this.nodes.presentName(entry.home(), entry.created());
+		NodeName home = this.homes.apply(entry);
 		return home.equals(entry.home()) ? entry : entry.withLabel(Labels.HOME, home.value());
 	}
 

@@ -82,9 +82,9 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, StateFiles files,
+			ShardedMap<ContainerEntry> containers, StateFiles files, ContainerIndex index, ResourceIndex resources,
 			@Qualifier("runsNode") Predicate<String> runsNode) {
-		return new HostChanges(nodes,
+		return new HostChanges(nodes, new ProjectHomes(nodes, index, resources)::of,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
 				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);
 	}

@@ -154,14 +154,20 @@ final class ProjectContainers {
 		return (claimed != null) ? List.of(claimed.value()) : List.copyOf(homes);
 	}
 
-	/** Whether a project has only one home, and came to it by a failover. */
-	boolean hasFailedOver(ProjectId project, ProjectLayout former, RequestContext context) {
-		return homes(project.name(), context.caller()).equals(List.of(project.node()))
-				&& list(project, context).values()
-					.stream()
-					.flatMap(List::stream)
-					.map(ContainerSummary::labels)
-					.anyMatch((labels) -> labels.has(Labels.FAILOVER) && former.equals(ProjectLayout.ofLabels(labels)));
+	/**
+	 * Whether a project has only one home, and came to it by a failover, or as the heir
+	 * of the former one.
+	 */
+	boolean hasFailedOver(ProjectId project, StoredProject former, RequestContext context) {
+		return homes(project.name(), context.caller()).equals(List.of(project.node())) && list(project, context)
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.map(ContainerSummary::labels)
+			.anyMatch(
+					(labels) -> (labels.has(Labels.FAILOVER) && former.layout().equals(ProjectLayout.ofLabels(labels)))
+							|| (labels.path(Labels.HOME).asString("").equals(former.project().node())
+									&& !isKnown(new NodeName(former.project().node()))));
 	}
 
 	/** The label can name a node that has another name now, or is gone for good. */

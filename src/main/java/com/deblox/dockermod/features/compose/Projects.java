@@ -239,7 +239,7 @@ public final class Projects {
 		this.store.of(project.owner())
 			.stream()
 			.filter((stored) -> stored.project().name().equals(project.name())
-					&& this.containers.hasFailedOver(project, stored.layout(), context))
+					&& this.containers.hasFailedOver(project, stored, context))
 			.findFirst()
 			.ifPresent((stored) -> moved(stored.project(), new NodeName(project.node())));
 	}

@@ -43,7 +43,8 @@ public final class IndexFixtures {
 	static HostChanges host(Nodes nodes, IdentityGuard identity, HostNotices notices,
 			ShardedMap<ContainerEntry> containers) {
 		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers,
-				new StateFiles(MemberProperties.NONE), "of-the-node"::equals);
+				new StateFiles(MemberProperties.NONE), index(containers),
+				resourceIndex(resources(nodes.self().value())), "of-the-node"::equals);
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {

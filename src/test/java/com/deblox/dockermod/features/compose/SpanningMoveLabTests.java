@@ -3,9 +3,11 @@ package com.deblox.dockermod.features.compose;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +81,34 @@ class SpanningMoveLabTests extends LabTests {
 		shop.deploy();
 		assertThat(MoveLab.onDaemon(host, "exec shop-db-1 cat /data/table")).isEqualTo("rows");
 		assertThat(shop.run("rollback", "--list", "shop").lines()).hasSizeGreaterThan(2);
+	}
+
+	@Test
+	@Tag("release-outages")
+	void projectWhoseHomeIsEmptiedAndRemovedKeepsOneHomeAndItsDeploys() throws IOException {
+		DeployLab first = new DeployLab(this.folder.resolve("shop"), node3);
+		String file = FILE.replace("node==node3", "node==node1");
+		first.write("compose.yaml", file);
+		first.deploy();
+		DeployLab.docker("exec", "shop-db-1", "sh", "-c", "echo rows >/data/table");
+		first.run("move", "shop-db-1", "node2");
+		first.run("drain", "node3", "--move");
+		try {
+			breaks("stop", "node3");
+			await(60).until(() -> node1.stateOf("node3").equals("lost"));
+			DeployLab shop = new DeployLab(first.folder(), node2);
+			shop.run("unregister", "node3");
+			await(60).untilAsserted(
+					() -> assertThat(Dockermod.run(node2, "rollback", "--list", "shop").out()).contains("busybox"));
+			shop.write("compose.yaml", file.replace("V: db", "V: db2").replace("V: web", "V: web2"));
+			assertThat(shop.deploy()).contains("deployed on node1");
+			assertThat(DeployLab.names()).containsExactly("shop-client-1", "shop-db-1", "shop-side-1", "shop-web-1");
+			assertThat(MoveLab.onDaemon("node2", "exec shop-db-1 cat /data/table")).isEqualTo("rows");
+		}
+		finally {
+			repair();
+			node1.send("POST", "/cluster/nodes/node3/undrain");
+		}
 	}
 
 }
