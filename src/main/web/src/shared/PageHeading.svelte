@@ -1,0 +1,43 @@
+<script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import type { Snippet } from 'svelte';
+
+  interface Props {
+    title: string;
+    /** The screen above this one. */
+    back?: { href: string; label: string };
+    /** What stands beside the title, such as a state or a count. */
+    detail?: Snippet;
+    /** The buttons at the right. */
+    children?: Snippet;
+  }
+
+  let { title, back, detail, children }: Props = $props();
+</script>
+
+<div class="bar heading">
+  {#if back}<span class="soft"><a href={back.href}>{back.label}</a> <ChevronRight /></span>{/if}
+  <h1>{title}</h1>
+  {#if detail}<div class="bar soft detail">{@render detail()}</div>{/if}
+  {#if children}<div class="bar push">{@render children()}</div>{/if}
+</div>
+
+<style>
+  .heading {
+    flex: none;
+    min-height: 2rem;
+  }
+
+  .detail {
+    min-width: 0;
+    margin-left: var(--space-1);
+  }
+
+  a {
+    color: inherit;
+  }
+
+  a:not(:hover) {
+    text-decoration: none;
+  }
+</style>
