@@ -1,0 +1,50 @@
+export interface AuditRecord {
+  time: string;
+  who: string;
+  share?: boolean;
+  from: string;
+  action: string;
+  what: string;
+  runs?: string;
+  node?: string;
+  askedNode: string;
+  status: number;
+  result: 'success' | 'partial' | 'refused' | 'failed' | 'unanswered';
+  request: string;
+  subjects: { kind: string; name?: string; id?: string; owner?: string; node?: string }[];
+}
+
+export interface AuditPage {
+  /** The oldest first. */
+  records: AuditRecord[];
+  nextUntil?: string;
+  nodes: { name: string; error?: string; warnings?: string[] }[];
+}
+
+const NAMED: Record<string, string> = {
+  'POST /images/create': 'image pull',
+  'POST /auth': 'registry login',
+  'POST /ui/session': 'sign in',
+  'DELETE /ui/session': 'sign out',
+  'POST /cluster/tokens': 'token issue',
+  'DELETE /cluster/tokens/{token}': 'token revoke',
+  'DELETE /cluster/shares/{share}': 'share revoke',
+  'PUT /cluster/registries/{registry}': 'registry login',
+  'DELETE /cluster/registries/{registry}': 'registry logout',
+  'GET /cluster/files': 'file list',
+  'GET /cluster/files/content': 'file read',
+  'PUT /cluster/files/content': 'file write',
+};
+
+const VERBS: Record<string, string> = { POST: 'create', DELETE: 'rm', PUT: 'write', GET: 'read' };
+
+/** Says a route or an action as the docker command would: `container stop`. An unknown one stays as it is. */
+export function inWords(action: string): string {
+  const [, verb, object] = /^([a-z]+)(?:-raw)?-(container|image)$/.exec(action) ?? [];
+  if (verb) {
+    return `${object} ${verb === 'delete' ? 'rm' : verb}`;
+  }
+  const [, method = '', noun, last] = /^(\w+) (?:\/cluster)?\/(container|image|network|volume|project|node|share|backup|move|update)s(?:\/\{\w+\})?(?:\/([a-z]+))?$/.exec(action) ?? [];
+  const words = [last, method === 'POST' && last ? '' : VERBS[method]].filter(Boolean).join(' ');
+  return NAMED[action] ?? (noun ? `${noun} ${words}` : action);
+}
