@@ -1,28 +1,39 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
+  import LimitsPreview from '../people/LimitsPreview.svelte';
+  import Findings from '../projects/Findings.svelte';
+  import Plan from '../projects/Plan.svelte';
+  import type { Checked } from '../projects/types';
+  import { count } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
   import { missingIn } from './files';
-  import { filesOf } from './link';
-  import type { Checked, Project } from './project.svelte';
+  import { addressOf } from './link';
+  import type { Mistake } from './outline';
+  import type { Project } from './project.svelte';
 
   interface Props {
     project: Project;
     isNew: boolean;
+    /** The owner of its containers, if it has any. */
+    owner?: string;
     /** Whether compose has accepted the files as they are now. */
     isValid: boolean;
+    error: string;
+    /** The result in a few words. */
+    summary: string;
+    /** The place of the error. */
+    mistake?: Mistake;
     onadd: (file: string) => void;
+    onshow: () => void;
   }
 
-  let { project, isNew, isValid = $bindable(), onadd }: Props = $props();
-
-  const WORDS = { create: 'is new', recreate: 'is replaced', scale: 'is scaled', start: 'starts', restart: 'restarts', run: 'runs again', remove: 'is removed', keep: 'stays as it is' };
-  const TONES = { create: 'good', recreate: 'warn', scale: 'warn', start: 'good', restart: 'warn', run: 'good', remove: 'bad', keep: 'soft' };
+  let { project, isNew, owner, isValid = $bindable(), error = $bindable(), summary = $bindable(), mistake, onadd, onshow }: Props = $props();
 
   /** The check waits for a pause in the typing. */
   const PAUSE = 500;
 
   let checked = $state.raw<Checked>();
-  let error = $state('');
   let attempts = $state(0);
 
   const isEmpty = $derived(Object.values(project.files).every((text) => !text.trim()));
@@ -33,8 +44,16 @@
   const missing = $derived(missingIn(error + checked?.objections) ?? (lacksVariables ? '.env' : undefined));
 
   $effect(() => {
+    const changes = checked?.services.filter(({ action }) => action !== 'keep').length ?? 0;
+    const findings = (checked?.warnings.length ?? 0) + (checked?.objections?.length ?? 0);
+    const plan = (changes > 0 ? `${count(changes, 'service')} will change` : 'No service will change') + (findings > 0 ? `, ${count(findings, 'warning')}` : '');
+    summary = mistake ? `Error in ${mistake.file}, line ${mistake.line}` : error ? 'The check has failed' : isTaken ? 'The name is taken' : checked ? plan : '';
+  });
+
+  $effect(() => {
     void [node.returns, isHostUp, attempts];
-    const [path, body] = [project.path('check'), project.draft];
+    const { preview, body } = project.order;
+    const path = project.path(preview);
     isValid = false;
     if (isEmpty || isRunning) {
       [checked, error] = [undefined, ''];
@@ -62,40 +81,45 @@
 <h2>What will change</h2>
 <div aria-live="polite">
   {#if error}
-    <p class="bad">{error}</p>
+    <Warning tone="bad" text={error} />
   {:else if isTaken}
-    <p class="bad">This host already has a project {project.name}: <a href={filesOf(project.name, project.host)}>open it</a>, or choose another name.</p>
+    <p class="bad">This host already has a project {project.name}: <a href={addressOf(project)}>open it</a>, or choose another name.</p>
   {:else if checked}
-    <ul aria-label="Services">
-      {#each checked.services as { service, action, image, containers, reason } (service)}
-        <li><strong>{service}</strong> <span class={TONES[action]}>{WORDS[action]}</span> <span class="soft">· {containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}{reason ? `. ${reason}` : ''}</span></li>
-      {/each}
-    </ul>
-    {#each checked.objections ?? [] as objection (objection)}<p class="bad">{objection}</p>{/each}
-    {#if checked.objections?.length}
-      <p><label><input type="checkbox" bind:checked={() => project.isAccepted, (isOn) => (project.accepted = isOn ? project.objections : [])} /> Apply anyway</label></p>
+    <Plan steps={checked.services} />
+    {#if project.pulls}<p class="soft">A newer image also recreates its service.</p>{/if}
+    <Findings {checked} anyway="Deploy anyway" bind:isAccepted={() => project.isAccepted, (isOn) => (project.accepted = isOn ? project.objections : [])} />
+    <LimitsPreview needs={checked.needs} project={project.name} {owner} />
+    {#if project.name}
+      <details class="soft">
+        <summary>{project.isOnHost ? `The files are saved in their folder on ${project.host}` : 'Every node keeps the files, encrypted'}</summary>
+        Paths such as <code>./data</code> begin in <code>{checked.folder}</code> on {checked.dockerInstance}.
+      </details>
     {/if}
-    {#each checked.warnings as warning (warning)}<p class="warn">{warning}</p>{/each}
-    {#if project.name}<p class="soft">Paths such as <code>./data</code> begin in <code>{checked.folder}</code> on {checked.dockerInstance}.</p>{/if}
   {:else}
-    <p class="soft">{isEmpty ? 'Paste or open a compose file. Compose checks it while you type.' : isRunning ? 'Compose is at work.' : 'Compose checks the files …'}</p>
+    <p class="soft">{isEmpty ? 'Compose checks the files while you type.' : isRunning ? 'Compose is changing the project.' : 'Checking the files …'}</p>
   {/if}
-  {#if missing}
-    <button onclick={() => onadd(missing)}>Add {missing}</button>
-  {:else if error}
-    <button onclick={() => attempts++}>Check again</button>
+  {#if missing || error}
+    <span class="bar">
+      {#if missing}<button onclick={() => onadd(missing)}>Add {missing}</button>{/if}
+      {#if mistake}<button onclick={onshow}>Go to line {mistake.line}</button>{:else if !missing}<button onclick={() => attempts++}>Check again</button>{/if}
+    </span>
   {/if}
 </div>
 
 <style>
-  ul,
-  p {
-    padding: 0;
-    margin: 0 0 0.5rem;
-    list-style: none;
+  div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    overflow-wrap: anywhere;
   }
 
-  p.bad {
-    white-space: pre-wrap;
+  p {
+    margin: 0;
+  }
+
+  summary {
+    line-height: 24px;
+    cursor: pointer;
   }
 </style>

@@ -14,7 +14,7 @@
 
 {#each changed as name (name)}
   <details open>
-    <summary>Your changes in {name}</summary>
+    <summary class="mono">{name}</summary>
     {#each linesOf(name) as line, i (i)}
       <div class="mono {line[0] === '+' ? 'good' : line[0] === '-' ? 'bad' : 'soft'}">{line}</div>
     {/each}
@@ -23,6 +23,21 @@
 
 <style>
   div {
+    padding-inline: var(--space-2);
+    overflow-wrap: anywhere;
     white-space: pre-wrap;
+  }
+
+  summary {
+    line-height: 24px;
+    cursor: pointer;
+  }
+
+  .good {
+    background: var(--good-back);
+  }
+
+  .bad {
+    background: var(--bad-back);
   }
 </style>

@@ -1,25 +1,63 @@
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
+  import FilePlus from '@lucide/svelte/icons/file-plus';
+  import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import Trash from '@lucide/svelte/icons/trash';
+  import { tick } from 'svelte';
   import Dialog from '../shared/Dialog.svelte';
+  import IconButton from '../shared/IconButton.svelte';
   import { notices } from '../shared/notices.svelte';
   import { saveFile } from '../shared/save';
-  import { placeOf, textOf, withLineEndsOf } from './files';
+  import Warning from '../shared/Warning.svelte';
+  import CodeEditor from './CodeEditor.svelte';
+  import { convert, isDockerRun } from './docker-run';
+  import { placeOf, textOf } from './files';
+  import type { Mistake } from './outline';
   import type { Project } from './project.svelte';
 
-  let { project }: { project: Project } = $props();
+  let { project, mistake }: { project: Project; mistake?: Mistake } = $props();
 
   let chosen = $state('');
   let newName = $state<string>();
-  let numbers: HTMLElement;
+  let code: CodeEditor;
+  /** What the last conversion of a command has left out. */
+  let left = $state.raw<string[]>();
   let picker: HTMLInputElement;
 
   const names = $derived(Object.keys(project.files));
   const name = $derived(names.includes(chosen) ? chosen : (names[0] ?? ''));
   const text = $derived(project.files[name] ?? '');
+  const isCommand = $derived(/\.ya?ml$/.test(name) && isDockerRun(text));
+  const hint = $derived(name.includes('.env') ? 'NAME=value' : name === names[0] ? 'Paste a compose file or a docker run command, or drop files here.' : '');
 
   export async function add(file: string): Promise<void> {
     newName = undefined;
     await project.add(file).catch((failure: Error) => notices.fail(failure.message));
     chosen = file;
+  }
+
+  export async function show(): Promise<void> {
+    if (mistake) {
+      chosen = mistake.file;
+      await tick();
+      code.goTo(mistake.line);
+    }
+  }
+
+  function change(typed: string, isPasted: boolean): void {
+    project.files[name] = typed;
+    left = typed.trim() ? left : undefined;
+    if (isPasted && isCommand) {
+      convertCommand();
+    }
+  }
+
+  function convertCommand(): void {
+    try {
+      ({ text: project.files[name], left } = convert(text));
+    } catch (failure) {
+      notices.fail((failure as Error).message);
+    }
   }
 
   async function open(files: File[]): Promise<void> {
@@ -38,17 +76,8 @@
   function drop(event: DragEvent): void {
     if (event.dataTransfer?.files.length) {
       event.preventDefault();
+      event.stopPropagation();
       void open([...event.dataTransfer.files]);
-    }
-  }
-
-  /** Enter keeps the indentation. Only this old command keeps the browser's undo. */
-  function indent(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): void {
-    if (event.key === 'Enter' && !event.isComposing) {
-      const line = event.currentTarget.value.slice(0, event.currentTarget.selectionStart).split('\n').at(-1) ?? '';
-      if (document.execCommand('insertText', false, `\n${/^ */.exec(line)?.[0]}`)) {
-        event.preventDefault();
-      }
     }
   }
 
@@ -58,33 +87,31 @@
   }
 </script>
 
-<div class="bar" role="group" aria-label="Files">
-  {#each names as each (each)}
-    <button class="mono" aria-pressed={each === name} onclick={() => (chosen = each)}><span class="cut">{each}</span></button>
-  {/each}
-  <button class="plain" onclick={() => (newName = names.includes('.env') ? '' : '.env')}>+ Add a file</button>
-  <button class="push" onclick={() => picker.click()}>Open files …</button>
-  <input type="file" multiple hidden bind:this={picker} onchange={() => open([...(picker.files ?? [])])} />
-</div>
-<div class="text mono">
-  <div class="numbers soft" aria-hidden="true" bind:this={numbers}>{text.split('\n').map((_, i) => i + 1).join('\n')}</div>
-  <textarea
-    aria-label="Text of {name}"
-    bind:value={() => text.replaceAll('\r\n', '\n'), (typed) => (project.files[name] = withLineEndsOf(text, typed))}
-    placeholder={name.includes('.env') ? 'NAME=value' : 'Paste the text, or drop files here.'}
-    spellcheck="false"
-    autocapitalize="off"
-    autocomplete="off"
-    onkeydown={indent}
-    ondrop={drop}
-    onscroll={({ currentTarget }) => (numbers.scrollTop = currentTarget.scrollTop)}
-  ></textarea>
-</div>
-<div class="bar">
-  <button disabled={!text} onclick={() => saveFile(name, new Blob([text], { type: 'application/octet-stream' }))}>Download this file</button>
-  {#if name !== names[0] && !(project.isOnHost && name in project.saved)}
-    <button onclick={() => delete project.files[name]}>Remove this file</button>
+<div class="editor">
+  <div class="bar" role="group" aria-label="Files">
+    {#each names as each (each)}
+      <button class="mono" class:bad={each === mistake?.file} aria-pressed={each === name} onclick={() => (chosen = each)}><span class="cut">{each}</span></button>
+    {/each}
+    <IconButton icon={FilePlus} label="Add a file" onclick={() => (newName = names.includes('.env') ? '' : '.env')} />
+    <span class="push">
+      {#if name !== names[0] && !(project.isOnHost && name in project.saved)}
+        <IconButton icon={Trash} label="Remove {name}" onclick={() => delete project.files[name]} />
+      {/if}
+      <IconButton icon={Download} label="Download {name}" disabled={!text} onclick={() => saveFile(name, new Blob([text], { type: 'application/octet-stream' }))} />
+      <IconButton icon={FolderOpen} label="Open files" onclick={() => picker.click()} />
+    </span>
+    <input type="file" multiple hidden bind:this={picker} onchange={() => open([...(picker.files ?? [])])} />
+  </div>
+  {#if isCommand}
+    <Warning tone="info" text="This is a docker run command.">{#snippet actions()}<button onclick={convertCommand}>Convert to a compose file</button>{/snippet}</Warning>
+  {:else if left}
+    <div role="status">
+      <Warning tone={left.length > 0 ? 'warn' : 'good'} text={left.length > 0 ? `The command is now a compose file. Not converted: ${left.join('; ')}` : 'The command is now a compose file, with all its flags.'} />
+    </div>
   {/if}
+  <div class="text" ondropcapture={drop}>
+    <CodeEditor bind:this={code} {name} {text} {hint} mistake={mistake?.file === name ? mistake : undefined} onchange={change} />
+  </div>
 </div>
 
 {#if newName !== undefined}
@@ -97,25 +124,16 @@
 {/if}
 
 <style>
-  .text {
+  .editor {
     display: flex;
-    height: max(16rem, 100dvh - 21rem);
+    flex-direction: column;
+    gap: var(--space-2);
+    height: max(22rem, 100dvh - 18.5rem);
   }
 
-  .numbers {
-    flex: none;
-    min-width: 2rem;
-    padding: calc(0.25rem + 1px) 0.5rem 3rem 0;
-    overflow: hidden;
-    text-align: right;
-    white-space: pre;
-  }
-
-  textarea {
+  .text {
     flex: 1;
-    min-width: 0;
-    white-space: pre;
-    resize: none;
+    min-height: 8rem;
   }
 
   button {
@@ -129,6 +147,6 @@
 
   label {
     display: grid;
-    gap: 0.2rem;
+    gap: var(--space-1);
   }
 </style>

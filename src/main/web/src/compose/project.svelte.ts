@@ -1,6 +1,6 @@
-import { linesOf } from '../api/lines';
 import { node } from '../api/node.svelte';
-import { type Files, MAIN, withLine } from './files';
+import { type Run, statesOf } from '../projects/run';
+import { type Files, MAIN } from './files';
 
 interface Opened {
   dockerInstance: string;
@@ -13,22 +13,11 @@ interface Opened {
   previous?: Files;
 }
 
-export interface Checked {
-  dockerInstance: string;
-  folder: string;
-  services: { service: string; action: 'create' | 'recreate' | 'scale' | 'start' | 'restart' | 'run' | 'remove' | 'keep'; image: string; containers: number; reason?: string }[];
-  warnings: string[];
-  /** An older node has none. */
-  objections?: string[];
-}
+/** The options of `dockermod deploy`, which the cluster keeps as one more file. */
+export const OPTIONS = '.dockermod.json';
 
-interface Run {
-  lines: string[];
-  isOver: boolean;
-  error?: string;
-  /** Whether the page has lost the run, which may still succeed. */
-  isCutOff?: boolean;
-}
+/** A run that is over arrives within this time, and is never shown as under way. */
+const REPLAY = 300;
 
 const differ = (one: Files, other: Files) => Object.keys({ ...one, ...other }).some((name) => (one[name] ?? '') !== (other[name] ?? ''));
 
@@ -40,6 +29,8 @@ export class Project {
   host = $state('');
   files = $state<Files>({ [MAIN]: '' });
   recreate = $state(false);
+  /** Whether the deploy pulls the newest image of each tag, and not only the missing ones. */
+  pulls = $state(false);
   /** The objections of the last check, and those that the person has accepted. */
   objections = $state.raw<string[]>([]);
   accepted = $state.raw<string[]>([]);
@@ -48,11 +39,12 @@ export class Project {
   /** The files to roll back to, until a run succeeds. */
   previous = $state.raw<Files>();
   opened = $state.raw<Opened>();
-  run = $state<Run>();
+  run = $state.raw<Run>();
   /** Whether a run is under way that the person began on this page. */
   isOwnRun = $state(false);
 
   private versions: Files = {};
+  private isResuming = false;
 
   get isChanged(): boolean {
     return differ(this.files, this.saved);
@@ -72,7 +64,7 @@ export class Project {
   }
 
   get isRunning(): boolean {
-    return this.run?.isOver === false;
+    return this.isOwnRun || this.run?.isOver === false;
   }
 
   /** Whether the files are those in a folder of the chosen host. */
@@ -80,20 +72,37 @@ export class Project {
     return this.opened?.onHost === true && this.opened.dockerInstance === this.host;
   }
 
-  get draft(): object {
-    return { files: { ...this.files }, versions: this.versions, onHost: this.isOnHost, recreate: this.recreate };
+  /** Only a deploy with options tells the node which files of a folder on the host are the compose files. */
+  get canPull(): boolean {
+    return !this.isOnHost || /"composeFiles"\s*:\s*\[\s*"/.test(this.files[OPTIONS] ?? '');
+  }
+
+  /** The request for a deploy, and the verb of its preview. Both verbs roll out in the same way. */
+  get order(): { verb: string; preview: string; body: object } {
+    const { [OPTIONS]: options = '{}', ...files } = this.files;
+    if (this.pulls) {
+      try {
+        return { verb: 'deploy', preview: 'deploy/preview', body: { files, options: JSON.parse(options) as unknown, pull: 'always', recreate: this.recreate } };
+      } catch {
+        // the check of the other verb names the malformed file
+      }
+    }
+    return { verb: 'up', preview: 'check', body: { files: { ...this.files }, versions: this.versions, onHost: this.isOnHost, recreate: this.recreate } };
   }
 
   path(verb: string, more: Record<string, string> = {}): string {
     return `/cluster/projects/${encodeURIComponent(this.name || 'new-project')}/${verb}?${new URLSearchParams({ ...(this.host && { node: this.host }), ...more })}`;
   }
 
-  async open(): Promise<void> {
+  /** Reads the files, and by default drops the changes in the editor. */
+  async open(keepsChanges = false): Promise<void> {
     const opened = await node.json<Opened>(this.path('files'));
     this.host = opened.dockerInstance;
     this.saved = opened.files;
     this.previous = unlessEmpty(opened.previous);
-    this.files = Object.keys(opened.files).length > 0 ? { ...opened.files } : { [MAIN]: '' };
+    if (!keepsChanges) {
+      this.files = { ...(unlessEmpty(opened.files) ?? { [MAIN]: '' }) };
+    }
     this.versions = opened.versions;
     this.opened = opened;
   }
@@ -110,69 +119,80 @@ export class Project {
     this.files[name] ??= this.saved[name] ?? '';
   }
 
-  /** Starts a run, and calls back when the host has accepted it. */
-  async start(verb: 'up' | 'down', onaccepted?: () => void): Promise<void> {
-    const files = { ...this.files };
+  /** Deploys the files of the editor, and calls back when the host has accepted them. Throws its refusal. */
+  async deploy(onaccepted?: () => void): Promise<void> {
+    const [{ verb, body }, files] = [this.order, { ...this.files }];
     // an older node has no objections, and refuses the field
-    const draft = { ...this.draft, ...(this.objections.length > 0 && this.isAccepted && { accept: true }) };
-    this.run = { lines: [], isOver: false };
-    this.isOwnRun = true;
-    try {
-      const response = await node.ask(this.path(verb), { method: 'POST', body: verb === 'up' ? draft : undefined });
-      if (verb === 'up') {
-        this.previous ??= unlessEmpty(this.saved);
-        this.saved = files;
-        this.recreate = false;
-        this.objections = this.accepted = [];
-      }
+    const accept = this.objections.length > 0 && this.isAccepted && { accept: true };
+    if (verb === 'deploy' && differ((await node.json<Opened>(this.path('files'))).files, this.saved)) {
+      throw new Error('Somebody has changed the files since you opened them: copy your changes, and open the project again.');
+    }
+    await this.start('deploy', this.path(verb), { ...body, ...accept }, () => {
+      this.saved = files;
+      this.recreate = this.pulls = false;
+      this.objections = this.accepted = [];
       onaccepted?.();
-      await this.follow(response, true);
-    } catch (failure) {
-      this.end((failure as Error).message);
-    }
-    this.isOwnRun = false;
-    if (this.run.error && this.previous) {
-      // the node also knows which files the folder on the host did not have
-      const opened = await node.json<Opened>(this.path('files')).catch(() => undefined);
-      this.previous &&= unlessEmpty(opened?.previous) ?? this.previous;
-    }
+    });
+    // after a failure the node may have the former files again, and the editor keeps the rejected ones
+    await this.open(this.isChanged || this.run?.error !== undefined).catch(() => undefined);
   }
 
-  /** Shows the last run, which may still go on: after a reload, or through another node. */
+  /** Returns to the files and the images of an earlier deploy. */
+  async rollBack(to: number, accept: boolean, onaccepted: () => void): Promise<void> {
+    await this.start('rollback', this.path('rollback', { to: String(to) }), { accept }, onaccepted);
+    await this.refresh();
+  }
+
+  async remove(onaccepted: () => void): Promise<void> {
+    await this.start('removal', this.path('down'), undefined, onaccepted);
+  }
+
+  /** Shows the last run, which may still go on: after a reload, through another node, or one of somebody else. */
   async resume(): Promise<void> {
-    if (!this.isRunning) {
-      try {
-        await this.follow(await node.ask(this.path('progress'), { patience: 3_600_000 }), false);
-      } catch {
-        // most projects have no recent run, and the check reports a host that is away
-      }
+    if (this.isRunning || this.isResuming) {
+      return;
     }
-  }
-
-  private async follow(response: Response, isOwn: boolean): Promise<void> {
-    this.run = { lines: [], isOver: false };
-    const { run } = this;
+    this.isResuming = true;
+    let [latest, isLive]: [Run | undefined, boolean] = [undefined, false];
+    let timer: ReturnType<typeof setTimeout> | undefined;
     try {
-      for await (const text of linesOf(response)) {
-        const { line, versions, done, error } = JSON.parse(text || '{}') as { line?: string; versions?: Files; done?: true; error?: string };
-        if (line) {
-          run.lines = withLine(run.lines, line);
-        } else if (versions && isOwn) {
-          this.versions = versions;
-        } else if (done) {
-          return this.end(error);
+      const response = await node.ask(this.path('progress'), { patience: 3_600_000 });
+      timer = setTimeout(() => !this.isOwnRun && ([this.run, isLive] = [latest ?? this.run, true]), REPLAY);
+      for await (latest of statesOf(response, { lines: [], isOver: false }, this.host)) {
+        const isKnown = latest.isOver && this.run?.isOver && JSON.stringify([latest.lines, latest.error]) === JSON.stringify([this.run.lines, this.run.error]);
+        if (!this.isOwnRun && !isKnown && (isLive || latest.isOver)) {
+          this.run = latest;
         }
       }
+      if (this.run === latest && (isLive || latest?.error)) {
+        await this.refresh();
+      }
     } catch {
-      // the same as an early end
+      // most projects have no recent run
     }
-    this.end(`The connection to ${this.host} broke. Compose goes on unless the node of this host has stopped: then apply the files again.`, true);
+    clearTimeout(timer);
+    this.isResuming = false;
   }
 
-  private end(error: string | undefined, isCutOff = false): void {
-    this.run = { lines: this.run?.lines ?? [], isOver: true, error, isCutOff };
-    if (!error) {
-      this.previous = undefined;
+  /** Changes in the editor stay with the versions that they began from, so that a deploy of them is refused. */
+  private async refresh(): Promise<void> {
+    if (!this.isChanged) {
+      await this.open().catch(() => undefined);
+    }
+  }
+
+  private async start(kind: Run['kind'], path: string, body: object | undefined, onaccepted: () => void): Promise<void> {
+    this.isOwnRun = true;
+    try {
+      const response = await node.ask(path, { method: 'POST', body });
+      this.run = { kind, lines: [], isOver: false };
+      onaccepted();
+      for await (const run of statesOf(response, this.run, this.host)) {
+        this.run = run;
+        this.versions = kind === 'deploy' ? (run.versions ?? this.versions) : this.versions;
+      }
+    } finally {
+      this.isOwnRun = false;
     }
   }
 }

@@ -1,0 +1,147 @@
+<script lang="ts">
+  import Archive from '@lucide/svelte/icons/archive';
+  import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Layers from '@lucide/svelte/icons/layers';
+  import Pencil from '@lucide/svelte/icons/pencil';
+  import Play from '@lucide/svelte/icons/play';
+  import RotateCw from '@lucide/svelte/icons/rotate-cw';
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import Share2 from '@lucide/svelte/icons/share-2';
+  import Square from '@lucide/svelte/icons/square';
+  import Trash from '@lucide/svelte/icons/trash';
+  import { onDestroy, untrack } from 'svelte';
+  import { node } from '../api/node.svelte';
+  import { addressOf, type Place } from '../compose/link';
+  import { projectAt, settle } from '../compose/project.svelte';
+  import { ACTIONS, actions } from '../list/actions.svelte';
+  import { moves } from '../moves/moves.svelte';
+  import Empty from '../shared/Empty.svelte';
+  import Menu from '../shared/Menu.svelte';
+  import { notices } from '../shared/notices.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
+  import { route } from '../shared/route.svelte';
+  import Tabs from '../shared/Tabs.svelte';
+  import Warning from '../shared/Warning.svelte';
+  import Health from './Health.svelte';
+  import History from './History.svelte';
+  import Progress from './Progress.svelte';
+  import { projects } from './projects.svelte';
+  import RemoveDialog from './RemoveDialog.svelte';
+  import Services from './Services.svelte';
+
+  let { place, tab }: { place: Place; tab: string } = $props();
+
+  const BUTTONS = [['start', Play], ['restart', RotateCw], ['stop', Square]] as const;
+
+  const { name, host, owner } = untrack(() => place);
+  const project = projectAt(name, host);
+
+  let dialog = $state<'remove' | 'backup' | 'share'>();
+  let isShown = true;
+
+  const named = $derived(projects.all.filter((each) => each.name === name && each.owner === owner));
+  const found = $derived(named.find((each) => each.host === (project.host || each.host)));
+  const members = $derived(found?.members ?? []);
+  const mayDeploy = $derived(node.may('create') && !owner);
+  const states = $derived(members.map(({ containerId, state }) => containerId + state).join());
+  const tabs = $derived(([['Services', ''], ['Files', 'files'], ['History', 'history']] as const).map(([name, part]) => ({ name, part, href: addressOf(place, part) })));
+  const current = $derived((mayDeploy && tabs.find(({ part }) => part === tab)?.name) || 'Services');
+
+  /** A deploy that somebody else has begun shows in the containers first. */
+  $effect(() => {
+    void [node.returns, states];
+    if (name && mayDeploy) {
+      untrack(() => project.resume());
+    }
+  });
+
+  /** The screen follows its project to the new host, unless that would hide a person's changes. */
+  $effect(() =>
+    moves.onChange((move) => {
+      if (move.state === 'moved' && move.kind === 'project' && move.name === name && move.from === (project.host || found?.host) && !project.isChanged) {
+        route.go(addressOf({ ...place, host: move.to }));
+      }
+    }),
+  );
+
+  onDestroy(() => (isShown = false));
+
+  /** With its own address, the project and its progress survive a reload. */
+  function started(): void {
+    settle(project);
+    void projects.load();
+    if (isShown) {
+      route.go(addressOf(project));
+    }
+  }
+
+  function restoreFiles(): void {
+    project.files = project.filesBefore;
+    project.accepted = [];
+    project.deploy().catch((failure: Error) => notices.fail(failure.message));
+  }
+</script>
+
+<svelte:head><title>{name || 'New project'} · DockerMod</title></svelte:head>
+
+{#snippet afterFailure()}
+  {#if project.canGoBack}<button onclick={restoreFiles}>Restore the previous files</button>{/if}
+  <a class="button" href={addressOf(place, 'files')}>Correct the files</a>
+{/snippet}
+
+<div class="sheet">
+  <PageHeading title={name || 'New project'} back={{ href: '/ui/projects', label: 'Projects' }}>
+    {#snippet detail()}
+      {#if found && (members.length > 0 || !project.isRunning)}<Health {members} /> <span>{owner ? `of ${owner}, ` : ''}home {found.host}</span>{/if}
+    {/snippet}
+    {#if members.length > 0 && node.may('logs')}<a class="button" href="/ui/logs?q=project:{encodeURIComponent(name)}"><ScrollText /> Logs</a>{/if}
+    {#if found && mayDeploy && current !== 'Files'}<a class="button main" href={addressOf(place, 'files')}><Pencil /> Edit and deploy</a>{/if}
+    {#if found && node.may('change')}
+      <Menu label="More actions">
+        {#snippet button()}<Ellipsis />{/snippet}
+        {#each BUTTONS as [action, Icon] (action)}
+          {#if members.some((each) => actions.isPossible(action, each))}
+            <button disabled={project.isRunning} onclick={() => actions.beginForProject(action, members)}><Icon /> {ACTIONS[action].verb}</button>
+          {/if}
+        {/each}
+        {#if node.may('administer') && members.length > 0}
+          <button disabled={project.isRunning} onclick={() => moves.ask('project', name, members.map(({ dockerInstance }) => dockerInstance))}><ArrowLeftRight /> Move …</button>
+          <button disabled={project.isRunning} onclick={() => (dialog = 'backup')}><Archive /> Back up …</button>
+        {/if}
+        {#if members.length > 0}<button onclick={() => (dialog = 'share')}><Share2 /> Share …</button>{/if}
+        {#if mayDeploy}<button disabled={project.isRunning} onclick={() => ((project.host ||= found.host), (dialog = 'remove'))}><Trash /> Remove …</button>{/if}
+      </Menu>
+    {/if}
+  </PageHeading>
+  {#if name && mayDeploy}<Tabs label="Project" {tabs} {current} />{/if}
+  {#if !name && !mayDeploy}
+    <Warning tone="info" text="Your role may only view the cluster. To deploy a project, ask an administrator for the role user." />
+  {:else if current === 'Files'}
+    {#await import('../compose/Deployment.svelte') then { default: Deployment }}<Deployment {project} isNew={!name} {members} onstarted={started} />{/await}
+  {:else if current === 'History'}
+    <History {project} onstarted={started} />
+  {:else}
+    {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project." />{/if}
+    {#if project.run}<Progress {project} run={project.run} {members}>{@render afterFailure()}</Progress>{/if}
+    <Services project={name} {members} />
+    {#if members.length === 0 && projects.isLoaded && !project.isRunning}
+      <Empty icon={Layers} title={found ? 'This project has no containers' : `There is no project ${name} here`}>
+        {#if found}<p>The cluster keeps its files, so you can deploy it again.</p>{/if}
+        {#each found ? [] : named as other (other.address)}<p><a href={other.address}>Open {name} on {other.host}</a></p>{/each}
+      </Empty>
+    {/if}
+  {/if}
+</div>
+
+{#if dialog === 'remove'}
+  <RemoveDialog {project} hasFiles={found?.stored !== undefined} onstarted={started} onclose={() => (dialog = undefined)} />
+{:else if dialog === 'backup'}
+  {#await import('../backups/BackupDialog.svelte') then { default: BackupDialog }}
+    <BackupDialog kind="project" {name} from={found?.host} {owner} onclose={() => (dialog = undefined)} />
+  {/await}
+{:else if dialog === 'share'}
+  {#await import('../people/ShareDialog.svelte') then { default: ShareDialog }}
+    <ShareDialog project={name} owner={members[0]?.owner} onclose={() => (dialog = undefined)} />
+  {/await}
+{/if}

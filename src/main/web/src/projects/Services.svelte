@@ -1,0 +1,86 @@
+<script lang="ts">
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import { node } from '../api/node.svelte';
+  import type { Container } from '../api/types';
+  import { keyOf } from '../data/key';
+  import { screenOf } from '../list/links';
+  import { clock } from '../shared/clock.svelte';
+  import { ago } from '../shared/format';
+  import IconButton from '../shared/IconButton.svelte';
+  import State from '../shared/State.svelte';
+  import Health from './Health.svelte';
+  import Ports from './Ports.svelte';
+  import { serviceOf } from './projects.svelte';
+
+  let { project, members }: { project: string; members: Container[] } = $props();
+
+  const MOST_SHOWN = 20;
+
+  const services = $derived([...new Set(members.map(serviceOf))].sort().map((name) => ({ name, replicas: members.filter((each) => serviceOf(each) === name) })));
+</script>
+
+{#each services as { name, replicas } (name)}
+  <section class="panel" aria-label="Service {name}">
+    <div class="bar">
+      <h2>{name}</h2>
+      <Health members={replicas} />
+      <span class="mono soft">{[...new Set(replicas.map(({ image }) => image))].join(', ')}</span>
+      {#if node.may('logs')}
+        <span class="push"><IconButton icon={ScrollText} label="Logs of {name}" href="/ui/logs?q={encodeURIComponent(`project:${project} ${replicas.length > 1 ? `${project}-${name}-` : replicas[0]!.name}`)}" /></span>
+      {/if}
+    </div>
+    <ul>
+      {#each replicas.slice(0, MOST_SHOWN) as container (keyOf(container))}
+        <li>
+          <a href={screenOf(container)}>{container.name}</a>
+          <State {container} />
+          <span>{container.dockerInstance}</span>
+          <Ports members={[container]} />
+          <span class="soft">Created {ago(container.created * 1000, clock.now)}</span>
+        </li>
+      {/each}
+      {#if replicas.length > MOST_SHOWN}<li><a href="/ui/?q=project:{encodeURIComponent(project)}">All {replicas.length} replicas</a></li>{/if}
+    </ul>
+  </section>
+{/each}
+
+<style>
+  section {
+    overflow-wrap: anywhere;
+  }
+
+  .bar,
+  li {
+    padding: var(--space-2) var(--space-4);
+  }
+
+  ul {
+    padding: 0;
+    margin: 0;
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-4);
+    align-items: center;
+    border-top: 1px solid var(--line);
+  }
+
+  li > a {
+    width: 100%;
+    line-height: 24px;
+    text-decoration: none;
+  }
+
+  @media (width > 60rem) {
+    li {
+      display: grid;
+      grid-template-columns: 3fr 2fr 2fr 3fr 11rem;
+    }
+
+    li > .soft {
+      text-align: right;
+    }
+  }
+</style>
