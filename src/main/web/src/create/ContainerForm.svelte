@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { node } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
+  import { count } from '../shared/format';
   import { type Draft, type Errors, TITLES } from './draft';
   import Field from './Field.svelte';
 
@@ -9,8 +10,8 @@
     draft: Draft;
     errors: Errors;
     isBusy: boolean;
-    /** For a container that exists: its node, and its values. */
-    existing?: { on: string; before: Draft };
+    /** For a container that exists: its node, its values, and the variables from its image. */
+    existing?: { on: string; before: Draft; inherited: string[] };
     onsubmit: () => void;
     /** The outcome and the buttons, beside the fields. */
     children: Snippet;
@@ -19,6 +20,11 @@
   let { draft = $bindable(), errors, isBusy, existing, onsubmit, children }: Props = $props();
 
   const POLICIES: Record<string, string> = { no: 'never', 'on-failure': 'after a failure', 'unless-stopped': 'unless stopped', always: 'always' };
+
+  const FAILOVERS: Record<string, { title: string; promise: string }> = {
+    'on-node-failure-or-split': { title: 'rather two copies than none', promise: 'It starts on another host if its own is lost. In a network split, each side can run one. It cannot have local volumes.' },
+    'on-node-failure': { title: 'never two copies at once', promise: 'It starts on another host if its own is lost. This needs three nodes and the guard. It cannot have local volumes.' },
+  };
 
   const LISTS = [
     { field: 'ports', hint: 'host:container, one on each line', example: '8080:80\n127.0.0.1:5353:53/udp' },
@@ -59,7 +65,7 @@
 </script>
 
 <form onsubmit={submit}>
-  <fieldset class="panel" disabled={isBusy}>
+  <fieldset class="card" disabled={isBusy}>
     <legend class="unseen">The container</legend>
     {#if templates.length > 0}
       <Field title="Template">
@@ -91,6 +97,13 @@
       <Field title={TITLES[field]} {hint} error={errors[field]}>
         {#snippet children(control)}<textarea {...control} rows={rowsFor(draft[field], 2)} bind:value={draft[field]} placeholder={existing ? '' : example}></textarea>{/snippet}
       </Field>
+      {#if field === 'variables' && existing?.inherited.length}
+        <details>
+          <summary class="soft">{count(existing.inherited.length, 'variable')} from the image</summary>
+          <pre>{existing.inherited.join('\n')}</pre>
+          <p class="soft">To override one, add it above.</p>
+        </details>
+      {/if}
     {/each}
     <div class="row">
       <Field title={TITLES.restart}>
@@ -123,6 +136,15 @@
         </Field>
       {/if}
     </div>
+    <Field title={TITLES.failover}>
+      {#snippet children(control)}
+        <select {...control} bind:value={draft.failover}>
+          <option value="">{unset('off')}</option>
+          {#each Object.entries(FAILOVERS) as [value, { title }] (value)}<option {value}>{value}: {title}</option>{/each}
+        </select>
+      {/snippet}
+    </Field>
+    {#if draft.failover}<p class="soft">{FAILOVERS[draft.failover]?.promise}</p>{/if}
     <details>
       <summary class={{ bad: errors.json }}>More: a create spec of Docker's API, as JSON</summary>
       <Field title={TITLES.json} hint={existing ? 'only the values that change; null removes one' : ''} error={errors.json}>
@@ -131,30 +153,40 @@
     </details>
     {#if !existing}<label class="bar"><input type="checkbox" bind:checked={draft.isStarted} /> Start at once</label>{/if}
   </fieldset>
-  <section class="panel outcome" aria-label="Outcome" tabindex="-1" bind:this={outcome}>{@render children()}</section>
+  <section class="card outcome" aria-label="Outcome" tabindex="-1" bind:this={outcome}>{@render children()}</section>
 </form>
 
 <style>
   form {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(24rem, 100%), 1fr));
-    gap: 1rem;
+    gap: var(--space-4);
     align-items: start;
   }
 
-  .panel {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.7rem;
+  .card {
     min-width: 0;
-    padding: 1rem;
     margin: 0;
+  }
+
+  fieldset p {
+    margin: 0;
+  }
+
+  summary {
+    cursor: pointer;
+  }
+
+  pre {
+    padding-block: var(--space-2);
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
   }
 
   .row {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
-    gap: 0.75rem;
+    gap: var(--space-3);
   }
 
   textarea {
@@ -163,7 +195,7 @@
 
   .outcome {
     position: sticky;
-    top: 1rem;
+    top: var(--space-4);
     overflow-wrap: anywhere;
   }
 

@@ -7,13 +7,18 @@
   import { node, Refusal } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { containers } from '../data/containers.svelte';
+  import { OWNER_LABEL } from '../people/limits';
+  import LimitsPreview from '../people/LimitsPreview.svelte';
   import { copy } from '../shared/copy';
   import { count, tally } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
   import { route } from '../shared/route.svelte';
+  import Warning from '../shared/Warning.svelte';
   import ContainerForm from './ContainerForm.svelte';
-  import { curlFor, type Draft, EMPTY, errorsIn, messageFor, summaryOf } from './draft';
+  import { curlFor, type Draft, EMPTY, errorsIn, messageFor, needsOf, summaryOf } from './draft';
   import Preview from './Preview.svelte';
+  import { merge, type Spec } from './syntax';
 
   interface Created {
     statusCode: number;
@@ -25,18 +30,30 @@
   let draft = $state<Draft>(kept.draft ?? { ...EMPTY, template: route.query.get('template') ?? '' });
   let canCreate = $state(false);
   let isBusy = $state(false);
+  let template = $state.raw<Spec>({});
   let failures = $state.raw<string[]>([]);
   /** The names of containers that exist although something failed, and the message that created them. */
   let made = $state.raw({ names: '', message: '' });
 
   const errors = $derived(errorsIn(draft));
   const message = $derived(summaryOf(errors) ? undefined : messageFor(draft));
+  const spec = $derived(message && merge(template, (message.overrides ?? {}) as Spec));
+  const owner = $derived((spec?.Labels as Record<string, string> | undefined)?.[OWNER_LABEL]);
   /** Nobody should create the same containers twice by mistake. */
   const isMade = $derived(made.names !== '' && made.message === JSON.stringify(message));
   const what = $derived(count(draft.instances || 1, 'container'));
 
   $effect(() => {
     kept.draft = $state.snapshot(draft);
+  });
+
+  // the preview of the placement reports a template that cannot be read
+  $effect(() => {
+    const name = draft.template;
+    template = {};
+    if (name) {
+      node.json<{ spec: Spec }>(`/cluster/templates/${encodeURIComponent(name)}`).then((answer) => name === draft.template && (template = answer.spec), () => undefined);
+    }
   });
 
   async function create(): Promise<void> {
@@ -79,13 +96,13 @@
 <svelte:head><title>New container · DockerMod</title></svelte:head>
 
 <div class="sheet">
-  <div class="bar">
-    <h1>New container</h1>
-    <a class="button push" href="/ui/compose">Compose file</a>
-  </div>
+  <PageHeading title="New container" back={{ href: '/ui/', label: 'Containers' }}>
+    <a class="button" href="/ui/compose">Compose file</a>
+  </PageHeading>
   <ContainerForm bind:draft {errors} {isBusy} onsubmit={create}>
     <Preview {message} obstacle={summaryOf(errors) || 'Choose an image first.'} onresult={(isPossible) => (canCreate = isPossible)} />
-    {#each tally(failures) as failure, i (i)}<p class="bad" role="alert">{failure}</p>{/each}
+    <LimitsPreview needs={spec && needsOf(spec, draft.isStarted, draft.instances)} {owner} />
+    {#each tally(failures) as failure, i (i)}<Warning tone="bad" text={failure} />{/each}
     {#if isMade}<p role="status">Created: {made.names}. Change the form to create more.</p>{/if}
     <div class="bar">
       <button class="main" disabled={!message || !canCreate || isBusy || isMade}>

@@ -2,13 +2,17 @@
   import { onDestroy, untrack } from 'svelte';
   import { node, Refusal } from '../api/node.svelte';
   import { reasonIn } from '../list/actions.svelte';
+  import { OWNER_LABEL } from '../people/limits';
+  import LimitsPreview from '../people/LimitsPreview.svelte';
   import { copy } from '../shared/copy';
   import { notices } from '../shared/notices.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
   import { route } from '../shared/route.svelte';
+  import Warning from '../shared/Warning.svelte';
   import ContainerForm from './ContainerForm.svelte';
-  import { curlFor, EMPTY, errorsIn, summaryOf, TITLES } from './draft';
-  import { differences, draftOf, type Original, unshownOf, updateFor } from './edit';
-  import { linesIn } from './syntax';
+  import { curlFor, EMPTY, errorsIn, needsOf, summaryOf, TITLES } from './draft';
+  import { differences, draftOf, inheritedOf, type Original, unshownOf, updateFor } from './edit';
+  import { linesIn, merge, type Spec } from './syntax';
 
   let { on, name }: { on: string; name: string } = $props();
 
@@ -37,6 +41,8 @@
   const changes = $derived(old && !summaryOf(errors) ? differences(old, draft) : []);
   const hasSameImage = $derived(draft.image === before.image);
   const message = $derived(old && changes.length > 0 ? { ...updateFor(old, draft), ...(hasSameImage && keepsImage ? { keepImage: true } : {}) } : undefined);
+  const needs = $derived(old && needsOf(merge({ HostConfig: old.HostConfig }, ((message as Spec | undefined)?.spec ?? {}) as Spec), old.State.Running));
+  const owner = $derived(old?.Config.Labels?.[OWNER_LABEL]);
   const project = $derived(old?.Config.Labels?.['com.docker.compose.project']);
 
   $effect(() => {
@@ -48,7 +54,10 @@
 
   async function load(): Promise<void> {
     try {
-      old = await node.json<Original>(`${path}/json`);
+      const inspected = await node.json<Original>(`${path}/json`);
+      // without its image, all variables count as the container's own
+      const image = await node.json<{ Config?: { Env?: string[] | null } }>(`/images/${inspected.Image}/json`).catch(() => undefined);
+      old = { ...inspected, imageEnv: image?.Config?.Env ?? [] };
       draft = draftOf(old);
       failure = route.query.has('unanswered') ? NO_ANSWER : '';
       const tagged = await node.json<{ Id: string }>(`/images/${old.Config.Image}/json`).catch(() => undefined);
@@ -96,15 +105,15 @@
 {/snippet}
 
 <div class="sheet">
-  <h1 class="cut">Edit <a href="/ui{path}">{name}</a> <span class="soft">on {on}</span></h1>
+  <PageHeading title="Edit {name}" back={{ href: `/ui${path}`, label: name }}>{#snippet detail()}on {on}{/snippet}</PageHeading>
   {#if !old}
     {@render failed()}
   {:else if old.HostConfig.AutoRemove}
     <p>{name} was started with <code>--rm</code>, so nothing could bring it back after a failed change. <a href="/ui/create">Create a new container</a> instead.</p>
   {:else if old.State.Paused}
-    <p>{name} is paused. Let it continue first.</p>
+    <p>{name} is paused. Unpause it first.</p>
   {:else}
-    <ContainerForm bind:draft {errors} {isBusy} existing={{ on, before }} onsubmit={apply}>
+    <ContainerForm bind:draft {errors} {isBusy} existing={{ on, before, inherited: inheritedOf(old) }} onsubmit={apply}>
       <h2>What will change</h2>
       {#each changes as { field, removed, added } (field)}
         <div>
@@ -116,15 +125,20 @@
         <p class="soft">{summaryOf(errors) || 'You have changed nothing yet.'}</p>
       {/each}
       {#if hasSameImage}
-        <label><input type="checkbox" bind:checked={keepsImage} /> Keep the image that {name} runs now</label>
-        {#if hasTagMoved && !keepsImage}<p class="warn">{before.image} now means another image than {name} has. The new container gets that one.</p>{/if}
+        <label class="bar"><input type="checkbox" bind:checked={keepsImage} /> Keep the image that {name} runs now</label>
+        {#if hasTagMoved && !keepsImage}<Warning text="{before.image} now means another image. The new container gets that one." />{/if}
       {/if}
       <p class="soft">All other settings stay, also those that the form does not show{unshownOf(old).length > 0 ? `, such as ${unshownOf(old).join(', ')}` : ''}.</p>
       <p>
         A new container replaces {name}, so <strong>files outside its volumes are lost</strong>.
         {old.State.Running ? 'If the new one does not run, the old one comes back.' : 'The new one stays stopped, as the old one is.'}
       </p>
-      {#if project}<p class="warn">{name} belongs to the project {project}. Change <a href="/ui/compose/{encodeURIComponent(project)}">its compose file</a> instead, or compose can undo this.</p>{/if}
+      {#if project}
+        <Warning text="The next deploy of {project} can undo this.">
+          {#snippet actions()}<a href="/ui/compose/{encodeURIComponent(project)}">Edit its compose file</a>{/snippet}
+        </Warning>
+      {/if}
+      {#if owner}<LimitsPreview {needs} {owner} replaces={old.Id} />{/if}
       {@render failed()}
       <div class="bar">
         <button class="main" disabled={!message || isBusy}>{isBusy ? 'Applying …' : 'Apply'}</button>

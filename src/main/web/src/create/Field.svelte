@@ -24,13 +24,13 @@
   .field {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.2rem;
+    gap: var(--space-1);
     align-content: start;
     overflow-wrap: anywhere;
   }
 
   label {
-    margin-right: 0.3rem;
+    margin-right: var(--space-1);
     font-weight: 600;
   }
 

@@ -1,6 +1,10 @@
 <script lang="ts">
+  import CircleCheck from '@lucide/svelte/icons/circle-check';
+  import CircleMinus from '@lucide/svelte/icons/circle-minus';
   import { node } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
+  import { count as counted } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
 
   interface Props {
     /** The message of POST / that would create the containers; undefined while the form is not complete. */
@@ -59,19 +63,19 @@
 <h2>Where it will go</h2>
 <div aria-live="polite">
   {#if error}
-    <p class="bad">{error}</p>
+    <Warning tone="bad" text={error} />
   {:else if !placement}
-    <p class="soft">{body ? 'The nodes are asked …' : obstacle}</p>
+    <p class="soft">{body ? 'Checking …' : obstacle}</p>
   {:else}
-    {#if placement.error}<p class="bad">{placement.error}</p>{/if}
-    {#if placement.nodes.length === 0}<p class="bad"><strong>No node can take {message?.instances ? 'them' : 'it'}:</strong></p>{/if}
+    {#if placement.error}<Warning tone="bad" text={placement.error} />{/if}
+    {#if placement.nodes.length === 0}<Warning tone="bad" text="No node can take {message?.instances ? 'them' : 'it'}." />{/if}
     <table>
       <tbody>
         {#each placement.nodes as { dockerInstance, count, reason } (dockerInstance)}
-          <tr><td class="good" aria-label="gets containers">●</td><td><strong>{dockerInstance}</strong></td><td>{count}</td><td>{reason}</td></tr>
+          <tr><td class="good" aria-label="gets containers"><CircleCheck /></td><td><strong>{dockerInstance}</strong></td><td>{counted(count, 'container')}</td><td>{reason}</td></tr>
         {/each}
         {#each placement.excluded as { dockerInstance, reason } (dockerInstance)}
-          <tr class="soft"><td class={placement.nodes.length ? '' : 'bad'} aria-label="gets none">{placement.nodes.length ? '○' : '✕'}</td><td>{dockerInstance}</td><td></td><td>{reason}</td></tr>
+          <tr class="soft"><td class={placement.nodes.length ? '' : 'bad'} aria-label="gets none"><CircleMinus /></td><td>{dockerInstance}</td><td></td><td>{reason}</td></tr>
         {/each}
       </tbody>
     </table>
@@ -80,7 +84,11 @@
 
 <style>
   p {
-    margin: 0 0 0.5rem;
+    margin: 0;
+  }
+
+  td {
+    padding-inline: 0 var(--space-3);
   }
 
   td:last-child {

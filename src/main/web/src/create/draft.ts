@@ -1,3 +1,4 @@
+import { type Needs, replicasOf, type Sized } from '../people/limits';
 import { merge, NAME, readCommand, readJson, readMemory, readPorts, readRestart, readVariables, readVolumes, type Spec, writeCommand } from './syntax';
 
 /** The content of the form for a container. */
@@ -13,6 +14,7 @@ export const EMPTY = {
   variables: '',
   volumes: '',
   restart: '',
+  failover: '',
   memory: '',
   network: '',
   place: '',
@@ -29,6 +31,7 @@ export const TITLES = {
   variables: 'Variables',
   volumes: 'Volumes',
   restart: 'Restart',
+  failover: 'Failover',
   memory: 'Memory limit',
   network: 'Network',
   json: 'Create spec',
@@ -80,6 +83,15 @@ export function messageFor(draft: Draft): Spec | undefined {
   return filled({ action: 'create-container', template: draft.template, image, name: draft.name.trim(), instances, overrides });
 }
 
+/** What the containers of a create spec count against the limits of their owner. */
+export function needsOf(spec: Spec, runs: boolean, count = 1): Needs {
+  const config = (spec.HostConfig ?? {}) as Sized & { Binds?: unknown; Mounts?: unknown };
+  // the JSON of the form can have any shape
+  const list = (value: unknown) => (Array.isArray(value) ? (value as { Source?: string }[]) : []);
+  const sources = [...list(config.Binds).map((bind) => String(bind).split(':')[0]!), ...list(config.Mounts).map((mount) => mount?.Source ?? '')];
+  return { containers: [replicasOf(config, runs, count)], networks: [], volumes: [...new Set(sources.filter((source) => NAME.test(source)))] };
+}
+
 /** The curl command that sends a message. */
 export function curlFor(message: Spec | undefined): string {
   return writeCommand(['curl', '-H', '@header', '--data', JSON.stringify(message), location.origin]);
@@ -90,7 +102,7 @@ function specOf(draft: Draft): Spec {
   const volumes = readVolumes(draft.volumes);
   const variables = [...readVariables(draft.variables)].map((pair) => pair.join('='));
   return filled({
-    Env: draft.place ? [...variables, `constraint:${draft.place}`] : variables,
+    Env: [...variables, draft.place && `constraint:${draft.place}`, draft.failover && `reschedule:${draft.failover}`].filter(Boolean),
     Cmd: readCommand(draft.command),
     ExposedPorts: withEach(Object.keys(ports), {}),
     Volumes: withEach(volumes.filter(({ source }) => !source).map(({ target }) => target), {}),

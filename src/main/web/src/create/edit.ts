@@ -13,6 +13,8 @@ interface Mount {
 export interface Original {
   Id: string;
   Image: string;
+  /** The variables of its image. The daemon lists them among the container's own. */
+  imageEnv?: string[];
   State: { Running: boolean; Paused: boolean };
   Config: { Image: string; Cmd?: string[] | null; Env?: string[] | null; Labels?: Record<string, string> | null };
   HostConfig: {
@@ -35,7 +37,7 @@ export interface Difference {
   added: string[];
 }
 
-const FIELDS = ['image', 'command', 'ports', 'variables', 'volumes', 'restart', 'memory', 'network', 'json'] as const;
+const FIELDS = ['image', 'command', 'ports', 'variables', 'volumes', 'restart', 'failover', 'memory', 'network', 'json'] as const;
 
 /** A container in one of these networks can be in no other one. */
 const EXCLUSIVE = ['host', 'none'];
@@ -52,6 +54,14 @@ const networksOf = (old: Original) => old.NetworkSettings.Networks ?? {};
 
 const without = (all: string[], others: string[]) => all.filter((each) => !others.includes(each));
 
+const ownVariablesOf = (old: Original) => without(old.Config.Env ?? [], old.imageEnv ?? []);
+
+/** The variables that the container has from its image. */
+export const inheritedOf = (old: Original) => without(old.Config.Env ?? [], ownVariablesOf(old));
+
+/** The label counts only if a node has created the container with it. */
+const policyOf = (labels: Record<string, string>) => (labels['dockermod.restart'] && /on-node-failure(-or-split)?/.exec(labels['com.docker.swarm.reschedule-policies'] ?? '')?.[0]) || '';
+
 export function draftOf(old: Original): Draft {
   const policy = old.HostConfig.RestartPolicy;
   return {
@@ -59,9 +69,10 @@ export function draftOf(old: Original): Draft {
     image: old.Config.Image,
     command: writeCommand(old.Config.Cmd ?? []),
     ports: writePorts(old.HostConfig.PortBindings ?? {}),
-    variables: (old.Config.Env ?? []).filter(fitsLine).join('\n'),
+    variables: ownVariablesOf(old).filter(fitsLine).join('\n'),
     volumes: [...bindsOf(old), ...mountsOf(old).filter(isShown).map(lineOf)].join('\n'),
     restart: (policy?.Name || 'no') + (policy?.MaximumRetryCount ? `:${policy.MaximumRetryCount}` : ''),
+    failover: policyOf(old.Config.Labels ?? {}),
     memory: writeMemory(old.HostConfig.Memory ?? 0),
     network: networkOf(old),
   };
@@ -70,7 +81,7 @@ export function draftOf(old: Original): Draft {
 /** Names the things that a person could miss in the fields. */
 export function unshownOf(old: Original): string[] {
   return [
-    ...(old.Config.Env ?? []).filter((each) => each.includes('=') && !fitsLine(each)).map((each) => `the variable ${each.split('=')[0]}`),
+    ...ownVariablesOf(old).filter((each) => each.includes('=') && !fitsLine(each)).map((each) => `the variable ${each.split('=')[0]}`),
     ...mountsOf(old).filter((mount) => !isShown(mount)).map(({ Target }) => `the mount ${Target}`),
     ...without(Object.keys(networksOf(old)), [networkOf(old)]).map((name) => `the network ${name}`),
   ];
@@ -104,6 +115,8 @@ function valuesOf(field: (typeof FIELDS)[number], text: string): string[] {
       return [...readVariables(text)].map((pair) => pair.join('='));
     case 'memory':
       return [writeMemory(readMemory(text)) || 'no limit'];
+    case 'failover':
+      return [text || 'off'];
     case 'json':
       return without([JSON.stringify(readJson(text))], ['{}']);
     default:
@@ -142,6 +155,8 @@ function changeFor({ field, removed, added }: Difference, old: Original, draft: 
       return { spec: volumesPatch(old, draft.volumes, removed) };
     case 'restart':
       return { spec: { HostConfig: { RestartPolicy: readRestart(draft.restart) } } };
+    case 'failover':
+      return { env: { [`reschedule:${draft.failover || 'off'}`]: '' } };
     case 'memory':
       return { spec: { HostConfig: memoryPatch(old, readMemory(draft.memory)) } };
     case 'network':

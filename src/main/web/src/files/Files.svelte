@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
+  import Upload from '@lucide/svelte/icons/upload';
   import { onDestroy } from 'svelte';
   import { node } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
@@ -6,9 +8,12 @@
   import Dialog from '../shared/Dialog.svelte';
   import { bytes, count } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
   import { route } from '../shared/route.svelte';
+  import Warning from '../shared/Warning.svelte';
   import Entries from './Entries.svelte';
-  import { download, type Entry, HostLost, inside, LARGEST_UPLOAD, LONGEST_TEXT, open, type Opened, type Source, upload } from './files';
+  import { download, type Entry, HostLost, inside, LARGEST_UPLOAD, LONGEST_TEXT, open, type Opened, type Source, write } from './files';
+  import TextEditor from './TextEditor.svelte';
 
   let { source, name }: { source: Source; name: string } = $props();
 
@@ -103,7 +108,7 @@
     question = undefined;
     let sent = 0;
     for (const file of files) {
-      if (!(await run(`Upload ${file.name}`, (signal) => upload(to, folder, file, mayReplace, signal)))) {
+      if (!(await run(`Upload ${file.name}`, (signal) => write(to, inside(folder, file.name), file, mayReplace, signal)))) {
         break;
       }
       sent++;
@@ -124,16 +129,19 @@
 <svelte:window onbeforeunload={(event) => void (transfer && event.preventDefault())} />
 
 <div class="sheet">
-  {#if 'volume' in source}<h1 class="cut"><a href="/ui/volumes">Volumes</a> / {name} <span class="soft">on {source.node}</span></h1>{/if}
+  {#if 'volume' in source}
+    {@const host = source.node}
+    <PageHeading title={name} back={{ href: '/ui/volumes', label: 'Volumes' }}>{#snippet detail()}on {host}{/snippet}</PageHeading>
+  {/if}
   <div class="bar">
     <form onsubmit={go}>
       <input class="mono" aria-label="Path" bind:value={typed} spellcheck="false" autocapitalize="off" />
       <button>Open</button>
     </form>
     <button disabled={!opened || opened.type === 'other'} onclick={() => save(path, { name: steps.at(-1) ?? name, size })}>
-      Download this {opened?.type === 'file' ? 'file' : 'folder'}
+      <Download /> Download this {opened?.type === 'file' ? 'file' : 'folder'}
     </button>
-    <button class="upload" disabled={!opened?.entries} onclick={() => picker.click()}>Upload …</button>
+    <button class="upload" disabled={!opened?.entries} onclick={() => picker.click()}><Upload /> Upload</button>
     <input type="file" multiple hidden bind:this={picker} onchange={picked} />
   </div>
   {#if transfer}<p class="bar"><progress aria-label="Transfer"></progress> {progress} <button onclick={() => transfer?.abort()}>Cancel</button></p>{/if}
@@ -145,13 +153,13 @@
     {/each}
   </nav>
   {#if error}
-    <p class="bad" role="alert">{error}</p>
+    <Warning tone="bad" text={error} />
   {:else if !opened}
-    <p class="soft" role="status">The host reads the files …</p>
+    <p class="soft" role="status">Loading …</p>
   {:else if opened.entries}
     {@const folder = opened.path}
     {#if !opened.complete}
-      <p class="warn">Entries may be missing: this folder has more than 5,000, very long names, or more data than Docker reads in three seconds. To open a missing one, type its path.</p>
+      <Warning text="Entries may be missing.">This folder has more than 5,000, very long names, or more data than Docker reads in three seconds. To open a missing one, type its path.</Warning>
     {/if}
     {#if opened.entries.length > 0}
       <Entries entries={opened.entries} linkTo={(entry) => linkTo(inside(folder, entry))} ondownload={(entry) => save(inside(folder, entry.name), entry)} />
@@ -162,11 +170,9 @@
     <p>This is a device, a pipe or a socket, so it has no content.</p>
   {:else if opened.text === undefined}
     <p>This file of {bytes(size)} is no text. Download it to open it.</p>
-  {:else if opened.text === ''}
-    <p>This file is empty.</p>
   {:else}
-    {#if size > LONGEST_TEXT}<p class="warn">These are the first {bytes(LONGEST_TEXT)} of {bytes(size)}. Download the file for the rest.</p>{/if}
-    <pre class="panel">{opened.text}</pre>
+    {#if size > LONGEST_TEXT}<Warning text="These are the first {bytes(LONGEST_TEXT)} of {bytes(size)}. Download the file for the rest." />{/if}
+    <TextEditor {source} file={opened} onsaved={() => readings++} />
   {/if}
 </div>
 
@@ -182,7 +188,7 @@
   form {
     display: flex;
     flex: 1 1 18rem;
-    gap: 0.5rem;
+    gap: var(--space-2);
   }
 
   form input {
@@ -191,15 +197,9 @@
   }
 
   nav,
-  p,
-  pre {
+  p {
     margin: 0;
     overflow-wrap: anywhere;
     outline: none;
-  }
-
-  pre {
-    padding: 0.75rem;
-    white-space: pre-wrap;
   }
 </style>

@@ -1,6 +1,6 @@
 import { node } from '../api/node.svelte';
 import { saveFile } from '../shared/save';
-import { textOf } from './text';
+import { isExact, textOf } from './text';
 
 /** The container or the volume that has the files. */
 export type Source = { container: string } | { volume: string; node: string };
@@ -23,6 +23,8 @@ export interface Opened {
   complete?: boolean;
   entries?: Entry[];
   text?: string | undefined;
+  /** Whether saving the text would give the same bytes. */
+  isEditable?: boolean;
 }
 
 /** Ends a transfer whose host is gone. */
@@ -41,13 +43,15 @@ const content = (source: Source, path: string) => `/cluster/files/content?${new 
 
 export const inside = (folder: string, name: string) => `${folder.replace(/\/$/, '')}/${name}`;
 
-export async function open(source: Source, path: string, signal: AbortSignal): Promise<Opened> {
+export async function open(source: Source, path: string, signal?: AbortSignal): Promise<Opened> {
   const opened = await node.json<Opened>(`/cluster/files?${new URLSearchParams({ ...source, path })}`, { signal });
   if (opened.type !== 'file') {
     return opened;
   }
   const beginning = await read(await node.ask(content(source, path), { signal }), LONGEST_TEXT);
-  return { ...opened, text: textOf(new Uint8Array(await beginning.slice(0, LONGEST_TEXT).arrayBuffer()), beginning.size > LONGEST_TEXT) };
+  const [bytes, isCut] = [new Uint8Array(await beginning.slice(0, LONGEST_TEXT).arrayBuffer()), beginning.size > LONGEST_TEXT];
+  const text = textOf(bytes, isCut);
+  return { ...opened, text, isEditable: !isCut && text !== undefined && isExact(text, bytes) };
 }
 
 /** Saves a file, or a folder as a tar archive. */
@@ -64,8 +68,8 @@ export async function download(source: Source, path: string, { name, size = 0 }:
   saveFile(response.headers.get('Content-Type') === 'application/x-tar' ? `${name}.tar` : name, whole);
 }
 
-export async function upload(source: Source, folder: string, file: File, mayReplace: boolean, signal: AbortSignal): Promise<void> {
-  await node.ask(`${content(source, inside(folder, file.name))}&replace=${mayReplace}`, { method: 'PUT', body: file, signal, patience: TRANSFER_TIME });
+export async function write(source: Source, path: string, body: Blob, mayReplace: boolean, signal?: AbortSignal): Promise<void> {
+  await node.ask(`${content(source, path)}&replace=${mayReplace}`, { method: 'PUT', body, signal, patience: TRANSFER_TIME });
 }
 
 /** Reads a body until it ends or exceeds a limit. With this type, no browser shows the result as a page. */

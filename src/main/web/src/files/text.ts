@@ -11,3 +11,9 @@ export function textOf(bytes: Uint8Array, isCut: boolean): string | undefined {
   }
   return text.includes('\0') ? undefined : text;
 }
+
+/** Whether a text, saved as UTF-8, gives these bytes again. */
+export function isExact(text: string, bytes: Uint8Array): boolean {
+  const saved = new TextEncoder().encode(text);
+  return saved.length === bytes.length && saved.every((byte, i) => byte === bytes[i]);
+}

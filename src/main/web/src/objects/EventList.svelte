@@ -1,10 +1,13 @@
 <script lang="ts">
+  import Activity from '@lucide/svelte/icons/activity';
   import { linesOf } from '../api/lines';
   import { node } from '../api/node.svelte';
   import type { ClusterEvent } from '../api/types';
   import { events } from '../data/events.svelte';
   import { screenOf } from '../list/links';
+  import Empty from '../shared/Empty.svelte';
   import { exact, timeOfDay } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
 
   /** Only the events of this container, or all. */
   let { container = '' }: { container?: string } = $props();
@@ -37,6 +40,13 @@
     return screenOf({ name, containerId, dockerInstance });
   }
 
+  function toneOf({ event, exitCode, health }: ClusterEvent): string {
+    if (exitCode || health === 'unhealthy' || /-(lost|down)$/.test(event)) {
+      return 'bad';
+    }
+    return health === 'healthy' || /-(started|up|back|joined)$/.test(event) ? 'good' : 'soft';
+  }
+
   /** Reads the events before this moment. */
   async function readPast(leaving: AbortController): Promise<void> {
     const query = container ? `?container=${container}` : '';
@@ -64,20 +74,20 @@
   });
 </script>
 
-{#if error}<p class="bad" role="alert">{error}</p>{/if}
+{#if error}<Warning tone="bad" text={error} />{/if}
 {#if isLoading && all.length === 0}
-  <p class="soft">The node is asked …</p>
+  <p class="soft">Loading …</p>
 {:else if all.length === 0 && !error}
-  <p class="soft">Nothing has happened yet. New events appear here.</p>
+  <Empty icon={Activity} title="Nothing has happened yet"><p>New events appear here.</p></Empty>
 {:else if all.length > 0}
   <table class="panel">
     <thead><tr><th>Time</th><th>Node</th><th>Event</th><th>Container</th><th>Details</th></tr></thead>
     <tbody>
       {#each all as event (event.id)}
         <tr>
-          <td title={exact(event.time)}>{timeOfDay(event.time)}</td>
+          <td class="soft" title={exact(event.time)}>{timeOfDay(event.time)}</td>
           <td>{event.dockerInstance}</td>
-          <td class:bad={event.event === 'container-died' && event.exitCode !== 0}>{event.event.replace('container-', '')}</td>
+          <td><span class="badge {toneOf(event)}">{event.event.replace('container-', '').replace('-', ' ')}</span></td>
           <td>{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
           <td class="soft">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}

@@ -1,10 +1,11 @@
 <script lang="ts">
+  import PageHeading from '../shared/PageHeading.svelte';
   import EventList from './EventList.svelte';
 </script>
 
 <svelte:head><title>Events · DockerMod</title></svelte:head>
 
 <div class="sheet">
-  <h1>Events <span class="soft">of all nodes, the newest first</span></h1>
+  <PageHeading title="Events">{#snippet detail()}of all nodes, the newest first{/snippet}</PageHeading>
   <EventList />
 </div>

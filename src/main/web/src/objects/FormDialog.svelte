@@ -12,10 +12,11 @@
     onclose: () => void;
     disabled?: boolean;
     isDangerous?: boolean;
+    cancel?: string;
     children: Snippet;
   }
 
-  let { title, action, onsubmit, onclose, disabled = false, isDangerous = false, children }: Props = $props();
+  let { title, action, onsubmit, onclose, disabled = false, isDangerous = false, cancel = 'Cancel', children }: Props = $props();
 
   const id = $props.id();
 
@@ -38,7 +39,7 @@
   });
 </script>
 
-<Dialog {title} {onclose} cancel={action ? 'Cancel' : 'Close'}>
+<Dialog {title} {onclose} cancel={action ? cancel : 'Close'}>
   <form {id} tabindex="-1" aria-busy={isBusy} onsubmit={submit} bind:this={form}>
     <fieldset disabled={isBusy}>{@render children()}</fieldset>
     {#if error}<Warning tone="bad" text={error} />{/if}

@@ -75,7 +75,7 @@
     }
     work.isOver = true;
     if (work.deleted === work.total || !isOpen) {
-      notices.say(`${number(work.deleted)} of ${count(work.total, KINDS[from.kind].noun)} deleted`);
+      notices.say(`${number(work.deleted)} of ${count(work.total, KINDS[from.kind].noun)} removed`);
       if (isOpen) {
         onclose();
       }
@@ -86,17 +86,17 @@
 
 <svelte:window onbeforeunload={(event) => void (work && !work.isOver && event.preventDefault())} />
 
-<Dialog title="Delete unused {inventory.kind}?" {onclose} cancel={work ? (work.isOver ? 'Close' : 'Stop') : 'Cancel'}>
+<Dialog title="Remove unused {inventory.kind}?" {onclose} cancel={work ? (work.isOver ? 'Close' : 'Stop') : 'Cancel'}>
   {#if work}
     <!-- the button that had the focus is gone -->
-    <p role="status" tabindex="-1" {@attach (text) => text.focus()}>{number(work.deleted)} of {count(work.total, noun)} deleted{work.isOver ? '.' : ' …'}</p>
+    <p role="status" tabindex="-1" {@attach (text) => text.focus()}>{number(work.deleted)} of {count(work.total, noun)} removed{work.isOver ? '.' : ' …'}</p>
     {#if work.skipped > 0}<p class="warn">The web UI left out {count(work.skipped, noun)} on nodes that do not answer. Repeat this when they are back.</p>{/if}
     {#each work.failures as failure, i (i)}<p class="bad">{failure}</p>{/each}
   {:else if !isReady}
-    <p class="soft">The nodes are asked …</p>
+    <p class="soft">Loading …</p>
   {:else if inventory.doubt}
-    <p class="warn" role="alert" tabindex="-1" {@attach (text) => text.focus()}>The web UI deletes nothing, because it cannot tell which {inventory.kind} are unused. A list is missing: {inventory.doubt}</p>
-    <p>Wait until all nodes answer, or delete single {inventory.kind} in the list.</p>
+    <p class="warn" role="alert" tabindex="-1" {@attach (text) => text.focus()}>The web UI removes nothing, because it cannot tell which {inventory.kind} are unused. A list is missing: {inventory.doubt}</p>
+    <p>Wait until all nodes answer, or remove single {inventory.kind} in the list.</p>
   {:else if offered.length === 0}
     <p>There are no unused {inventory.kind}{matches ? ' that match your search' : ''}.</p>
   {:else}
@@ -129,7 +129,7 @@
   {/if}
   {#snippet buttons()}
     {#if isReady && !work && offered.length > 0}
-      <button class="danger" disabled={chosen.length === 0} onclick={removeChosen}>Delete {count(chosen.length, noun)}</button>
+      <button class="danger" disabled={chosen.length === 0} onclick={removeChosen}>Remove {count(chosen.length, noun)}</button>
     {/if}
   {/snippet}
 </Dialog>

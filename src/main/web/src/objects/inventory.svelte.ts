@@ -2,7 +2,7 @@ import { node } from '../api/node.svelte';
 import { KINDS, type Kind, type Listed, type Row, type Volume } from './kinds';
 import { type UsedRow, withUsers } from './use';
 
-const INCOMPLETE = 'X-DockerMod-Incomplete';
+export const INCOMPLETE = 'X-DockerMod-Incomplete';
 
 /** A daemon looks at each file of each volume. */
 const MEASURING = 5 * 60_000;

@@ -1,3 +1,4 @@
+import { OWNER_LABEL } from '../people/limits';
 import { ago } from '../shared/format';
 
 export type Kind = 'images' | 'networks' | 'volumes';
@@ -7,6 +8,8 @@ export interface Row {
   id: string;
   name: string;
   cells: string[];
+  /** A user, or a group after `@`. */
+  owner?: string | undefined;
   nodes: string[];
   /** The names and ids by which containers refer to it. The names of one image have the same first key. */
   keys: string[];
@@ -89,12 +92,18 @@ export const withoutNode = (name: string) => name.slice(name.lastIndexOf('/') + 
 
 const mounted = ({ Mounts }: Listed, type: string) => (Mounts ?? []).flatMap(({ Type, Name }) => (Type === type && Name ? [Name] : []));
 
+/** The name of an image that a user has built says who owns it. */
+function ownerOfImage(tag: string): string | undefined {
+  const [, kind, name] = /^(user|group)\.localhost\/([^/]+)\//.exec(tag) ?? [];
+  return kind === 'group' ? `@${name}` : name;
+}
+
 export const KINDS: Record<Kind, Description> = {
   images: {
     title: 'Images',
     noun: 'image',
     path: '/images/json?shared-size=1',
-    columns: ['Made'],
+    columns: ['Created'],
     command: 'docker rmi',
     loss: 'An image that no registry has must be built again.',
     usedBy: (container) => [container.ImageID, ...mounted(container, 'image').flatMap((name) => [name, `${name}:latest`])],
@@ -105,6 +114,7 @@ export const KINDS: Record<Kind, Description> = {
           id: `${image.Id} ${name}`,
           name,
           cells: [ago(image.Created * 1000, Date.now())],
+          owner: ownerOfImage(name),
           nodes: image.Nodes,
           keys: [image.Id, ...tags],
           path: `/images/${encoded(tags.length > 0 ? name : image.Id)}`,
@@ -127,19 +137,20 @@ export const KINDS: Record<Kind, Description> = {
       (answer as Network[]).map((network) => ({
         id: network.Id,
         name: network.Name,
-        cells: [network.Driver, (network.IPAM.Config ?? []).map(({ Subnet }) => Subnet).join(', ')],
+        cells: [network.Labels?.['dockermod.placement'] === 'spread' ? `${network.Driver} (overlay)` : network.Driver, (network.IPAM.Config ?? []).map(({ Subnet }) => Subnet).join(', ')],
+        owner: network.Labels?.[OWNER_LABEL],
         nodes: network.Nodes ?? [],
         keys: [network.Id, network.Id.slice(0, 12), network.Name],
         path: `/networks/${network.Id}`,
         isFixed: OWN_NETWORKS.includes(network.Name),
-        isCommon: !network.Labels?.['dockermod.owner'],
+        isCommon: !network.Labels?.[OWNER_LABEL],
       })),
   },
   volumes: {
     title: 'Volumes',
     noun: 'volume',
     path: '/volumes',
-    columns: ['Driver', 'Project', 'Made'],
+    columns: ['Driver', 'Project', 'Created'],
     command: 'docker volume rm',
     loss: 'You cannot get the data of a volume back.',
     usedBy: (container) => mounted(container, 'volume'),
@@ -150,6 +161,7 @@ export const KINDS: Record<Kind, Description> = {
           id: `${name} ${volume.Nodes.join()} ${volume.CreatedAt}`,
           name: volume.Name,
           cells: [volume.Driver, volume.Labels?.['com.docker.compose.project'] ?? '', volume.CreatedAt ? ago(Date.parse(volume.CreatedAt), Date.now()) : ''],
+          owner: volume.Labels?.[OWNER_LABEL],
           nodes: volume.Nodes,
           keys: [`${volume.Nodes[0]}/${name}`, name],
           path: `/volumes/${encoded(volume.Name)}`,

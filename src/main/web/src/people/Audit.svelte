@@ -137,7 +137,7 @@
   }
 
   form .bar {
-    padding-bottom: 0.2rem;
+    padding-bottom: var(--space-1);
   }
 
   td {

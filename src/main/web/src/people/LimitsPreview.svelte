@@ -14,9 +14,11 @@
     project?: string;
     /** The id of a container that is replaced. */
     replaces?: string;
+    /** The name of the one limit that matters. */
+    only?: string;
   }
 
-  let { needs, owner, project, replaces }: Props = $props();
+  let { needs, owner, project, replaces, only }: Props = $props();
 
   let facts = $state.raw<{ limits: Limit[]; replaced: Replicas[]; networks: string[]; volumes: string[] }>();
   let error = $state('');
@@ -36,7 +38,7 @@
     }
     const { limits, replaced, networks, volumes } = facts;
     const fresh = { ...needs, networks: needs.networks.filter((name) => !networks.includes(name)), volumes: needs.volumes.filter((name) => !volumes.includes(name)) };
-    return forecast(limits, fresh, replaced);
+    return forecast(limits, fresh, replaced).filter(({ name }) => !only || name === only);
   });
 
   async function read(of: string, ids: string[], signal: AbortSignal): Promise<typeof facts> {
