@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Lock from '@lucide/svelte/icons/lock';
+  import SearchX from '@lucide/svelte/icons/search-x';
   import { tick } from 'svelte';
   import { keepTicket, moveToAnotherNode } from './api/elsewhere';
   import { node } from './api/node.svelte';
@@ -13,6 +15,7 @@
   import ActionDialog from './list/ActionDialog.svelte';
   import ContainersScreen from './list/ContainersScreen.svelte';
   import MoveBar from './moves/MoveBar.svelte';
+  import Empty from './shared/Empty.svelte';
   import Notices from './shared/Notices.svelte';
   import { route } from './shared/route.svelte';
 
@@ -36,7 +39,7 @@
   async function onkeydown(event: KeyboardEvent): Promise<void> {
     node.active();
     const target = event.target as HTMLElement;
-    const isTyping = target.matches('input, textarea, select');
+    const isTyping = target.matches('input, textarea, select') || (event.composedPath()[0] as HTMLElement).isContentEditable;
     const isSearch = (event.key === 'k' && (event.ctrlKey || event.metaKey)) || (event.key === '/' && !isTyping);
     if (isSearch && !target.closest('.xterm, dialog')) {
       event.preventDefault();
@@ -86,17 +89,15 @@
   {:else if screen === 'logs'}
     {#await import('./logs/LogsScreen.svelte') then { default: LogsScreen }}<LogsScreen />{/await}
   {:else if node.me.role === 'reader' && screen !== 'events'}
-    <div class="sheet">
-      <h1>A reader may not use the web UI</h1>
+    <Empty icon={Lock} title="This screen is not for readers">
       <p>This token shows one project with its logs. <a href="/ui/">Go to its containers</a></p>
-    </div>
+    </Empty>
   {:else if screen === 'nodes'}
     {#await import('./nodes/NodesScreen.svelte') then { default: NodesScreen }}<NodesScreen name={parts[1] ?? ''} />{/await}
   {:else if (screen === 'create' || screen === 'edit' || isVolume) && !node.may('change')}
-    <div class="sheet">
-      <h1>A viewer may not use the web UI</h1>
+    <Empty icon={Lock} title="This screen is not for viewers">
       <p>Ask an administrator for a token with the role “user”, or <a href="/ui/">go to the containers</a>.</p>
-    </div>
+    </Empty>
   {:else if screen === 'edit' && parts.length === 3}
     {#await import('./create/EditScreen.svelte') then { default: EditScreen }}
       {#key route.path}<EditScreen on={parts[1]!} name={parts[2]!} />{/key}
@@ -105,10 +106,10 @@
     {#await import('./files/Files.svelte') then { default: Files }}<Files source={{ node: parts[1]!, volume: parts[2]! }} name={parts[2]!} />{/await}
   {:else if screen === 'create'}
     {#await import('./create/CreateScreen.svelte') then { default: CreateScreen }}<CreateScreen />{/await}
-  {:else if screen === 'compose'}
-    {#await import('./compose/ComposeScreen.svelte') then { default: ComposeScreen }}
-      {#key `${route.path}?${route.query}`}<ComposeScreen />{/key}
-    {/await}
+  {:else if screen === 'projects' || screen === 'compose'}
+    {#await import('./projects/ProjectsScreen.svelte') then { default: ProjectsScreen }}<ProjectsScreen />{/await}
+  {:else if screen === 'people'}
+    {#await import('./people/PeopleScreen.svelte') then { default: PeopleScreen }}<PeopleScreen />{/await}
   {:else if screen === 'events'}
     {#await import('./objects/EventsScreen.svelte') then { default: EventsScreen }}<EventsScreen />{/await}
   {:else if screen === 'images' || screen === 'networks' || screen === 'volumes'}
@@ -116,10 +117,7 @@
       {#key screen}<ObjectsScreen kind={screen} />{/key}
     {/await}
   {:else}
-    <div class="sheet">
-      <h1>There is no page with this address</h1>
-      <p><a href="/ui/">Go to the containers</a></p>
-    </div>
+    <Empty icon={SearchX} title="There is no page with this address"><a class="button" href="/ui/">Go to the containers</a></Empty>
   {/if}
 </main>
 

@@ -112,8 +112,8 @@ test('the command does the same as the order', () => {
 
 test('the texts give sizes and times', () => {
   expect([0.2, 99, 100, 3599, 5400].map(duration)).toEqual(['1 s', '99 s', '2 min', '1 h 0 min', '1 h 30 min']);
-  expect(amount(move({ bytes: 2048, totalBytes: 4096, remainingSeconds: 40 }))).toBe('2.0 K of 4.0 K, about 40 s left');
-  expect(amount(move({ bytes: 5000, totalBytes: 4096 }))).toBe('4.0 K of 4.0 K');
+  expect(amount(move({ bytes: 2048, totalBytes: 4096, remainingSeconds: 40 }))).toBe('2.0 KiB of 4.0 KiB, about 40 s left');
+  expect(amount(move({ bytes: 5000, totalBytes: 4096 }))).toBe('4.0 KiB of 4.0 KiB');
   expect(amount(move({ step: 'starting', totalBytes: 4096 }))).toBe('');
   expect(report(move({ state: 'moved', awaySeconds: 12.3 }))).toBe('It was unavailable for 12 s.');
   expect(report(move({ state: 'undone', error: 'The disk is full.' }))).toBe('The move was rolled back. The disk is full.');

@@ -7,7 +7,7 @@ import { lastMoveOf, promiseOf } from '../src/shared/reschedule';
 import { describe as describeState } from '../src/shared/state';
 
 test('numbers are short', () => {
-  expect([bytes(0), bytes(999), bytes(125_829_120), bytes(1_610_612_736)]).toEqual(['0 B', '999 B', '120 M', '1.5 G']);
+  expect([bytes(0), bytes(999), bytes(125_829_120), bytes(1_610_612_736)]).toEqual(['0 B', '999 B', '120 MiB', '1.5 GiB']);
   expect([percent(0), percent(3.14), percent(97.6)]).toEqual(['0 %', '3.1 %', '98 %']);
   expect([age(0, 5_000), age(0, 200_000), age(0, 9e8)]).toEqual(['now', '3 min', '10 d']);
   expect([count(1, 'container'), count(5000, 'container')]).toEqual(['1 container', '5,000 containers']);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
+  import Warning from '../shared/Warning.svelte';
 
   let { id }: { id: string } = $props();
 
@@ -24,20 +25,24 @@
     <p class="soft">The daemon compares the files with the image …</p>
   {:then all}
     <p>{all?.length ?? 0} files differ from the image.</p>
-    <ul class="mono">
+    <ul class="mono panel" hidden={!all?.length}>
       {#each (all ?? []).slice(0, MOST) as { Path, Kind } (Path)}
         <li><span class={Kind === 2 ? 'bad' : Kind === 1 ? 'good' : 'soft'}>{KINDS[Kind]}</span> {Path}</li>
       {/each}
     </ul>
     {#if (all?.length ?? 0) > MOST}<p class="soft">These are the first {MOST}. <code>docker diff</code> lists all.</p>{/if}
   {:catch failure}
-    <p class="bad">{failure.message}</p>
+    <Warning tone="bad" text={failure.message} />
   {/await}
 </div>
 
 <style>
+  p {
+    margin: 0;
+  }
+
   ul {
-    padding: 0;
+    padding: var(--space-3) var(--space-4);
     margin: 0;
     list-style: none;
   }

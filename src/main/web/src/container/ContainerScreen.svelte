@@ -1,17 +1,26 @@
 <script lang="ts">
+  import Pencil from '@lucide/svelte/icons/pencil';
+  import SearchX from '@lucide/svelte/icons/search-x';
+  import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import { node } from '../api/node.svelte';
   import type { Right } from '../api/types';
+  import { projectOf as screenOfProject } from '../compose/link';
   import { containers } from '../data/containers.svelte';
   import { keyOf } from '../data/key';
   import { projectOf } from '../data/search';
   import { ACTIONS, type ActionName, actions } from '../list/actions.svelte';
   import ContainerMenu from '../list/ContainerMenu.svelte';
+  import { ICONS } from '../list/icons';
   import { editorOf } from '../list/links';
   import { clock } from '../shared/clock.svelte';
   import { ago, exact } from '../shared/format';
   import { lastMoveOf, promiseOf } from '../shared/reschedule';
   import { route } from '../shared/route.svelte';
   import State from '../shared/State.svelte';
+  import Empty from '../shared/Empty.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
+  import Tabs from '../shared/Tabs.svelte';
+  import Warning from '../shared/Warning.svelte';
   import Changes from './Changes.svelte';
   import ContainerEvents from './ContainerEvents.svelte';
   import type { Inspected } from './inspect';
@@ -72,49 +81,55 @@
     );
     return () => leaving.abort();
   });
+
+  /** The other parameters stay, such as the search in the log. */
+  const hrefOf = (tab: string) => `?${new URLSearchParams({ ...Object.fromEntries(route.query), tab })}`;
 </script>
 
 <svelte:head><title>{reference} · DockerMod</title></svelte:head>
 
 {#if !container}
-  <div class="sheet">
-    {#if containers.isLoaded}
-      <h1>There is no container “{reference}”</h1>
-      <p>It was removed, or it belongs to somebody else. <a href="/ui/?q={encodeURIComponent(reference.split('/').at(-1) ?? '')}">Search for it</a></p>
-    {/if}
-  </div>
+  {#if containers.isLoaded}
+    <Empty icon={SearchX} title="There is no container “{reference}”">
+      <p>It was removed, or it belongs to somebody else.</p>
+      <a class="button" href="/ui/?q={encodeURIComponent(reference.split('/').at(-1) ?? '')}">Search for it</a>
+    </Empty>
+  {/if}
 {:else}
+  {@const isReader = node.me?.role === 'reader'}
   <header>
-    <div class="bar">
-      <h1 class="cut">{container.name}</h1>
-      {#if isBusy}<span class="soft">working …</span>{:else}<State {container} />{/if}
-      <span class="push bar">
-        {#each BUTTONS as name (name)}
-          {#if actions.isPossible(name, container)}
-            <button disabled={isBusy} onclick={() => actions.begin(name, [container])}>{ACTIONS[name].verb}</button>
-          {/if}
-        {/each}
-        {#if actions.isPossible('update', container)}<a class="button" href={editorOf(container)}>Edit</a>{/if}
-        {#if node.may('change')}<ContainerMenu {container} tabindex={0} />{/if}
-      </span>
-    </div>
-    <p class="facts">
-      <span>on {#if node.me?.role === 'reader'}{container.dockerInstance}{:else}<a href="/ui/nodes/{container.dockerInstance}">{container.dockerInstance}</a>{/if}</span>
-      <span class="cut">{container.image}</span>
-      {#if projectOf(container)}<span>project <a href="/ui/?q=project:{projectOf(container)}">{projectOf(container)}</a></span>{/if}
-      {#if inspected}<PortLinks {inspected} node={container.dockerInstance} />{/if}
-      <span title={exact(container.created * 1000)}>created {ago(container.created * 1000, clock.now)}</span>
-      {#if container.owner}<span>belongs to {container.owner}</span>{/if}
-      {#if container.reschedule}<span title="reschedule:{container.reschedule.policy}">{promiseOf(container.reschedule)}</span>{/if}
-      {#if container.reschedule?.moved}<span title={exact(container.reschedule.moved.time)}>{lastMoveOf(container.reschedule, clock.now)}</span>{/if}
-    </p>
-    {#if !isBusy}<Reason {container} {inspected} />{/if}
-    {#if error}<p class="bad" role="alert">{error}</p>{/if}
-    <nav aria-label="Parts">
-      {#each tabs as { id: key, title } (key)}
-        <a href="?tab={key}" aria-current={key === tab ? 'page' : undefined} onclick={(event) => (event.preventDefault(), route.set({ tab: key }))}>{title}</a>
+    <PageHeading title={container.name} back={{ href: '/ui/', label: 'Containers' }}>
+      {#snippet detail()}{#if isBusy}working …{:else}<State {container} />{/if}{/snippet}
+      {#each BUTTONS as name (name)}
+        {@const Icon = ICONS[name]}
+        {#if actions.isPossible(name, container)}
+          <button disabled={isBusy} onclick={() => actions.begin(name, [container])}><Icon /><span class="wordy">{ACTIONS[name].verb}</span></button>
+        {/if}
       {/each}
-    </nav>
+      {#if actions.isPossible('update', container)}<a class="button" href={editorOf(container)}><Pencil /><span class="wordy">Edit</span></a>{/if}
+      {#if node.may('change')}<ContainerMenu {container} tabindex={0} />{/if}
+    </PageHeading>
+    <dl>
+      <div><dt>Node</dt><dd>{#if isReader}{container.dockerInstance}{:else}<a href="/ui/nodes/{container.dockerInstance}">{container.dockerInstance}</a>{/if}</dd></div>
+      <div><dt>Image</dt><dd>{container.image}</dd></div>
+      {#if projectOf(container)}
+        <div><dt>Project</dt><dd>{#if isReader}{projectOf(container)}{:else}<a href={screenOfProject(container)}>{projectOf(container)}</a>{/if}</dd></div>
+      {/if}
+      {#if inspected && Object.keys(inspected.NetworkSettings.Ports ?? {}).length > 0}
+        <div><dt>Ports</dt><dd><PortLinks {inspected} node={container.dockerInstance} /></dd></div>
+      {/if}
+      <div><dt>Created</dt><dd title={exact(container.created * 1000)}>{ago(container.created * 1000, clock.now)}</dd></div>
+      {#if container.owner}<div><dt>Owner</dt><dd>{container.owner}</dd></div>{/if}
+      {#if container.reschedule}
+        <div><dt>Failover</dt><dd title="It {promiseOf(container.reschedule)}">{container.reschedule.policy}</dd></div>
+      {/if}
+      {#if container.reschedule?.moved}
+        <div><dt>Last move</dt><dd title={exact(container.reschedule.moved.time)}>{lastMoveOf(container.reschedule, clock.now)}</dd></div>
+      {/if}
+    </dl>
+    {#if !isBusy}<Reason {container} {inspected} />{/if}
+    {#if error}<Warning tone="bad" text={error} />{/if}
+    <Tabs label="Parts" tabs={tabs.map(({ id, title }) => ({ name: title, href: hrefOf(id) }))} current={tabs.find(({ id }) => id === tab)?.title ?? ''} />
   </header>
   {#if tab === 'logs'}
     {#await import('../logs/LogView.svelte') then { default: LogView }}
@@ -126,7 +141,7 @@
         {#key keyOf(container)}<Terminal id={id!} name={container.name} />{/key}
       {/await}
     {:else}
-      <div class="sheet"><p>A terminal needs a running container. Start {container.name} first.</p></div>
+      <Empty icon={SquareTerminal} title="A terminal needs a running container"><p>Start {container.name} first.</p></Empty>
     {/if}
   {:else if tab === 'stats'}
     {#await import('./Stats.svelte') then { default: Stats }}<Stats id={id!} isRunning={container.state === 'running'} />{/await}
@@ -143,40 +158,36 @@
 
 <style>
   header {
-    padding: 0.75rem 1rem 0;
-    background: var(--panel);
-    border-bottom: 1px solid var(--line);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    padding: var(--space-4) var(--gutter) 0;
   }
 
-  h1 {
-    max-width: 100%;
-    font-size: 1.25rem;
-  }
-
-  .facts {
+  dl,
+  dl div,
+  dd {
     display: flex;
+    gap: 0 var(--space-2);
+    min-width: 0;
+    margin: 0;
+    line-height: 24px;
+  }
+
+  dl {
     flex-wrap: wrap;
-    gap: 0.1rem 1.25rem;
-    margin: 0.35rem 0 0;
-    color: var(--soft);
+    column-gap: var(--space-5);
   }
 
-  nav {
-    display: flex;
+  dt {
+    color: var(--soft);
+    white-space: nowrap;
+  }
+
+  dd {
     flex-wrap: wrap;
-    margin-top: 0.4rem;
-  }
-
-  nav a {
-    padding: 0.5rem 0.75rem;
-    color: var(--soft);
-    text-decoration: none;
-    border-bottom: 2px solid transparent;
-  }
-
-  nav a[aria-current] {
-    font-weight: 600;
-    color: var(--text);
-    border-color: var(--accent);
+    max-height: 6rem;
+    overflow-y: auto;
+    overflow-wrap: anywhere;
   }
 </style>

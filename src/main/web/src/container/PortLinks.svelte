@@ -7,7 +7,7 @@
 </script>
 
 {#each portsOf(inspected, nodes.find(node)?.address ?? '', location.hostname) as { text, link } (text)}
-  <span class="mono">{#if link}<a href={link} target="_blank" rel="noreferrer" title="Open {link}">{text}</a>{:else}{text}{/if}</span>
+  <span>{#if link}<a href={link} target="_blank" rel="noreferrer" title="Open {link}">{text}</a>{:else}{text}{/if}</span>
 {/each}
 
 <style>

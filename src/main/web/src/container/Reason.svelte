@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Container } from '../api/types';
   import { ProblemList } from '../data/problems.svelte';
-  import { type Inspected, needsReason, reasonOf } from './inspect';
+  import Warning from '../shared/Warning.svelte';
+  import { causeIn, type Inspected, needsReason, reasonOf } from './inspect';
 
   let { container, inspected }: { container: Container; inspected?: Inspected } = $props();
 
@@ -16,24 +17,22 @@
 
 <!-- the state of a container in a loop changes all the time, and its problem stays -->
 {#if problem && (isAlive || problem.kind === 'restart-loop')}
-  <div>
-    <strong>{problem.summary}</strong>{problem.reason ? `: ${problem.reason}` : ''}.
+  {#snippet output()}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    {#if problem.output}<pre tabindex="0">{problem.output}</pre>{/if}
-  </div>
+    <pre tabindex="0">{problem.output}</pre>
+  {/snippet}
+  <Warning text="{problem.summary}{problem.reason ? `: ${problem.reason}` : ''}." children={problem.output ? output : undefined} />
 {:else if inspected && !isAlive && (needsReason(inspected) || problem?.kind === 'start-failed')}
-  <div><strong>Why it does not run:</strong> {problem?.kind === 'start-failed' ? problem.reason : reasonOf(inspected)}.</div>
+  {@const reason = problem?.kind === 'start-failed' ? (problem.reason ?? '') : reasonOf(inspected)}
+  {#snippet whole()}<pre>{reason}</pre>{/snippet}
+  <Warning
+    tone={container.exitCode === 0 && !inspected.State.Error ? 'info' : 'warn'}
+    text="It is not running: {causeIn(reason)}."
+    children={causeIn(reason) === reason ? undefined : whole}
+  />
 {/if}
 
 <style>
-  div {
-    padding: 0.4rem 0.7rem;
-    margin-top: 0.5rem;
-    overflow-wrap: anywhere;
-    background: var(--warn-back);
-    border-radius: var(--round);
-  }
-
   pre {
     max-height: 6rem;
     white-space: pre-wrap;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Copy from '@lucide/svelte/icons/copy';
   import { node } from '../api/node.svelte';
   import { copy } from '../shared/copy';
   import { bytes, exact } from '../shared/format';
@@ -8,13 +9,13 @@
 
   const { State: state, Config: config, HostConfig: host } = $derived(inspected);
   const rows = $derived([
-    ['Id', inspected.Id],
+    ['ID', inspected.Id],
     ['Command', [...(config.Entrypoint ?? []), ...(config.Cmd ?? [])].join(' ')],
     ['Started', state.StartedAt.startsWith('0001') ? 'never' : exact(state.StartedAt)],
     ['Restarts', `${inspected.RestartCount}, policy ${host.RestartPolicy?.Name || 'no'}`],
-    ['Limits', [host.Memory ? bytes(host.Memory) : 'all memory', host.NanoCpus ? `${host.NanoCpus / 1e9} CPUs` : 'all CPUs'].join(', ')],
+    ['Limits', [host.Memory ? bytes(host.Memory) : 'no memory limit', host.NanoCpus ? `${host.NanoCpus / 1e9} CPUs` : 'no CPU limit'].join(', ')],
     ['Networks', Object.entries(inspected.NetworkSettings.Networks ?? {}).map(([name, { IPAddress }]) => `${name} ${IPAddress}`).join(', ')],
-    ['Mounts', inspected.Mounts?.map((mount) => `${mount.Name || mount.Source} → ${mount.Destination}${mount.RW ? '' : ' (read only)'}`).join('\n')],
+    ['Mounts', inspected.Mounts?.map((mount) => `${mount.Name || mount.Source} → ${mount.Destination}${mount.RW ? '' : ' (read-only)'}`).join('\n')],
     ['Last health check', state.Health?.Log?.at(-1)?.Output ?? ''],
     ['Environment', (config.Env ?? []).join('\n')],
     ['Labels', Object.entries(config.Labels ?? {}).map(([name, value]) => `${name}=${value}`).join('\n')],
@@ -30,8 +31,8 @@
   </dl>
   {#if !node.may('change')}<p class="soft">Viewers and readers do not see the command, the mounts and the environment, because these can hold secrets.</p>{/if}
   <details>
-    <summary>Everything the daemon says, as JSON</summary>
-    <p><button onclick={() => copy(json)}>Copy</button></p>
+    <summary>The JSON of <code>docker inspect</code></summary>
+    <p><button onclick={() => copy(json)}><Copy />Copy</button></p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <pre class="panel" tabindex="0">{json}</pre>
   </details>
@@ -41,8 +42,9 @@
   dl {
     display: grid;
     grid-template-columns: minmax(7rem, auto) minmax(0, 1fr);
-    gap: 0.5rem 1.25rem;
-    padding: 1rem;
+    gap: var(--space-2) var(--space-5);
+    align-items: baseline;
+    padding: var(--space-4);
     margin: 0;
   }
 
@@ -58,14 +60,21 @@
 
   pre {
     max-height: 40rem;
-    padding: 1rem;
+    padding: var(--space-4);
   }
 
   details {
     min-width: 0;
   }
 
-  summary {
-    cursor: pointer;
+  @media (width < 40rem) {
+    dl {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+    }
+
+    dd {
+      margin-bottom: var(--space-3);
+    }
   }
 </style>

@@ -51,5 +51,10 @@ export function reasonOf({ State: state }: Inspected): string {
   if (state.ExitCode > 128) {
     return SIGNALS[state.ExitCode - 128] ?? `it got signal ${state.ExitCode - 128}`;
   }
-  return state.ExitCode === 0 ? 'its command came to its end' : `its command ended with ${state.ExitCode}: the last lines of the log can say why`;
+  return state.ExitCode === 0 ? 'its command exited with code 0' : `its command ended with ${state.ExitCode}: the last lines of the log can say why`;
+}
+
+/** The daemon names its layers before the cause of a failed start. This is the cause alone. */
+export function causeIn(error: string): string {
+  return error.replace(/^.*(unable to start container process|on endpoint \S+ \(\w+\)): /, '');
 }

@@ -3,6 +3,8 @@ import type { Inspected } from './inspect';
 export interface Port {
   /** For example `8080 → 80/tcp`. */
   text: string;
+  /** As in `docker run -p`, for example `8080:80`. Only a published port has it. */
+  short?: string;
   /** Only a port that a browser can reach has one. */
   link?: string;
 }
@@ -18,7 +20,7 @@ const isLoopback = (host: string) => /^(127\.|localhost$|\[?::1\]?$)/.test(host)
  * @param address the `host:port` of the container's node. A node on loopback has no other hosts in its cluster
  * @param pageHost the host in the address of this page
  */
-export function portsOf({ NetworkSettings, HostConfig }: Inspected, address: string, pageHost: string): Port[] {
+export function portsOf({ NetworkSettings, HostConfig }: Pick<Inspected, 'NetworkSettings' | 'HostConfig'>, address: string, pageHost: string): Port[] {
   const nodeHost = address.replace(/:\d+$/, '');
   const outside = isLoopback(nodeHost) ? pageHost : nodeHost;
   const ports = Object.entries(NetworkSettings.Ports ?? {}).flatMap(([inside, published]): Port[] => {
@@ -29,8 +31,9 @@ export function portsOf({ NetworkSettings, HostConfig }: Inspected, address: str
       const isEverywhere = ANY.includes(ip) || (ip === nodeHost && !asked.includes(ip));
       const host = (isEverywhere ? outside : ip).replace(/^[^[]*:.*/, '[$&]');
       const text = `${isEverywhere ? '' : `${host}:`}${port} → ${inside}`;
+      const short = `${port}:${inside.replace('/tcp', '')}`;
       const isReached = protocol === 'tcp' && host !== '' && (!isLoopback(host) || isLoopback(outside));
-      return isReached ? { text, link: `${TLS.includes(number) || port === '443' ? 'https' : 'http'}://${host}:${port}/` } : { text };
+      return isReached ? { text, short, link: `${TLS.includes(number) || port === '443' ? 'https' : 'http'}://${host}:${port}/` } : { text, short };
     });
     return bound.length > 0 ? bound : [{ text: inside }];
   });

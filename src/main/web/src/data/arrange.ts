@@ -7,7 +7,7 @@ export type Item =
   | { kind: 'container'; key: string; container: Container }
   | { kind: 'group'; key: string; name: string; members: Container[] };
 
-export type SortKey = 'name' | 'node' | 'image' | 'state' | 'since' | 'created' | 'cpu' | 'memory';
+export type SortKey = 'name' | 'node' | 'image' | 'owner' | 'state' | 'since' | 'created' | 'cpu' | 'memory';
 
 /** A key, with a minus before it for the reverse order. */
 export interface Sort {
@@ -56,6 +56,8 @@ function valueOf(key: SortKey, measured: Measured): (container: Container) => st
   switch (key) {
     case 'node':
       return (container) => container.dockerInstance;
+    case 'owner':
+      return (container) => container.owner ?? '';
     case 'created':
       return (container) => -container.created;
     case 'since':

@@ -1,5 +1,6 @@
 import { node } from '../api/node.svelte';
 import type { ClusterEvent, Container, ContainerPage, ListedNode } from '../api/types';
+import { isTemporary } from '../history/temporary';
 import { events } from './events.svelte';
 import { keyOf } from './key';
 import { projectOf } from './search';
@@ -86,6 +87,12 @@ class Containers {
     return this.rows.values();
   }
 
+  /** The rows for people, without DockerMod's temporary containers. A search for their names finds those that are left over. */
+  listed(query = ''): Container[] {
+    const all = [...this.rows.values()];
+    return /dockermod|\.old-/i.test(query) ? all : all.filter(isLasting);
+  }
+
   /** Finds a container by its key or its id. */
   get(id: string): Container | undefined {
     return this.rows.get(id) ?? this.withId(id)[0];
@@ -145,7 +152,7 @@ class Containers {
     const name = projectOf(members[0]!);
     const owners = new Set(members.map(({ owner }) => owner));
     const all = this.isRemote ? (await this.read({ q: `project:${name}`, limit: `${PAGE}` })).containers : [...this.rows.values()];
-    return all.filter((row) => projectOf(row) === name && owners.has(row.owner));
+    return all.filter((row) => projectOf(row) === name && owners.has(row.owner) && (isLasting(row) || members.some((member) => keyOf(member) === keyOf(row))));
   }
 
   /** Searches at the node, if the page does not hold all containers. */
@@ -303,6 +310,16 @@ class Containers {
     }
     this.version++;
   }
+}
+
+/** A row is replaced and never changed, so each is judged once. */
+const lasting = new WeakMap<Container, boolean>();
+
+function isLasting(row: Container): boolean {
+  if (!lasting.has(row)) {
+    lasting.set(row, !isTemporary(row, node.me?.role));
+  }
+  return lasting.get(row)!;
 }
 
 function newRow(event: ClusterEvent): Container {

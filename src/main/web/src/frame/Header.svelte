@@ -1,21 +1,62 @@
 <script lang="ts">
+  import Activity from '@lucide/svelte/icons/activity';
+  import BookOpen from '@lucide/svelte/icons/book-open';
+  import Box from '@lucide/svelte/icons/box';
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import CircleUser from '@lucide/svelte/icons/circle-user';
+  import Disc3 from '@lucide/svelte/icons/disc-3';
+  import HardDrive from '@lucide/svelte/icons/hard-drive';
+  import Layers from '@lucide/svelte/icons/layers';
+  import LogOut from '@lucide/svelte/icons/log-out';
+  import MenuIcon from '@lucide/svelte/icons/menu';
+  import Network from '@lucide/svelte/icons/network';
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import Server from '@lucide/svelte/icons/server';
+  import SunMoon from '@lucide/svelte/icons/sun-moon';
+  import Users from '@lucide/svelte/icons/users';
   import { node } from '../api/node.svelte';
   import { events } from '../data/events.svelte';
+  import { person } from '../shared/format';
+  import Mark from '../shared/Mark.svelte';
   import Menu from '../shared/Menu.svelte';
   import { route } from '../shared/route.svelte';
   import { theme } from './theme.svelte';
 
-  const SCREENS = ['Containers', 'Logs', 'Nodes', 'Images', 'Networks', 'Volumes', 'Events'];
+  const SCREENS = [
+    { id: 'containers', title: 'Containers', icon: Box },
+    { id: 'projects', title: 'Projects', icon: Layers },
+    { id: 'logs', title: 'Logs', icon: ScrollText },
+    { id: 'nodes', title: 'Nodes', icon: Server },
+    { id: 'images', title: 'Images', icon: Disc3 },
+    { id: 'networks', title: 'Networks', icon: Network },
+    { id: 'volumes', title: 'Volumes', icon: HardDrive },
+    { id: 'events', title: 'Events', icon: Activity },
+    { id: 'people', title: 'People', icon: Users },
+  ];
 
   /** A reader sees the containers of one project, and nothing around them. */
-  const OF_READER = ['Containers', 'Logs', 'Events'];
+  const OF_READER = ['containers', 'logs', 'events'];
 
-  const screens = $derived(node.me?.role === 'reader' ? OF_READER : SCREENS);
-  const current = $derived(route.parts[0] || 'containers');
+  /** The screens that have no entry, with the entry that they belong to. */
+  const BELOW: Record<string, string> = { '': 'containers', create: 'containers', edit: 'containers', compose: 'projects' };
+
+  const role = $derived(node.me?.role);
+  const screens = $derived(
+    SCREENS.filter(({ id }) => (role === 'reader' ? OF_READER.includes(id) : id !== 'people' || node.may('create'))).map((screen) =>
+      screen.id === 'people' && role === 'user' ? { ...screen, title: 'Limits' } : screen,
+    ),
+  );
+  const first = $derived(route.parts[0] ?? '');
+  const current = $derived(screens.find(({ id }) => id === (BELOW[first] ?? first)));
   const isLive = $derived(events.isLive && node.brokenSince === undefined);
-
-  const addressOf = (screen: string) => (screen === 'Containers' ? '/ui/' : `/ui/${screen.toLowerCase()}`);
+  const me = $derived(person(node.me?.name ?? ''));
 </script>
+
+{#snippet links()}
+  {#each screens as screen (screen.id)}
+    <a href="/ui/{screen.id === 'containers' ? '' : screen.id}" aria-current={screen === current ? 'page' : undefined}><screen.icon />{screen.title}</a>
+  {/each}
+{/snippet}
 
 <header>
   <a class="home" href="/ui/" aria-label="DockerMod: all containers">
@@ -25,44 +66,41 @@
     </svg>
     <span>DockerMod</span>
   </a>
-  <nav aria-label="Screens" class="wide">
-    {#each screens as screen (screen)}
-      <a href={addressOf(screen)} aria-current={screen.toLowerCase() === current ? 'page' : undefined}>{screen}</a>
-    {/each}
-  </nav>
+  <nav aria-label="Screens" class="wide">{@render links()}</nav>
   <div class="narrow">
-    <Menu label="Screens: {current}">
-      {#snippet button()}☰ <span class="current">{current}</span>{/snippet}
-      {#each screens as screen (screen)}<a href={addressOf(screen)}>{screen}</a>{/each}
+    <Menu label="Screens: {current?.title ?? 'Menu'}">
+      {#snippet button()}<MenuIcon />{current?.title ?? 'Menu'}{/snippet}
+      {@render links()}
     </Menu>
   </div>
-  <div class="right">
-    <span class="asked" title="The node that answers this page. Any other can take its place.">
-      <span class="soft wide">connected to</span>
-      {node.name}
-      <span class={isLive ? 'good' : 'warn'}><span aria-hidden="true">{isLive ? '●' : '◌'}</span> {isLive ? 'live' : 'waiting'}</span>
-    </span>
-    <Menu label="{node.me?.name ?? ''}: your session, and the colours">
-      {#snippet button()}<span class="cut me">{node.me?.name ?? '…'}</span> <span aria-hidden="true">▾</span>{/snippet}
-      {#if node.me}
-        <p class="soft">{node.me.name}, {node.me.role}{node.me.groups.length ? ` (${node.me.groups.join(', ')})` : ''}</p>
-      {/if}
-      <button onclick={() => theme.next()}>Colours: {theme.choice}</button>
-      <a href="/docs" target="_blank" rel="noopener">API and its description</a>
-      {#if node.me?.signedIn}
-        <button onclick={() => node.signOut()}>Sign out</button>
-      {/if}
-    </Menu>
-  </div>
+  {#if node.me}
+    <div class="right">
+      <span class="asked soft" title="{node.name} answers this page. Any other node can take its place.">
+        <Mark shape={isLive ? 'on' : 'changing'} tone={isLive ? 'good' : 'warn'} />{isLive ? 'live' : 'waiting'}
+      </span>
+      <Menu label="{me}: your session, and the theme">
+        {#snippet button()}<CircleUser /><span class="cut me">{me}</span><ChevronDown />{/snippet}
+        <p>
+          <strong>{me}</strong><br />
+          <span class="soft">Role {role}{node.me.groups.length ? `, in ${node.me.groups.join(', ')}` : ''}<br />Connected to {node.name}</span>
+        </p>
+        <hr />
+        <button onclick={() => theme.next()}><SunMoon />Theme: {theme.choice}</button>
+        <a href="/docs" target="_blank" rel="noopener"><BookOpen />API reference</a>
+        {#if node.me.signedIn}<button onclick={() => node.signOut()}><LogOut />Sign out</button>{/if}
+      </Menu>
+    </div>
+  {/if}
 </header>
 
 <style>
   header {
     display: flex;
-    gap: 0.5rem 1rem;
+    flex: none;
+    gap: var(--space-4);
     align-items: center;
-    min-height: 3rem;
-    padding: 0 1rem;
+    min-height: 3.25rem;
+    padding: 0 var(--gutter);
     background: var(--panel);
     border-bottom: 1px solid var(--line);
   }
@@ -76,7 +114,7 @@
     text-decoration: none;
   }
 
-  svg {
+  .home svg {
     width: 1.6rem;
     fill: var(--accent);
     stroke: var(--accent);
@@ -85,26 +123,27 @@
 
   nav {
     display: flex;
-    align-self: stretch;
+    gap: 2px;
   }
 
   nav a {
     display: flex;
+    gap: 0.4rem;
     align-items: center;
-    padding: 0 0.7rem;
+    padding: 0.35rem var(--space-2);
     color: var(--soft);
     text-decoration: none;
-    border-block: 2px solid transparent;
+    border-radius: var(--round);
   }
 
   nav a:hover {
     color: var(--text);
+    background: var(--hover);
   }
 
   nav a[aria-current] {
-    font-weight: 600;
-    color: var(--text);
-    border-bottom-color: var(--accent);
+    color: var(--accent);
+    background: var(--chosen);
   }
 
   .right {
@@ -116,15 +155,14 @@
   }
 
   .asked {
+    display: flex;
+    gap: 2px;
+    align-items: center;
     white-space: nowrap;
   }
 
   .me {
-    max-width: 10rem;
-  }
-
-  .current {
-    text-transform: capitalize;
+    max-width: 7rem;
   }
 
   .narrow {
@@ -133,10 +171,17 @@
 
   p {
     max-width: 16rem;
-    margin: 0.3rem 0.6rem 0.5rem;
+    margin: var(--space-2) 0.6rem;
+    overflow-wrap: anywhere;
   }
 
-  @media (width < 62rem) {
+  @media (width < 79rem) {
+    nav :global(svg) {
+      display: none;
+    }
+  }
+
+  @media (width < 68rem) {
     .narrow {
       display: block;
     }
@@ -148,16 +193,12 @@
 
   @media (width < 34rem) {
     header {
-      gap: 0.25rem;
-      padding: 0 0.5rem;
+      gap: var(--space-1);
     }
 
-    .home span {
-      display: none;
-    }
-
+    .home span,
     .me {
-      max-width: 4rem;
+      display: none;
     }
   }
 </style>

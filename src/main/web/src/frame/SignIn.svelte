@@ -53,11 +53,14 @@
       aria-invalid={error !== ''}
     />
     {#if error}<p class="bad" role="alert">{error}</p>{/if}
-    <p id="token-help" class="soft">
-      An administrator creates a token for you with <code>dockermod token create NAME</code>. Root finds the token of the
-      administrators on each host: in <code>/etc/dockermod/token</code>, or in the file that the setting
-      <code>dockermod.security.token-file</code> names.
-    </p>
+    <p id="token-help" class="soft">Ask an administrator for a token. The first one is in <code>/etc/dockermod/token</code> on each host.</p>
+    <details class="soft">
+      <summary>More about tokens</summary>
+      <p>
+        Administrators issue tokens under <em>People</em>, or with <code>dockermod token create NAME</code>. The setting
+        <code>dockermod.security.token-file</code> can name another file for the first one.
+      </p>
+    </details>
   </form>
   {#snippet buttons()}
     <button class:main={!provider} form="sign-in" disabled={isBusy}>{provider ? 'Sign in with the token' : 'Sign in'}</button>

@@ -4,6 +4,7 @@
   import { age, timeOfDay } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
   import { route } from '../shared/route.svelte';
+  import Warning from '../shared/Warning.svelte';
 
   // a move loses all messages; an edit and an action on many containers leave their own mark in the address
   if (route.hasMoved && !route.query.has('unanswered') && !route.query.has('unfinished')) {
@@ -12,22 +13,15 @@
 </script>
 
 {#if node.brokenSince !== undefined}
-  <p role="alert">
-    <strong><span aria-hidden="true">✕</span> {node.name || 'The node'} does not answer</strong>
-    since {timeOfDay(node.brokenSince)} ({age(node.brokenSince, clock.now)}). You see the state of that moment, and cannot change anything. This page
-    tries again, and looks for another node.
-  </p>
+  <div>
+    <Warning tone="bad" text="{node.name || 'The node'} does not answer since {timeOfDay(node.brokenSince)} ({age(node.brokenSince, clock.now)}).">
+      <p>You see the state of that moment, and cannot change anything. This page tries again, and looks for another node.</p>
+    </Warning>
+  </div>
 {/if}
 
 <style>
-  p {
-    padding: 0.5rem 1rem;
-    margin: 0;
-    background: var(--bad-back);
-    border-bottom: 1px solid var(--line);
-  }
-
-  strong {
-    color: var(--bad);
+  div {
+    padding: var(--space-3) var(--gutter) 0;
   }
 </style>

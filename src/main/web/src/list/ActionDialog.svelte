@@ -3,7 +3,9 @@
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
   import { count } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
   import { ACTIONS, actions, commandFor } from './actions.svelte';
+  import { backup } from './backup.svelte';
   import Unfinished from './Unfinished.svelte';
 
   /** Past this, one types the number, so that nobody deletes a screen by habit. */
@@ -46,7 +48,7 @@
   {@const { name, containers } = question}
   {@const label = `${ACTIONS[name].verb} ${count(containers.length, 'container')}`}
   <Dialog title="{label}?" onclose={close}>
-    {#if question.note}<p class="warn">{question.note}</p>{/if}
+    {#if question.note}<Warning text={question.note} />{/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul tabindex="0">
       {#each containers as { containerId, name: called, dockerInstance } (keyOf({ dockerInstance, containerId }))}
@@ -55,9 +57,9 @@
     </ul>
     {#if name === 'delete'}
       {#if running > 0}
-        <p class="warn">{count(running, 'container')} of them {running === 1 ? 'runs' : 'run'}, and will be killed first.</p>
+        <Warning text="{count(running, 'running container')} will be killed first." />
       {/if}
-      <label class="check"><input type="checkbox" bind:checked={withVolumes} /> Also delete their anonymous volumes, with the data in them</label>
+      <label class="check"><input type="checkbox" bind:checked={withVolumes} /> Also remove their anonymous volumes, with the data in them</label>
       {#if mustType}
         <label>Type {containers.length} to confirm <input inputmode="numeric" size="6" bind:value={typed} /></label>
       {/if}
@@ -82,6 +84,8 @@
 {/if}
 
 <Unfinished />
+
+{#if backup.opened}<backup.opened.Dialog {...backup.opened.subject} onclose={() => (backup.opened = undefined)} />{/if}
 
 {#if work}
   <section class="work" aria-label="Progress">
@@ -117,7 +121,7 @@
   ul {
     max-height: 14rem;
     padding-left: 1.2rem;
-    margin: 0 0 0.75rem;
+    margin: var(--space-3) 0;
     overflow: auto;
     overflow-wrap: anywhere;
   }
@@ -130,7 +134,7 @@
     display: flex;
     gap: 0.5rem;
     align-items: center;
-    margin-bottom: 0.5rem;
+    margin: var(--space-3) 0 var(--space-2);
   }
 
   .work {

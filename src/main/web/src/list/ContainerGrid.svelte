@@ -4,11 +4,13 @@
 </script>
 
 <script lang="ts">
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
+  import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import { node } from '../api/node.svelte';
-  import { projectOf } from '../compose/link';
   import { isDescending, type Item, type Sort, type SortKey } from '../data/arrange';
   import { keyOf } from '../data/key';
   import { nodes } from '../data/nodes.svelte';
+  import { ports } from '../data/ports.svelte';
   import { stats } from '../data/stats.svelte';
   import Keys from './Keys.svelte';
   import VirtualRows from '../shared/VirtualRows.svelte';
@@ -16,7 +18,8 @@
   import { actions } from './actions.svelte';
   import ContainerRow from './ContainerRow.svelte';
   import GroupRow from './GroupRow.svelte';
-  import { editorOf, screenOf } from './links';
+  import { composeFileOf, editorOf, screenOf } from './links';
+  import './rows.css';
 
   interface Props {
     items: Item[];
@@ -33,14 +36,17 @@
 
   let { items, closed, selection, sort, top, onscroll, onsort, ontoggle, onselect }: Props = $props();
 
-  const COLUMNS: { key: SortKey; title: string; name: string }[] = [
-    { key: 'name', title: 'Name', name: 'name' },
-    { key: 'node', title: 'Node', name: 'node' },
-    { key: 'image', title: 'Image', name: 'image' },
-    { key: 'state', title: 'State', name: 'state' },
-    { key: 'cpu', title: 'CPU', name: 'number' },
-    { key: 'memory', title: 'Memory', name: 'number' },
-    { key: 'created', title: 'Age', name: 'age' },
+  /** A column without a key cannot be sorted. */
+  const COLUMNS: { key?: SortKey; title: string }[] = [
+    { key: 'name', title: 'Name' },
+    { key: 'state', title: 'Status' },
+    { key: 'node', title: 'Node' },
+    { key: 'image', title: 'Image' },
+    { title: 'Ports' },
+    { key: 'owner', title: 'Owner' },
+    { key: 'cpu', title: 'CPU' },
+    { key: 'memory', title: 'Memory' },
+    { key: 'created', title: 'Age' },
   ];
 
   const MOST_MEASURED = 100;
@@ -52,9 +58,11 @@
   let anchor = '';
   let showsKeys = $state(false);
 
-  const isNarrow = $derived(width < 720);
+  const isNarrow = $derived(width < 760);
   const containers = $derived(items.flatMap((item) => (item.kind === 'container' ? [item.container] : [])));
   const selectable = $derived(containers.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)));
+  const hasOwner = $derived(containers.some(({ owner }) => owner));
+  const columns = $derived(COLUMNS.filter(({ key }) => key !== 'owner' || hasOwner));
   const canMeasureAll = $derived(containers.length <= MOST_MEASURED);
   const isAll = $derived(selectable.length > 0 && selectable.every((container) => selection.has(keyOf(container))));
   const activeIndex = $derived(items.findIndex(({ key }) => key === active));
@@ -79,7 +87,7 @@
     }
   });
 
-  $effect(() => () => stats.look([]));
+  $effect(() => () => (stats.look([]), ports.look([])));
 
   export function focus(): void {
     active ||= items[0]?.key ?? '';
@@ -112,7 +120,7 @@
   /** A container of a project changes through its compose file. */
   function edit(item: Item): void {
     const container = item.kind === 'container' ? item.container : item.members[0]!;
-    const address = projectOf(container) || (item.kind === 'container' && editorOf(container));
+    const address = composeFileOf(container) || (item.kind === 'container' && editorOf(container));
     if (address && node.may('create')) {
       left = item.key;
       route.go(address);
@@ -171,15 +179,18 @@
 
   /** The nodes measure the rows in sight. Only a short list can be sorted by its load. */
   function measure(visible: Item[]): void {
-    const wanted = canMeasureAll ? containers : visible.flatMap((item) => (item.kind === 'container' ? [item.container] : []));
-    stats.look(wanted.filter(({ state }) => state === 'running').map(keyOf));
+    const inSight = visible.flatMap((item) => (item.kind === 'container' ? [item.container] : []));
+    stats.look((canMeasureAll ? containers : inSight).filter(({ state }) => state === 'running').map(keyOf));
+    ports.look(inSight.filter(({ state, dockerInstance }) => state === 'running' && nodes.isUp(dockerInstance)));
   }
 </script>
 
 <div
   bind:this={grid}
   bind:clientWidth={width}
-  class="grid"
+  class="container-list panel"
+  class:medium={width < 1120}
+  class:watching={!node.may('change')}
   class:narrow={isNarrow}
   role="grid"
   tabindex="0"
@@ -199,17 +210,21 @@
         onchange={() => onselect(isAll ? new Set() : new Set(selectable.map(keyOf)))}
       />
     </div>
-    {#each COLUMNS as { key, title, name } (key)}
+    {#each columns as { key, title } (title)}
       {@const isOff = (key === 'cpu' || key === 'memory') && !canMeasureAll}
-      <div role="columnheader" class={name} aria-sort={sort.key !== key ? undefined : isDescending(sort) ? 'descending' : 'ascending'}>
-        <button class="plain" disabled={isOff} title={isOff ? `To sort by this, narrow the list to ${MOST_MEASURED} containers` : undefined} onclick={() => onsort(key)}>
-          {title}{#if sort.key === key}<span aria-hidden="true">{isDescending(sort) ? ' ▼' : ' ▲'}</span>{/if}
-        </button>
+      <div role="columnheader" class={title.toLowerCase()} aria-sort={sort.key !== key ? undefined : isDescending(sort) ? 'descending' : 'ascending'}>
+        {#if key}
+          <button class="plain" disabled={isOff} title={isOff ? `To sort by this, narrow the list to ${MOST_MEASURED} containers` : undefined} onclick={() => onsort(key)}>
+            {title}{#if sort.key === key}{#if isDescending(sort)}<ArrowDown />{:else}<ArrowUp />{/if}{/if}
+          </button>
+        {:else}
+          {title}
+        {/if}
       </div>
     {/each}
     <div role="columnheader" class="buttons"><span class="unseen">Actions</span></div>
   </div>
-  <VirtualRows bind:this={rows} {items} height={isNarrow ? 60 : 36} onvisible={measure} {top} {onscroll}>
+  <VirtualRows bind:this={rows} {items} height={isNarrow ? 60 : 38} onvisible={measure} {top} {onscroll}>
     {#snippet row(item, index)}
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
       <div
@@ -225,129 +240,15 @@
         {#if item.kind === 'container'}
           <ContainerRow
             container={item.container}
+            {hasOwner}
             isSelected={selection.has(item.key)}
             onselect={(isRange) => select(item.key, isRange)}
           />
         {:else}
-          <GroupRow name={item.name} members={item.members} isOpen={!closed.has(item.name)} isActive={item.key === active} ontoggle={() => ontoggle(item.name)} />
+          <GroupRow name={item.name} members={item.members} columns={columns.length + 2} isOpen={!closed.has(item.name)} isActive={item.key === active} ontoggle={() => ontoggle(item.name)} />
         {/if}
       </div>
     {/snippet}
   </VirtualRows>
 </div>
 {#if showsKeys}<Keys onclose={() => (showsKeys = false)} />{/if}
-
-<style>
-  .grid {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    min-height: 16rem;
-    background: var(--panel);
-    border-top: 1px solid var(--line);
-  }
-
-  .grid:focus-visible {
-    outline: none;
-  }
-
-  .row {
-    display: grid;
-    grid-template-columns:
-      2.2rem minmax(8rem, 2.2fr) minmax(4rem, 0.9fr) minmax(6rem, 1.7fr) minmax(8.5rem, 1.2fr)
-      4.6rem 5rem 4.6rem 9rem;
-    gap: 0.6rem;
-    align-items: center;
-    height: 36px;
-    padding: 0 1rem 0 0.5rem;
-    border-bottom: 1px solid var(--line);
-  }
-
-  .container:hover {
-    background: var(--hover);
-  }
-
-  .row[aria-selected='true'] {
-    background: var(--chosen);
-  }
-
-  .grid:focus-visible .active {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-
-  .away {
-    color: var(--soft);
-  }
-
-  .group {
-    background: var(--page);
-  }
-
-  .head {
-    flex: none;
-    color: var(--soft);
-    background: var(--panel);
-  }
-
-  .head button {
-    padding: 0;
-    font-weight: 600;
-  }
-
-  .head .check {
-    display: flex;
-    justify-content: center;
-  }
-
-  .head .number,
-  .head .age {
-    text-align: right;
-  }
-
-  .narrow .row {
-    grid-template: 'check name state buttons' 1.6rem 'check about about buttons' 1.5rem / 2.2rem minmax(0, 1fr) auto auto;
-    gap: 0 0.5rem;
-    align-content: center;
-    height: 60px;
-    padding-right: 0.25rem;
-  }
-
-  .narrow .row.head {
-    display: none;
-  }
-
-  .narrow .container > :global(.check) {
-    grid-area: check;
-  }
-
-  .narrow .container > :global(.name) {
-    grid-area: name;
-  }
-
-  .narrow .container > :global(.state) {
-    grid-area: state;
-  }
-
-  .narrow .container > :global(.buttons) {
-    grid-area: buttons;
-  }
-
-  .narrow .container > :global(.node) {
-    grid-area: about;
-  }
-
-  .narrow .container > :global(.image) {
-    grid-area: about;
-    margin-left: 6rem;
-  }
-
-  .narrow .container > :global(.number),
-  .narrow .container > :global(.age),
-  .narrow .container > :global(.buttons .button) {
-    display: none;
-  }
-
-  .narrow .container > :global(.node) {
-    max-width: 5.5rem;
-  }
-</style>

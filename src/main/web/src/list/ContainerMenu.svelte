@@ -1,12 +1,19 @@
 <script lang="ts">
+  import Archive from '@lucide/svelte/icons/archive';
+  import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
+  import Copy from '@lucide/svelte/icons/copy';
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Pencil from '@lucide/svelte/icons/pencil';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
-  import { projectOf } from '../compose/link';
-  import { projectOf as projectNameOf } from '../data/search';
+  import { projectOf } from '../data/search';
   import { moves } from '../moves/moves.svelte';
   import { copy } from '../shared/copy';
   import Menu from '../shared/Menu.svelte';
   import { ACTIONS, type ActionName, actions, commandFor } from './actions.svelte';
+  import { backup } from './backup.svelte';
+  import { ICONS } from './icons';
+  import { composeFileOf } from './links';
 
   let { container, tabindex = -1 }: { container: Container; tabindex?: number } = $props();
 
@@ -14,20 +21,27 @@
 
   const possible = $derived(NAMES.filter((name) => actions.isPossible(name, container)));
   const likely = $derived(possible.find((name) => name === 'stop' || name === 'start') ?? 'delete');
-  const project = $derived(projectNameOf(container));
+  const project = $derived(projectOf(container));
 </script>
 
 <Menu label="More for {container.name}" {tabindex}>
-  {#snippet button()}⋯{/snippet}
+  {#snippet button()}<Ellipsis />{/snippet}
   {#each possible as name (name)}
+    {@const Icon = ICONS[name]}
     <button class:bad={name === 'delete'} onclick={() => actions.begin(name, [container])}>
-      {ACTIONS[name].verb}{ACTIONS[name].asks === 'always' ? ' …' : ''}
+      <Icon />{ACTIONS[name].verb}{ACTIONS[name].asks === 'always' ? ' …' : ''}
     </button>
   {/each}
+  <hr />
   {#if node.may('administer')}
-    <button onclick={() => moves.ask(project ? 'project' : 'container', project || container.name, [container.dockerInstance])}>Move{project ? ' its project' : ''} …</button>
+    <button onclick={() => moves.ask(project ? 'project' : 'container', project || container.name, [container.dockerInstance])}>
+      <ArrowLeftRight />Move{project ? ' its project' : ''} …
+    </button>
+    <button onclick={() => backup.ask({ kind: project ? 'project' : 'container', name: project || container.name, owner: container.owner, from: project ? undefined : container.dockerInstance })}>
+      <Archive />Back up{project ? ' its project' : ''} …
+    </button>
   {/if}
-  {#if node.may('create') && projectOf(container)}<a href={projectOf(container)}>Edit the compose file</a>{/if}
-  <button onclick={() => copy(commandFor(likely, [container]))}>Copy “{commandFor(likely, [container])}”</button>
-  <button onclick={() => copy(container.containerId)}>Copy the id</button>
+  {#if node.may('create') && project}<a href={composeFileOf(container)}><Pencil />Edit the compose file</a>{/if}
+  <button onclick={() => copy(commandFor(likely, [container]))}><Copy /><span class="cut">Copy “{commandFor(likely, [container])}”</span></button>
+  <button onclick={() => copy(container.containerId)}><Copy />Copy the ID</button>
 </Menu>

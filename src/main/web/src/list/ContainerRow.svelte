@@ -1,4 +1,7 @@
 <script lang="ts">
+  import LifeBuoy from '@lucide/svelte/icons/life-buoy';
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import { tick } from 'svelte';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
@@ -9,17 +12,21 @@
   import { age, bytes, exact, percent } from '../shared/format';
   import { lastMoveOf, promiseOf } from '../shared/reschedule';
   import State from '../shared/State.svelte';
-  import { actions } from './actions.svelte';
+  import IconButton from '../shared/IconButton.svelte';
+  import { ACTIONS, actions } from './actions.svelte';
   import ContainerMenu from './ContainerMenu.svelte';
+  import { ICONS } from './icons';
   import { screenOf } from './links';
+  import RowPorts from './RowPorts.svelte';
 
   interface Props {
     container: Container;
     isSelected: boolean;
+    hasOwner: boolean;
     onselect: (isRange: boolean) => void;
   }
 
-  let { container, isSelected, onselect }: Props = $props();
+  let { container, isSelected, hasOwner, onselect }: Props = $props();
 
   /** The browser changes the box by itself, also where the selection stays. */
   async function select(event: MouseEvent & { currentTarget: HTMLInputElement }): Promise<void> {
@@ -36,7 +43,7 @@
     void stats.version;
     return isRunning ? stats.get(keyOf(container)) : undefined;
   });
-  const main = $derived(actions.isPossible('start', container) ? 'start' : 'restart');
+  const main = $derived(container.state === 'paused' ? 'unpause' : ACTIONS.start.fits(container) ? 'start' : 'stop');
   const screen = $derived(screenOf(container));
   const reschedule = $derived(container.reschedule);
   const promise = $derived(reschedule && [promiseOf(reschedule), lastMoveOf(reschedule, clock.now)].filter(Boolean).join('; '));
@@ -53,50 +60,47 @@
   />
 </div>
 <div role="gridcell" class="name cut"><a href={screen} tabindex="-1" title={container.name}>{container.name || container.containerId.slice(0, 12)}</a></div>
-<div role="gridcell" class="node cut" title={promise}>
-  {container.dockerInstance}{#if reschedule}<span class="promise" role="img" aria-label={promise}>{reschedule.moved ? `← ${reschedule.moved.from}` : '⇢'}</span>{/if}
-</div>
-<div role="gridcell" class="image cut" title={container.image}>{container.image}</div>
-<div role="gridcell" class="state">
+<div role="gridcell" class="status">
   {#if isBusy}<span class="soft">working …</span>{:else}<State {container} />{/if}
 </div>
-<div role="gridcell" class="number" class:high={(load?.cpu ?? 0) > 90}>{load ? percent(load.cpu) : ''}</div>
-<div role="gridcell" class="number">{load ? bytes(load.memory) : ''}</div>
+<div role="gridcell" class="node cut" title={promise}>
+  {container.dockerInstance}{#if reschedule}<span class="promise" role="img" aria-label={promise}><LifeBuoy />{reschedule.moved ? ` from ${reschedule.moved.from}` : ''}</span>{/if}
+</div>
+<div role="gridcell" class="image cut" title={container.image}>{container.image}</div>
+<div role="gridcell" class="ports">{#if isRunning}<RowPorts {container} />{/if}</div>
+{#if hasOwner}<div role="gridcell" class="owner cut" title={container.owner}>{container.owner}</div>{/if}
+<div role="gridcell" class="cpu" class:high={(load?.cpu ?? 0) > 90}>{load ? percent(load.cpu) : ''}</div>
+<div role="gridcell" class="memory">{load ? bytes(load.memory) : ''}</div>
 <div role="gridcell" class="age" title={exact(container.created * 1000)}>{age(container.created * 1000, clock.now)}</div>
 <div role="gridcell" class="buttons">
   {#if isUp}
-    {#if node.may('logs')}
-      <a class="button plain" href="{screen}?tab=logs" tabindex="-1" title="Logs" aria-label="Logs of {container.name}">≡</a>
-    {/if}
-    {#if node.may('terminal') && isRunning}
-      <a class="button plain" href="{screen}?tab=terminal" tabindex="-1" title="Terminal" aria-label="Terminal in {container.name}">&gt;_</a>
-    {/if}
+    <span>{#if node.may('logs')}<IconButton icon={ScrollText} href="{screen}?tab=logs" tabindex={-1} title="Logs" label="Logs of {container.name}" />{/if}</span>
     {#if node.may('change')}
-      <button
-        class="plain"
-        tabindex="-1"
-        title={main === 'start' ? 'Start' : 'Restart'}
-        aria-label="{main === 'start' ? 'Start' : 'Restart'} {container.name}"
-        disabled={isBusy || !actions.isPossible(main, container)}
-        onclick={() => actions.begin(main, [container])}>{main === 'start' ? '▶' : '↻'}</button
-      >
+      <span>
+        {#if node.may('terminal') && isRunning}
+          <IconButton icon={SquareTerminal} href="{screen}?tab=terminal" tabindex={-1} title="Terminal" label="Terminal in {container.name}" />
+        {/if}
+      </span>
+      {#each ['restart', main] as const as name, i (i)}
+        <span>
+          <IconButton
+            icon={ICONS[name]}
+            tabindex={-1}
+            title={ACTIONS[name].verb}
+            label="{ACTIONS[name].verb} {container.name}"
+            disabled={isBusy || !actions.isPossible(name, container)}
+            onclick={() => actions.begin(name, [container])}
+          />
+        </span>
+      {/each}
       <ContainerMenu {container} />
     {/if}
   {:else}
-    <span class="soft">{nodes.find(container.dockerInstance)?.state === 'lost' ? 'node is lost' : 'Docker is down'}</span>
+    <em class="soft">{nodes.find(container.dockerInstance)?.state === 'lost' ? 'node is lost' : 'Docker is down'}</em>
   {/if}
 </div>
 
 <style>
-  div {
-    min-width: 0;
-  }
-
-  .check {
-    display: flex;
-    justify-content: center;
-  }
-
   .name a {
     font-weight: 600;
     color: inherit;
@@ -110,40 +114,18 @@
 
   .node,
   .image,
+  .owner,
   .age {
     color: var(--soft);
   }
 
   .promise {
     margin-left: 0.4em;
-    font-size: 0.85em;
     color: var(--accent);
-  }
-
-  .number,
-  .age {
-    font-variant-numeric: tabular-nums;
-    text-align: right;
-    white-space: nowrap;
   }
 
   .high {
     font-weight: 600;
     color: var(--bad);
-  }
-
-  .buttons {
-    display: flex;
-    align-items: center;
-    justify-content: flex-end;
-    white-space: nowrap;
-  }
-
-  .buttons .button {
-    min-width: 1.85rem;
-    min-height: 1.85rem;
-    padding: 0.1rem 0.3rem;
-    background: transparent;
-    border-color: transparent;
   }
 </style>

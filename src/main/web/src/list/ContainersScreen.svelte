@@ -4,6 +4,8 @@
 </script>
 
 <script lang="ts">
+  import Plus from '@lucide/svelte/icons/plus';
+  import SearchX from '@lucide/svelte/icons/search-x';
   import { untrack } from 'svelte';
   import { node } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
@@ -15,6 +17,8 @@
   import { number } from '../shared/format';
   import { route } from '../shared/route.svelte';
   import UpdatesButton from '../updates/UpdatesButton.svelte';
+  import Empty from '../shared/Empty.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
   import ContainerGrid from './ContainerGrid.svelte';
   import { screenOf } from './links';
   import NodeStrip from './NodeStrip.svelte';
@@ -36,10 +40,14 @@
     return { key: text.replace('-', '') as SortKey, isReverse: text.startsWith('-') };
   });
   const isMeasured = $derived(sort.key === 'cpu' || sort.key === 'memory');
-  const found = $derived.by(() => {
+  const listed = $derived.by(() => {
     void containers.version;
+    return containers.listed(query);
+  });
+  const total = $derived(containers.isRemote || !containers.isLoaded ? containers.total : listed.length);
+  const found = $derived.by(() => {
     void (isMeasured && stats.version);
-    return [...arrangement.arrange(containers.all(), new Search(query), sort, (id) => stats.get(id))];
+    return [...arrangement.arrange(listed, new Search(query), sort, (id) => stats.get(id))];
   });
   const items = $derived(grouping === 'project' ? group(found, closed) : list(found));
   const selected = $derived(selection.size > 0 ? found.filter((container) => selection.has(keyOf(container))) : []);
@@ -91,76 +99,63 @@
 
 <svelte:head><title>{query ? `${query} · ` : ''}Containers · DockerMod</title></svelte:head>
 
-<h1 class="unseen">Containers</h1>
-<NodeStrip />
-<Problems />
-<div class="bar tools">
-  <SearchBox value={query} onchange={search} onenter={open} ondown={() => grid?.focus()} />
-  <span class="unseen" role="status">{told}</span>
-  <span class="count">
-    {#if containers.isRemote}
-      {number(found.length)}{found.length >= 1000 ? ', the first,' : ''} of {number(containers.total)}
-    {:else}
-      {number(found.length)} of {number(containers.total)}
-    {/if}
-  </span>
-  <label>
-    <span class="wide">Group:</span>
+<div class="screen">
+  <PageHeading title="Containers">
+    {#snippet detail()}{number(found.length)}{containers.isRemote && found.length >= 1000 ? ', the first,' : ''} of {number(total)}{/snippet}
+    <UpdatesButton />
+    {#if node.may('create')}<a class="button main" href="/ui/create"><Plus /><span class="wordy">New container</span></a>{/if}
+  </PageHeading>
+  <NodeStrip />
+  <Problems />
+  <div class="bar">
+    <SearchBox value={query} onchange={search} onenter={open} ondown={() => grid?.focus()} />
+    <span class="unseen" role="status">{told}</span>
     <select aria-label="Group" value={grouping} onchange={(event) => route.set({ group: event.currentTarget.value === 'project' ? '' : 'none' })}>
-      <option value="project">by project</option>
-      <option value="none">none</option>
+      <option value="project">By project</option>
+      <option value="none">No groups</option>
     </select>
-  </label>
-  <UpdatesButton />
-  {#if node.may('create')}<a class="button main" href="/ui/create">+ New</a>{/if}
+  </div>
+  {#if !containers.isLoaded && items.length === 0}
+    <div class="loading" aria-hidden="true"></div>
+  {:else if total === 0}
+    <NothingYet />
+  {:else if items.length === 0}
+    <Empty icon={SearchX} title="None of the {number(total)} containers matches “{query}”">
+      <p class="bar">
+        {#each new Set(query.split(/\s+/).filter(Boolean)) as word (word)}
+          <button onclick={() => search(query.split(/\s+/).filter((other) => other !== word).join(' '))}>Without {word}</button>
+        {/each}
+        <button onclick={() => search('')}>Show all</button>
+      </p>
+    </Empty>
+  {:else}
+    <ContainerGrid
+      bind:this={grid}
+      {items}
+      {closed}
+      {selection}
+      {sort}
+      top={kept.top}
+      onscroll={(top) => (kept.top = top)}
+      onsort={(key) => route.set({ sort: sort.key === key && !sort.isReverse ? `-${key}` : key === 'name' ? '' : key })}
+      ontoggle={toggle}
+      onselect={(next) => (selection = next)}
+    />
+  {/if}
+  {#if selected.length > 0}
+    <SelectionBar {selected} onclear={() => (selection = new Set())} />
+  {/if}
 </div>
 
-{#if !containers.isLoaded && items.length === 0}
-  <div class="loading" aria-hidden="true"></div>
-{:else if containers.total === 0}
-  <NothingYet />
-{:else if items.length === 0}
-  <div class="sheet">
-    <p>None of the {number(containers.total)} containers matches “{query}”.</p>
-    <p class="bar">
-      {#each new Set(query.split(/\s+/).filter(Boolean)) as word (word)}
-        <button onclick={() => search(query.split(/\s+/).filter((other) => other !== word).join(' '))}>Without {word}</button>
-      {/each}
-      <button onclick={() => search('')}>Show all</button>
-    </p>
-  </div>
-{:else}
-  <ContainerGrid
-    bind:this={grid}
-    {items}
-    {closed}
-    {selection}
-    {sort}
-    top={kept.top}
-    onscroll={(top) => (kept.top = top)}
-    onsort={(key) => route.set({ sort: sort.key === key && !sort.isReverse ? `-${key}` : key === 'name' ? '' : key })}
-    ontoggle={toggle}
-    onselect={(next) => (selection = next)}
-  />
-{/if}
-{#if selected.length > 0}
-  <SelectionBar {selected} onclear={() => (selection = new Set())} />
-{/if}
-
 <style>
-  .tools {
-    padding: 0.75rem 1rem;
-  }
-
-  .count {
-    color: var(--soft);
-    white-space: nowrap;
+  /* In a low window, the whole screen scrolls. */
+  .screen {
+    min-height: auto;
   }
 
   .loading {
     flex: 1;
-    margin: 0 1rem;
-    background: repeating-linear-gradient(var(--panel) 0 35px, var(--line) 35px 36px);
+    background: repeating-linear-gradient(var(--panel) 0 37px, var(--line) 37px 38px);
     opacity: 0.6;
     animation: appear 0.3s 0.3s backwards;
   }
@@ -168,16 +163,6 @@
   @keyframes appear {
     from {
       opacity: 0;
-    }
-  }
-
-  @media (width < 34rem) {
-    .tools {
-      padding: 0.5rem;
-    }
-
-    .wide {
-      display: none;
     }
   }
 </style>

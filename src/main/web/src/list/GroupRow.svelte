@@ -1,51 +1,74 @@
 <script lang="ts">
+  import Archive from '@lucide/svelte/icons/archive';
+  import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Layers from '@lucide/svelte/icons/layers';
+  import Pencil from '@lucide/svelte/icons/pencil';
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { projectOf } from '../compose/link';
   import { nodes } from '../data/nodes.svelte';
   import { moves } from '../moves/moves.svelte';
-  import { actions } from './actions.svelte';
+  import IconButton from '../shared/IconButton.svelte';
+  import Menu from '../shared/Menu.svelte';
+  import { ACTIONS, actions } from './actions.svelte';
+  import { backup } from './backup.svelte';
+  import { ICONS } from './icons';
+  import { composeFileOf } from './links';
 
   interface Props {
     name: string;
     members: Container[];
+    columns: number;
     isOpen: boolean;
     /** Tab reaches the buttons of the active row only. */
     isActive: boolean;
     ontoggle: () => void;
   }
 
-  let { name, members, isOpen, isActive, ontoggle }: Props = $props();
+  let { name, members, columns, isOpen, isActive, ontoggle }: Props = $props();
 
   const known = $derived(members.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)));
   const running = $derived(known.filter(({ state }) => state === 'running').length);
   const title = $derived(name || 'Without a project');
+  const main = $derived(known.some(ACTIONS.stop.fits) ? 'stop' : 'start');
+  const logs = $derived(`/ui/logs?q=project:${encodeURIComponent(name)}`);
   const tabindex = $derived(isActive ? 0 : -1);
 </script>
 
-<div role="gridcell" aria-colspan="9">
+<div role="gridcell" aria-colspan={columns}>
   <button class="plain fold" tabindex="-1" aria-expanded={isOpen} onclick={ontoggle}>
-    <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span>
+    {#if isOpen}<ChevronDown />{:else}<ChevronRight />{/if}
     <strong class="cut">{title}</strong>
   </button>
-  <span class="soft">{running} of {members.length} run{known.length < members.length ? `, ${members.length - known.length} unknown` : ''}</span>
+  <span class="badge {running === members.length ? 'good' : 'soft'}">
+    {running < members.length ? `${running} of ` : ''}{members.length} running{known.length < members.length ? `, ${members.length - known.length} unknown` : ''}
+  </span>
   {#if name}
     <span class="buttons">
-      {#if node.may('create') && members[0]}
-        <a class="button plain" {tabindex} href={projectOf(members[0])} aria-label="Edit the compose file of {name}" title="Edit the compose file">✎</a>
-      {/if}
-      {#if node.may('logs')}
-        <a class="button plain" {tabindex} href="/ui/logs?q=project:{encodeURIComponent(name)}" aria-label="Logs of {name}" title="Logs of all">≡</a>
-      {/if}
-      {#if node.may('administer') && known.length > 0}
-        <button class="plain wide" {tabindex} title="Move to another host …" aria-label="Move {name} …" onclick={() => moves.ask('project', name, known.map(({ dockerInstance }) => dockerInstance))}>⇄</button>
-      {/if}
+      <span>{#if node.may('logs')}<IconButton icon={ScrollText} {tabindex} href={logs} label="Logs of {name}" />{/if}</span>
       {#if node.may('change')}
-        {#if known.some((container) => actions.isPossible('start', container))}
-          <button class="plain" {tabindex} title="Start all that do not run" aria-label="Start {name}" onclick={() => actions.beginForProject('start', members)}>▶</button>
-        {/if}
-        <button class="plain" {tabindex} title="Restart all" aria-label="Restart {name}" onclick={() => actions.beginForProject('restart', members)}>↻</button>
-        <button class="plain" {tabindex} title="Stop all" aria-label="Stop {name}" onclick={() => actions.beginForProject('stop', members)}>■</button>
+        <span><IconButton icon={Layers} {tabindex} href={projectOf(members[0]!)} label="Open the project {name}" /></span>
+        {#each ['restart', main] as const as action, i (i)}
+          <span><IconButton icon={ICONS[action]} {tabindex} label="{ACTIONS[action].verb} {name}" onclick={() => actions.beginForProject(action, members)} /></span>
+        {/each}
+        <Menu label="More for the project {name}" {tabindex}>
+          {#snippet button()}<Ellipsis />{/snippet}
+          <a href={projectOf(members[0]!)}><Layers />Open the project</a>
+          <a href={logs}><ScrollText />Logs</a>
+          {#if node.may('create')}<a href={composeFileOf(members[0]!)}><Pencil />Edit the compose file</a>{/if}
+          {#each ['start', 'restart', 'stop'] as const as action (action)}
+            {@const Icon = ICONS[action]}
+            {#if known.some(ACTIONS[action].fits)}<button onclick={() => actions.beginForProject(action, members)}><Icon />{ACTIONS[action].verb} all</button>{/if}
+          {/each}
+          {#if node.may('administer') && known.length > 0}
+            <button onclick={() => moves.ask('project', name, known.map(({ dockerInstance }) => dockerInstance))}><ArrowLeftRight />Move …</button>
+            <button onclick={() => backup.ask({ kind: 'project', name, owner: members[0]!.owner })}><Archive />Back up …</button>
+          {/if}
+        </Menu>
       {/if}
     </span>
   {/if}
@@ -54,31 +77,20 @@
 <style>
   div {
     display: flex;
-    grid-column: 1 / -1;
-    gap: 0.6rem;
+    flex: 1;
+    grid-area: 1 / 1 / -1 / -1;
+    gap: var(--space-1);
     align-items: center;
     min-width: 0;
-    padding: 0 0.3rem;
-    white-space: nowrap;
+  }
+
+  button.fold {
+    gap: var(--space-3);
+    padding-left: var(--space-1);
+    border: 0;
   }
 
   .buttons {
-    display: flex;
     margin-left: auto;
-  }
-
-  .buttons .button {
-    min-width: 1.85rem;
-    min-height: 1.85rem;
-    padding: 0.1rem 0.3rem;
-    background: transparent;
-    border-color: transparent;
-  }
-
-  /* the menu of each container has the same entry */
-  @media (width < 34rem) {
-    .wide {
-      display: none;
-    }
   }
 </style>

@@ -5,7 +5,7 @@
 
   const KEYS = [
     ['/ or Ctrl K', 'search, from anywhere'],
-    ['↑ ↓ Page Home End', 'move'],
+    ['Arrows Page Home End', 'move'],
     ['Enter', 'open the container'],
     ['l', 'its logs'],
     ['t', 'a terminal in it'],

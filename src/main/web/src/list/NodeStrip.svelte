@@ -1,12 +1,16 @@
 <script lang="ts">
+  import ListFilter from '@lucide/svelte/icons/list-filter';
+  import { node as asked } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { stats } from '../data/stats.svelte';
   import { toggle } from '../data/search';
   import { clock } from '../shared/clock.svelte';
-  import { age, bytes, diskSpace, number, percent } from '../shared/format';
+  import { age, bytes, count, diskSpace } from '../shared/format';
   import { route } from '../shared/route.svelte';
   import { describeNode } from '../shared/state';
+  import Mark from '../shared/Mark.svelte';
+  import Meter from '../shared/Meter.svelte';
 
   /** More nodes than this fold into one button. Those with trouble come first. */
   const SHOWN = 8;
@@ -14,7 +18,15 @@
   let isOpen = $state(false);
 
   const query = $derived(route.query.get('q') ?? '');
-  const counts = $derived(new Map(containers.nodes.map((node) => [node.dockerInstance, node.count])));
+  const counts = $derived.by(() => {
+    void containers.version;
+    if (containers.isRemote || !containers.isLoaded) {
+      return new Map(containers.nodes.map((node) => [node.dockerInstance, node.count]));
+    }
+    const totals = new Map(nodes.all.map((node) => [node.dockerInstance, 0]));
+    containers.listed().forEach(({ dockerInstance }) => totals.set(dockerInstance, (totals.get(dockerInstance) ?? 0) + 1));
+    return totals;
+  });
   const sorted = $derived([...nodes.all].sort((a, b) => Number(isWell(a)) - Number(isWell(b)) || (a.dockerInstance < b.dockerInstance ? -1 : 1)));
   const shown = $derived(isOpen || nodes.all.length <= SHOWN + 1 ? sorted : sorted.slice(0, SHOWN));
 
@@ -24,44 +36,38 @@
 </script>
 
 {#if nodes.all.length > 0}
-  <ul aria-label="Nodes">
+  <ul aria-label="Nodes" class:open={isOpen}>
     {#each shown as node (node.dockerInstance)}
       {@const state = describeNode(node)}
-      {@const load = stats.nodes[node.dockerInstance]}
+      {@const load = node.state === 'up' ? stats.nodes[node.dockerInstance] : undefined}
       {@const isChosen = query.split(/\s+/).includes(`node:${node.dockerInstance}`)}
-      <li>
-        <button
-          aria-pressed={isChosen}
-          title="{node.dockerInstance} is {state.text}. Shows only its containers."
-          onclick={() => route.set({ q: toggle(query, 'node', node.dockerInstance) })}
-        >
-          <span class={state.tone} aria-hidden="true">{state.mark}</span>
-          <strong class="cut">{node.dockerInstance}</strong>
+      <li class="panel" class:chosen={isChosen}>
+        <div class="title">
+          <Mark shape={state.shape} tone={state.tone} />
+          {#if asked.me?.role === 'reader'}<strong class="cut">{node.dockerInstance}</strong>{:else}<a class="cut" href="/ui/nodes/{node.dockerInstance}">{node.dockerInstance}</a>{/if}
           {#if state.tone !== 'good'}
-            <span class={state.tone}>{state.text}{node.state === 'up' ? '' : ` ${age(Date.parse(node.since), clock.now)}`}</span>
+            <span class="cut {state.tone}">{state.text}{node.state === 'up' ? '' : `, ${age(Date.parse(node.since), clock.now)}`}</span>
           {/if}
-          <span class="soft">{number(counts.get(node.dockerInstance) ?? node.containers ?? 0)}</span>
-          {#if load && node.state === 'up'}
-            <span class="loads">
-              <meter min="0" max="100" low={70} high={90} optimum={0} value={load.cpu} aria-label="CPU" title="CPU {percent(load.cpu)}"></meter>
-              <meter
-                min="0"
-                max={load.memoryTotal}
-                low={(load.memoryTotal ?? 0) * 0.8}
-                high={(load.memoryTotal ?? 0) * 0.93}
-                optimum={0}
-                value={load.memory}
-                aria-label="Memory"
-                title="Memory {percent((100 * load.memory) / (load.memoryTotal ?? 1))}"
-              ></meter>
-            </span>
+          <button
+            class="plain"
+            aria-pressed={isChosen}
+            title="Show only the containers of {node.dockerInstance}"
+            onclick={() => route.set({ q: toggle(query, 'node', node.dockerInstance) })}
+          >
+            <ListFilter />{count(counts.get(node.dockerInstance) ?? node.containers ?? 0, 'container')}
+          </button>
+        </div>
+        <div class="loads" title={node.diskTotal ? `Disk: ${diskSpace(node)}` : undefined}>
+          {#if load}
+            <Meter label="CPU" value={load.cpu} max={100} />
+            <Meter label="Memory" value={load.memory} max={load.memoryTotal ?? 0} text={load.memoryTotal ? undefined : bytes(load.memory)} />
           {/if}
-          {#if node.diskFree !== undefined}<span class="soft" title="Disk: {diskSpace(node)}">· disk {bytes(node.diskFree)} free</span>{/if}
-        </button>
+          {#if node.diskTotal}<Meter label="Disk" value={node.diskTotal - (node.diskFree ?? 0)} max={node.diskTotal} />{/if}
+        </div>
       </li>
     {/each}
     {#if nodes.all.length > SHOWN + 1}
-      <li><button onclick={() => (isOpen = !isOpen)}>{isOpen ? 'Fewer' : `${nodes.all.length - shown.length} more`}</button></li>
+      <li class="more"><button onclick={() => (isOpen = !isOpen)}>{isOpen ? 'Fewer' : `${nodes.all.length - shown.length} more`}</button></li>
     {/if}
   </ul>
 {/if}
@@ -70,64 +76,65 @@
   ul {
     display: flex;
     flex: none;
-    flex-wrap: wrap;
-    gap: 0.5rem;
-    padding: 0.75rem 1rem 0;
+    gap: var(--space-3);
+    padding: 0;
     margin: 0;
+    overflow: auto;
     list-style: none;
+    scrollbar-width: thin;
   }
 
-  button {
-    gap: 0.5rem;
-    max-width: calc(100vw - 2rem);
+  .open {
+    flex-wrap: wrap;
+    max-height: 40dvh;
   }
 
-  button[aria-pressed='true'] {
-    background: var(--chosen);
+  .panel {
+    flex: 1 0 21.5rem;
+    min-width: 0;
+    max-width: min(32rem, 100%);
+    padding: var(--space-1) var(--space-3) var(--space-3);
+  }
+
+  .chosen {
     border-color: var(--accent);
+  }
+
+  .more {
+    align-self: center;
+  }
+
+  .title {
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+  }
+
+  a {
+    font-weight: 650;
+    line-height: 24px;
+    color: inherit;
+  }
+
+  a:not(:hover) {
+    text-decoration: none;
+  }
+
+  .title button {
+    flex: none;
+    margin: 0 calc(-1 * var(--space-2)) 0 auto;
+    font-size: 0.86rem;
+    color: var(--soft);
+  }
+
+  .chosen .title button {
+    color: var(--accent);
   }
 
   .loads {
     display: grid;
-    gap: 3px;
-  }
-
-  meter {
-    display: block;
-    width: 2.6rem;
-    height: 5px;
-    background: var(--line);
-    border: 0;
-    border-radius: 3px;
-  }
-
-  meter::-webkit-meter-bar {
-    height: 5px;
-    background: var(--line);
-    border: 0;
-    border-radius: 3px;
-  }
-
-  meter::-webkit-meter-optimum-value {
-    background: var(--accent);
-    border-radius: 3px;
-  }
-
-  meter::-webkit-meter-suboptimum-value {
-    background: var(--warn);
-    border-radius: 3px;
-  }
-
-  meter::-webkit-meter-even-less-good-value {
-    background: var(--bad);
-    border-radius: 3px;
-  }
-
-  @media (width < 34rem) {
-    ul {
-      flex-wrap: nowrap;
-      padding: 0.5rem 0.5rem 0;
-      overflow: auto;
-    }
+    grid-template-columns: 1fr 1.35fr 1fr;
+    gap: var(--space-3);
+    min-height: 1.97rem;
   }
 </style>

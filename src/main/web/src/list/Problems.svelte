@@ -6,20 +6,19 @@
 </script>
 
 <script lang="ts">
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Problem } from '../api/types';
+  import { causeIn } from '../container/inspect';
   import { containers } from '../data/containers.svelte';
   import { count, exact, number, timeOfDay } from '../shared/format';
   import { screenOf } from './links';
-
-  /** The daemon names its layers before the cause. The screen of the container has the whole error. */
-  const LAYERS = /^.*(unable to start container process|on endpoint \S+ \(\w+\)): /;
 
   const narrow = new MediaQuery('width < 34rem');
 
   let isOpen = $state(false);
 
-  const few = $derived(narrow.current ? 2 : 4);
+  const few = $derived(narrow.current ? 2 : 3);
   const shown = $derived(isOpen ? problems.all : problems.all.slice(0, few));
 
   $effect(() => problems.watch());
@@ -30,7 +29,7 @@
 
   function detailOf({ output, reason, containerId, dockerInstance }: Problem): string {
     const away = containerId ? undefined : containers.nodes.find((each) => each.dockerInstance === dockerInstance);
-    return output ?? reason?.replace(LAYERS, '') ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
+    return output ?? (reason && causeIn(reason)) ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
   }
 </script>
 
@@ -39,15 +38,16 @@
     <ul aria-label="Problems">
       {#each shown as problem (`${problem.dockerInstance} ${problem.containerId} ${problem.kind} ${problem.containerId ? '' : problem.summary}`)}
         {@const detail = detailOf(problem)}
-        <li class:cut={!isOpen && !narrow.current} title="Since {exact(problem.since)}{detail && `: ${detail}`}">
-          <a href={linkTo(problem)}>{problem.summary}</a>{detail && (isOpen || !narrow.current) ? `: ${detail}` : ''}
+        <li class:cut={!isOpen} title="Since {exact(problem.since)}{detail && `: ${detail}`}">
+          <TriangleAlert class="warn" />
+          <a href={linkTo(problem)}>{problem.summary}</a><span class="soft">{detail && (isOpen || !narrow.current) ? `: ${detail}` : ''}</span>
         </li>
       {/each}
       {#if isOpen && problems.total > shown.length}<li>and {number(problems.total - shown.length)} more</li>{/if}
     </ul>
-    {#if problems.total > few}
-      <button aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{isOpen ? 'Fewer' : `All ${number(problems.total)}`}</button>
-    {/if}
+    <button class="plain" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+      {isOpen ? 'Less' : problems.total > few ? `All ${number(problems.total)}` : 'Details'}
+    </button>
   </div>
 {/if}
 
@@ -56,10 +56,9 @@
     display: flex;
     gap: 0.5rem;
     align-items: start;
-    padding: 0.25rem 0.4rem 0.25rem 0.9rem;
-    margin: 0.75rem 1rem 0;
+    padding: var(--space-1) var(--space-2) var(--space-1) var(--space-3);
     background: var(--warn-back);
-    border: 1px solid color-mix(in srgb, var(--warn), transparent 60%);
+    border: 1px solid color-mix(in srgb, var(--warn), transparent 70%);
     border-radius: var(--round);
   }
 
@@ -77,24 +76,17 @@
     overflow-wrap: anywhere;
   }
 
-  li::before {
-    margin-right: 0.4rem;
-    color: var(--warn);
-    content: '▲' / '';
-  }
-
   a {
     display: inline-block;
-    max-width: calc(100% - 1.5rem);
+    max-width: calc(100% - 1.75rem);
+    margin-left: var(--space-1);
     overflow: hidden;
     color: inherit;
     text-overflow: ellipsis;
     vertical-align: top;
   }
 
-  @media (width < 34rem) {
-    div {
-      margin: 0.5rem 0.5rem 0;
-    }
+  a:not(:hover) {
+    text-decoration: none;
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Search from '@lucide/svelte/icons/search';
   import { containers } from '../data/containers.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { projectOf, QUALIFIERS } from '../data/search';
@@ -40,7 +41,7 @@
   }
 
   function valuesOf(qualifier: string): Set<string> {
-    const all = [...containers.all()];
+    const all = containers.listed();
     switch (qualifier) {
       case 'node':
         return new Set(nodes.all.map((node) => node.dockerInstance));
@@ -92,6 +93,7 @@
 </script>
 
 <div class="box">
+  <Search class="soft" />
   <input
     bind:this={box}
     type="text"
@@ -128,13 +130,20 @@
 <style>
   .box {
     position: relative;
-    flex: 1 1 16rem;
+    flex: 1 1 10rem;
     min-width: 0;
   }
 
-  input {
+  .box input {
     width: 100%;
-    padding-right: 2rem;
+    padding-inline: 2rem;
+  }
+
+  .box > :global(svg) {
+    position: absolute;
+    top: 50%;
+    left: 0.6rem;
+    transform: translateY(-50%);
   }
 
   kbd {

@@ -1,9 +1,14 @@
 <script lang="ts">
+  import Copy from '@lucide/svelte/icons/copy';
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import X from '@lucide/svelte/icons/x';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { copy } from '../shared/copy';
   import { count } from '../shared/format';
+  import IconButton from '../shared/IconButton.svelte';
   import { ACTIONS, type ActionName, actions, commandFor } from './actions.svelte';
+  import { ICONS } from './icons';
 
   let { selected, onclear }: { selected: Container[]; onclear: () => void } = $props();
 
@@ -20,23 +25,25 @@
 
 <section class="bar" aria-label="Selection">
   <strong>{selected.length} selected on {count(onNodes, 'node')}</strong>
-  {#if node.may('logs')}<a class="button" href={logs}>≡ Logs</a>{/if}
+  {#if node.may('logs')}<a class="button" href={logs}><ScrollText />Logs</a>{/if}
   {#if node.may('change')}
     {#each NAMES as name (name)}
       {@const possible = selected.filter((container) => actions.isPossible(name, container)).length}
+      {@const Icon = ICONS[name]}
       <button class:bad={name === 'delete'} disabled={possible === 0} onclick={() => actions.begin(name, selected)}>
-        {ACTIONS[name].verb}{name === 'delete' ? ' …' : ''}
+        <Icon />{ACTIONS[name].verb}{name === 'delete' ? ' …' : ''}
       </button>
     {/each}
   {/if}
-  <button class="push" title={command} onclick={() => copy(command)}>Copy as command</button>
-  <button class="plain" aria-label="Clear the selection" onclick={onclear}>✕</button>
+  <button class="push" title={command} onclick={() => copy(command)}><Copy />Copy as command</button>
+  <IconButton icon={X} label="Clear the selection" onclick={onclear} />
 </section>
 
 <style>
   section {
-    padding: 0.5rem 1rem;
+    padding: var(--space-2) var(--space-3);
     background: var(--chosen);
-    border-top: 1px solid var(--accent);
+    border: 1px solid var(--accent);
+    border-radius: var(--round);
   }
 </style>

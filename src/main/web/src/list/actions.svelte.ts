@@ -24,9 +24,9 @@ export const ACTIONS: Record<ActionName, Action> = {
   restart: { verb: 'Restart', done: 'has restarted', fits: (row) => row.state !== 'removing', asks: 'several' },
   update: { verb: 'Update', done: 'is updated', fits: ({ state }) => state !== 'removing' && state !== 'paused', asks: 'always' },
   pause: { verb: 'Pause', done: 'is paused', fits: ({ state }) => state === 'running', asks: 'never' },
-  unpause: { verb: 'Continue', done: 'runs again', fits: ({ state }) => state === 'paused', asks: 'never' },
+  unpause: { verb: 'Unpause', done: 'is running again', fits: ({ state }) => state === 'paused', asks: 'never' },
   kill: { verb: 'Kill', done: 'was killed', fits: (row) => isRunning(row) || row.state === 'paused', asks: 'always' },
-  delete: { verb: 'Delete', done: 'is deleted', fits: ({ state }) => state !== 'removing', asks: 'always' },
+  delete: { verb: 'Remove', done: 'is removed', fits: ({ state }) => state !== 'removing', asks: 'always' },
 };
 
 const AT_ONCE = 8;

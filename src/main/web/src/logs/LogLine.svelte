@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Anser from 'anser';
   import { exact, timeOfDay } from '../shared/format';
   import { colourOf } from './colours';
@@ -42,7 +44,7 @@
 {#snippet marked(text: string)}{#each split(text) as part, i (i)}{#if i % 2}<mark>{part}</mark>{:else}{part}{/if}{/each}{/snippet}
 
 {#if entry.isNotice}
-  <div class="notice">{entry.text || '⋯'}</div>
+  <div class="notice">{entry.text || '…'}</div>
 {:else}
   <div class="line" class:wrapped={isWrapped} class:hit={entry.isHit}>
     <time datetime={entry.time} title={exact(entry.time)}>{timeOfDay(entry.time)}{milliseconds}</time>
@@ -52,7 +54,7 @@
     {#if entry.isError}<span class="bad" title="standard error">!</span>{/if}
     <span class="text">
       {#if json}
-        <button class="plain" aria-expanded={isOpen} aria-label="All fields" onclick={() => (isOpen = !isOpen)}>{isOpen ? '▾' : '▸'}</button>
+        <button class="plain" aria-expanded={isOpen} aria-label="All fields" onclick={() => (isOpen = !isOpen)}>{#if isOpen}<ChevronDown />{:else}<ChevronRight />{/if}</button>
         {#if json.level}<span class={json.tone}>{json.level}</span>{/if}
         {@render marked(json.message)}
         {#if !isOpen}<span class="soft">{@render marked(json.rest)}</span>{/if}

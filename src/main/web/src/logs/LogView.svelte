@@ -1,6 +1,11 @@
 <script lang="ts">
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronUp from '@lucide/svelte/icons/chevron-up';
+  import Search from '@lucide/svelte/icons/search';
   import { untrack } from 'svelte';
   import { count, number } from '../shared/format';
+  import IconButton from '../shared/IconButton.svelte';
   import LogLine from './LogLine.svelte';
   import { Log } from './log.svelte';
   import SaveLog from './SaveLog.svelte';
@@ -100,43 +105,49 @@
 <div class="bar tools">
   <form class="bar" onsubmit={submit}>
     <input type="search" aria-label="Search in the logs" placeholder="Search the whole logs" bind:value={typed} />
-    <button>Search</button>
-    <label><input type="checkbox" bind:checked={isExpression} /> <span title="regular expression">.*</span></label>
+    <button><Search /><span class="wordy">Search</span></button>
+    <label><input type="checkbox" bind:checked={isExpression} /> Regex</label>
   </form>
   {#if search}
     <span role="status">
       {#if log?.searched}{count(log.searched.hits, 'hit')} in {number(log.searched.lines)} lines{log.searched.isDone ? '' : ' …'}{:else if log?.isLive}not searched{:else}searching …{/if}
     </span>
-    <button class="plain" aria-label="Previous hit" onclick={() => go(-1)}>▲</button>
-    <button class="plain" aria-label="Next hit" onclick={() => go(1)}>▼</button>
+    <IconButton icon={ChevronUp} label="Previous hit" onclick={() => go(-1)} />
+    <IconButton icon={ChevronDown} label="Next hit" onclick={() => go(1)} />
     <label><input type="checkbox" bind:checked={hasContext} /> ± {CONTEXT} lines</label>
   {/if}
   <label class="push">
-    Show
+    <span class="wordy">Show</span>
     <select bind:value={minutes}>
       {#each TIMES as [value, title] (value)}<option {value}>{search && value === 0 ? 'the whole log' : title}</option>{/each}
     </select>
   </label>
-  <label><input type="checkbox" bind:checked={isWrapped} /> wrap</label>
-  <label title="As it was written, without colours and fields"><input type="checkbox" bind:checked={isRaw} /> raw</label>
+  <label><input type="checkbox" bind:checked={isWrapped} /> Wrap</label>
+  <label title="As it was written, without colours and fields"><input type="checkbox" bind:checked={isRaw} /> Raw</label>
   {#if log}<SaveLog source={log.source} isMerged={showsName} />{/if}
 </div>
-<div class="log" style:--name-width="{nameWidth}ch">
+<div class="log panel" style:--name-width="{nameWidth}ch">
   <VirtualLines bind:this={lines} bind:isAtEnd {entries} version={log?.version ?? 0}>
     {#snippet line(entry)}<LogLine {entry} {showsName} {isRaw} {isWrapped} search={isExpression ? '' : search} />{/snippet}
   </VirtualLines>
   {#if last < 0 && log?.isLive}
-    <p class="soft">{search ? 'No line has this text.' : 'Nothing is written yet. New lines appear here.'}</p>
+    <p class="soft">{search ? 'No line has this text.' : 'The log is empty. New lines appear here.'}</p>
   {/if}
   {#if !isAtEnd}
-    <button class="end main" onclick={() => lines?.toEnd()}>↓ {unread > 0 ? `${count(unread, 'new line')}` : 'To the end'}</button>
+    <button class="end main" onclick={() => lines?.toEnd()}><ArrowDown />{unread > 0 ? `${count(unread, 'new line')}` : 'To the end'}</button>
   {/if}
 </div>
 
 <style>
   .tools {
-    padding: 0.5rem 1rem;
-    border-bottom: 1px solid var(--line);
+    gap: var(--space-2) var(--space-3);
+    padding: var(--space-3) var(--gutter);
+  }
+
+  form {
+    flex: 0 1 28rem;
+    flex-wrap: nowrap;
+    min-width: 0;
   }
 
   .tools label {
@@ -147,7 +158,8 @@
   }
 
   input[type='search'] {
-    width: min(18rem, 50vw);
+    flex: 1;
+    width: 0;
   }
 
   .log {
@@ -156,7 +168,9 @@
     flex: 1;
     flex-direction: column;
     min-height: 12rem;
-    background: var(--panel);
+    padding: var(--space-1) 0;
+    margin: 0 var(--gutter) var(--space-4);
+    overflow: hidden;
   }
 
   p {

@@ -1,7 +1,12 @@
 <script lang="ts">
+  import ScrollText from '@lucide/svelte/icons/scroll-text';
+  import X from '@lucide/svelte/icons/x';
   import { containers } from '../data/containers.svelte';
-  import { Search } from '../data/search';
+  import { projectOf, Search } from '../data/search';
   import { route } from '../shared/route.svelte';
+  import Empty from '../shared/Empty.svelte';
+  import IconButton from '../shared/IconButton.svelte';
+  import Warning from '../shared/Warning.svelte';
   import LogView from './LogView.svelte';
 
   const MOST = 100;
@@ -19,8 +24,12 @@
       return [];
     }
     void containers.version;
-    const all = new Set([...containers.all()].map((container) => containers.referenceTo(container)));
+    const all = new Set(containers.listed().map((container) => containers.referenceTo(container)));
     return [...all].filter((name) => name.toLowerCase().includes(added.toLowerCase())).sort().slice(0, MOST_NAMES);
+  });
+  const projects = $derived.by(() => {
+    void containers.version;
+    return [...new Set(containers.listed().map(projectOf))].filter(Boolean).sort().slice(0, MOST_NAMES);
   });
   const matching = $derived.by(() => {
     void containers.version;
@@ -52,14 +61,14 @@
 <div class="bar head">
   <h1>Logs</h1>
   {#if query}
-    <span class="chip">{query} <span class="soft">({matching})</span><button class="plain" aria-label="Remove {query}" onclick={() => choose([])}>✕</button></span>
+    <span class="chip">{query} <span class="soft">({matching})</span><IconButton icon={X} label="Remove {query}" onclick={() => choose([])} /></span>
   {/if}
   {#each chosen as name (name)}
-    <span class="chip">{name}<button class="plain" aria-label="Remove {name}" onclick={() => choose(chosen.filter((other) => other !== name))}>✕</button></span>
+    <span class="chip">{name}<IconButton icon={X} label="Remove {name}" onclick={() => choose(chosen.filter((other) => other !== name))} /></span>
   {/each}
   {#if !query}
     <form class="bar" onsubmit={add}>
-      <input aria-label="Container, or a search such as project:shop" placeholder="+ container, or project:shop" list="names" bind:value={added} />
+      <input aria-label="Container, or a search such as project:shop" placeholder="Container, or project:shop" list="names" bind:value={added} />
       <datalist id="names">{#each names as name (name)}<option value={name}></option>{/each}</datalist>
       <button>Add</button>
     </form>
@@ -67,19 +76,26 @@
 </div>
 {#if query || chosen.length > 0}
   {#if matching > MOST}
-    <p class="bad">{matching} containers match: narrow the search to {MOST} at most.</p>
+    <div class="sheet"><Warning tone="bad" text="{matching} containers match: narrow the search to {MOST} at most." /></div>
   {:else}
     <LogView containers={chosen} {query} {search} onsearch={(text) => route.set({ search: text })} />
   {/if}
 {:else}
-  <div class="sheet">
-    <p>Choose the containers whose logs you want to read in one stream. You can also select several in <a href="/ui/">the list</a>.</p>
-  </div>
+  <Empty icon={ScrollText} title="Read several logs in one stream">
+    <p>Add containers above, select them in <a href="/ui/">the list</a>{projects.length > 0 ? ', or choose a project' : ''}.</p>
+    <div class="bar projects">
+      {#each projects as project (project)}<a class="button" href="/ui/logs?{new URLSearchParams({ q: `project:${project}` })}">{project}</a>{/each}
+    </div>
+  </Empty>
 {/if}
 
 <style>
   .head {
-    padding: 0.75rem 1rem 0.25rem;
+    padding: var(--space-4) var(--gutter) 0;
+  }
+
+  h1 {
+    margin-right: var(--space-2);
   }
 
   .chip {
@@ -92,7 +108,7 @@
     border-radius: 1rem;
   }
 
-  p {
-    padding: 0 1rem;
+  .projects {
+    justify-content: center;
   }
 </style>

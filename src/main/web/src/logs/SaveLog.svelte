@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Download from '@lucide/svelte/icons/download';
   import { node } from '../api/node.svelte';
   import { bytes } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
@@ -38,4 +39,6 @@
   }
 </script>
 
-<button onclick={() => (saving ? saving.abort() : save())}>{saving ? `Saving ${bytes(size)}: cancel` : label}</button>
+<button onclick={() => (saving ? saving.abort() : save())}>
+  <Download /><span class:wordy={!saving}>{saving ? `Saving ${bytes(size)}: cancel` : label}</span>
+</button>

@@ -1,9 +1,11 @@
 <!-- Shows the moves above each screen, and opens their dialogs. -->
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { untrack } from 'svelte';
   import { node } from '../api/node.svelte';
   import { containers } from '../data/containers.svelte';
   import { notices } from '../shared/notices.svelte';
+  import IconButton from '../shared/IconButton.svelte';
   import { moves } from './moves.svelte';
   import { amount, headline, report } from './texts';
 
@@ -50,7 +52,7 @@
       {/each}
     </ul>
     {#if moves.all.some(({ state }) => state !== 'running')}
-      <button class="plain" aria-label="Close the moves that have ended" onclick={() => moves.forget()}>✕</button>
+      <IconButton icon={X} label="Close the moves that have ended" onclick={() => moves.forget()} />
     {/if}
   </section>
 {/if}
@@ -66,12 +68,12 @@
     display: flex;
     gap: 0.5rem;
     align-items: start;
-    padding: 0.15rem 0.75rem;
+    padding: 0.15rem var(--gutter);
     background: var(--chosen);
     border-bottom: 1px solid var(--line);
   }
 
-  section > button {
+  section > :global(button) {
     margin-top: 0.25rem;
   }
 
@@ -88,7 +90,7 @@
     gap: 0.75rem;
     align-items: center;
     justify-content: space-between;
-    padding: 0.2rem 0.25rem;
+    padding: var(--space-1) 0;
     overflow-wrap: anywhere;
   }
 

@@ -7,6 +7,7 @@
   import { bytes } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
   import { describeNode } from '../shared/state';
+  import MoveWarnings from './MoveWarnings.svelte';
   import { moves } from './moves.svelte';
   import { commandFor, orderFor } from './order';
   import { duration } from './texts';
@@ -95,13 +96,13 @@
           No container has to stop.
         {/if}
       </p>
-      {#each preview.warnings as warning, i (i)}<p class="warn"><span aria-hidden="true">▲</span> {warning}</p>{/each}
+      <MoveWarnings warnings={preview.warnings} />
     {/if}
   </div>
   {#if preview && !refusal}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ul class="panel" tabindex="0" aria-label="Parts">
-      {#each preview.containers as part, i (i)}<li><span>{part.name} <span class="soft">container</span></span> <span>{part.running ? 'runs' : 'stopped'}</span></li>{/each}
+      {#each preview.containers as part, i (i)}<li><span>{part.name} <span class="soft">container</span></span> <span>{part.running ? 'running' : 'stopped'}</span></li>{/each}
       {#each preview.volumes as part, i (i)}<li><span>{part.name} <span class="soft">volume</span></span> <span>{bytes(part.bytes)}</span></li>{/each}
       {#each preview.folders as part, i (i)}<li><span>{part.path} <span class="soft">folder</span></span> <span>{bytes(part.bytes)}</span></li>{/each}
       {#each preview.staying as part, i (i)}<li><span>{part.name} <span class="soft">{part.reason}</span></span> <span class="warn">stays</span></li>{/each}

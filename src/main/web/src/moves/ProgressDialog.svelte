@@ -1,8 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import Dialog from '../shared/Dialog.svelte';
-  import { count, timeOfDay } from '../shared/format';
+  import { count, person, timeOfDay } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
+  import MoveWarnings from './MoveWarnings.svelte';
   import { moves } from './moves.svelte';
   import { amount, headline, report } from './texts';
   import type { Move } from './types';
@@ -52,9 +53,9 @@
     {:else}
       <progress aria-label="Progress"></progress>
     {/if}
-    <p class="soft">{move.by} began the move at {timeOfDay(move.began)}. It goes on if you close this page.</p>
+    <p class="soft">{person(move.by)} began the move at {timeOfDay(move.began)}. It goes on if you close this page.</p>
   {/if}
-  {#each move.warnings as warning, i (i)}<p class="warn"><span aria-hidden="true">▲</span> {warning}</p>{/each}
+  <MoveWarnings warnings={move.warnings} />
   {#if move.state !== 'running' && move.oldVolumes.length > 0}
     <p>{move.state === 'moved' ? move.from : move.to} keeps {count(move.oldVolumes.length, 'old volume')}:</p>
     <ul>{#each move.oldVolumes as volume (volume)}<li>{volume}</li>{/each}</ul>

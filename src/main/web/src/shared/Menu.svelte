@@ -46,6 +46,7 @@
   type="button"
   class="plain"
   aria-label={label}
+  title={label}
   aria-expanded={isOpen}
   popovertarget={id}
   {tabindex}
@@ -73,7 +74,8 @@
     inset: auto;
     min-width: 11rem;
     max-width: calc(100vw - 1rem);
-    padding: 0.35rem;
+    max-height: calc(100dvh - 1rem);
+    padding: var(--space-1);
     margin: 0;
     color: var(--text);
     background: var(--raised);
@@ -96,6 +98,16 @@
     background: transparent;
     border: 0;
     border-radius: calc(var(--round) / 1.5);
+  }
+
+  div :global(.bad) {
+    color: var(--bad);
+  }
+
+  div :global(hr) {
+    margin: var(--space-1) 0;
+    border: 0;
+    border-top: 1px solid var(--line);
   }
 
   div :global(button:hover),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import X from '@lucide/svelte/icons/x';
   import { notices } from './notices.svelte';
 </script>
 
@@ -10,7 +11,7 @@
         {@const { label, run } = notice.action}
         <button onclick={() => (notices.close(notice.id), run())}>{label}</button>
       {/if}
-      <button class="plain" aria-label="Close this message" onclick={() => notices.close(notice.id)}>✕</button>
+      <button class="plain" aria-label="Close this message" onclick={() => notices.close(notice.id)}><X /></button>
     </div>
   {/each}
 </div>

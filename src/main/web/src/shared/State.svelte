@@ -4,6 +4,7 @@
   import type { Container } from '../api/types';
   import { clock } from './clock.svelte';
   import { age, exact, timeOfDay } from './format';
+  import Mark from './Mark.svelte';
   import { describe } from './state';
 
   let { container }: { container: Container } = $props();
@@ -15,45 +16,30 @@
   const since = $derived((container.since ?? container.created) * 1000);
 </script>
 
-<span class="state {state.tone}" title="{state.text} since {exact(since)}">
-  <span aria-hidden="true" class="mark">{state.mark}</span>
-  <span>{state.text}{asOf ? ` at ${timeOfDay(asOf)}` : ''}{#if state.isEnded}<span class="since">, {age(since, clock.now)}</span>{/if}</span>
+<span class="state is-{state.tone}" title="{state.text} since {exact(since)}">
+  <Mark shape={state.shape} tone={state.tone} />
+  <span class="cut">{state.text}{asOf ? ` at ${timeOfDay(asOf)}` : ''}{#if state.isEnded}<span class="since">, {age(since, clock.now)}</span>{/if}</span>
 </span>
 
 <style>
   .state {
     display: inline-flex;
-    gap: 0.4rem;
-    align-items: baseline;
-    white-space: nowrap;
+    gap: var(--space-1);
+    align-items: center;
+    max-width: 100%;
+    vertical-align: top;
   }
 
-  .mark {
-    width: 0.9em;
-    text-align: center;
-  }
-
-  .good {
-    color: inherit;
-  }
-
-  .good .mark {
-    color: var(--good);
-  }
-
-  .bad {
+  .is-bad {
     color: var(--bad);
   }
 
-  .warn {
+  .is-warn {
     color: var(--warn);
   }
 
-  .off,
-  .unknown {
-    color: var(--soft);
-  }
-
+  .is-off,
+  .is-unknown,
   .since {
     color: var(--soft);
   }

@@ -1,4 +1,4 @@
-const UNITS = ['B', 'K', 'M', 'G', 'T'];
+const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 const STEPS: [number, string][] = [
   [86_400 * 365, 'y'],
@@ -7,7 +7,7 @@ const STEPS: [number, string][] = [
   [60, 'min'],
 ];
 
-/** For example `120 M`. */
+/** For example `120 MiB`. */
 export function bytes(value: number): string {
   let unit = 0;
   let rest = value;
@@ -18,7 +18,7 @@ export function bytes(value: number): string {
   return `${rest < 9.95 && unit > 0 ? rest.toFixed(1) : Math.round(rest)} ${UNITS[unit]}`;
 }
 
-/** For example `12 G free of 80 G`, or nothing if the node cannot measure it. */
+/** For example `12 GiB free of 80 GiB`, or nothing if the node cannot measure it. */
 export function diskSpace({ diskFree = 0, diskTotal }: { diskFree?: number; diskTotal?: number }): string {
   return diskTotal ? `${bytes(diskFree)} free of ${bytes(diskTotal)}` : '';
 }
@@ -63,4 +63,9 @@ export function tally(texts: string[]): string[] {
   const totals = new Map<string, number>();
   texts.forEach((text) => totals.set(text, (totals.get(text) ?? 0) + 1));
   return [...totals].map(([text, total]) => (total > 1 ? `${text} (${number(total)} times)` : text));
+}
+
+/** The name of a caller. The node calls the holder of the cluster's token "token", and one who needs none "local". */
+export function person(name: string): string {
+  return name === 'token' || name === 'local' ? 'Administrator' : name;
 }

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import Maximize from '@lucide/svelte/icons/maximize';
+  import Minimize from '@lucide/svelte/icons/minimize';
   import { untrack } from 'svelte';
   import { FitAddon } from '@xterm/addon-fit';
   import { Terminal } from '@xterm/xterm';
@@ -117,7 +119,7 @@
   }
 </script>
 
-<section class:full={isFull} aria-label="Terminal in {name}">
+<section class="panel" class:full={isFull} aria-label="Terminal in {name}">
   <div class="bar tools">
     <span role="status" class={isOver ? 'warn' : ''}>{message}</span>
     {#if isOver}<button class="main" onclick={() => again()}>Connect again</button>{/if}
@@ -127,7 +129,9 @@
       <input aria-label="User" placeholder="user" size="8" bind:value={user} />
       <button>New shell</button>
     </form>
-    <button aria-pressed={isFull} onclick={() => (isFull = !isFull)}>{isFull ? 'Smaller' : 'Full window'}</button>
+    <button aria-pressed={isFull} onclick={() => (isFull = !isFull)}>
+      {#if isFull}<Minimize />{:else}<Maximize />{/if}<span class="wordy">Full window</span>
+    </button>
   </div>
   <div class="keys" role="toolbar" aria-label="Keys">
     {#each Object.keys(KEYS) as (keyof typeof KEYS)[] as key (key)}
@@ -145,6 +149,8 @@
     flex: 1;
     flex-direction: column;
     min-height: 14rem;
+    margin: var(--space-3) var(--gutter) var(--space-4);
+    overflow: hidden;
     background: #12171d;
   }
 
@@ -152,10 +158,11 @@
     position: fixed;
     inset: 0;
     z-index: 4;
+    margin: 0;
   }
 
   .tools {
-    padding: 0.5rem 1rem;
+    padding: var(--space-2) var(--space-3);
     background: var(--panel);
     border-bottom: 1px solid var(--line);
   }

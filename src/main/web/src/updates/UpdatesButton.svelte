@@ -1,4 +1,5 @@
 <script lang="ts">
+  import CircleArrowUp from '@lucide/svelte/icons/circle-arrow-up';
   import { node } from '../api/node.svelte';
   import { notices } from '../shared/notices.svelte';
 
@@ -13,5 +14,5 @@
   }
 </script>
 
-{#if node.may('change')}<button onclick={open}>Newer images</button>{/if}
+{#if node.may('change')}<button title="Newer images" onclick={open}><CircleArrowUp /><span class="wordy">Newer images</span></button>{/if}
 {#if opened}<opened.default onclose={() => (opened = undefined)} />{/if}

@@ -32,7 +32,7 @@ test('a container that its daemon starts and kills is shown without a reload', a
   await engine('node2', 'run', '-d', '--name', 'direct', 'busybox', 'sleep', '1000');
   await row(page, 'direct').getByText('running').waitFor();
   await engine('node2', 'kill', 'direct');
-  await row(page, 'direct').getByText('exited 137').waitFor();
+  await row(page, 'direct').getByText('exited (137)').waitFor();
 });
 
 test('problems are listed with their reasons, and a viewer sees no output of a check', async () => {
@@ -50,9 +50,12 @@ test('problems are listed with their reasons, and a viewer sees no output of a c
   });
   await problems.getByText(/loop on node2 restarts again and again \(\d+ restarts\): its command ended with 3/).waitFor();
   await problems.getByText(/never on node\d could not start: .*\/missing/).waitFor();
-  await page.getByRole('list', { name: 'Nodes' }).getByText(/disk .* free/).nth(2).waitFor();
+  await page.getByRole('list', { name: 'Nodes' }).getByRole('meter', { name: 'Disk' }).nth(2).waitFor();
   await row(page, 'sick').getByText('unhealthy').waitFor();
+  await row(page, 'sick').locator(`a[href="http://${new URL(NODES[2]).hostname}:8099/"]`, { hasText: '8099:80' }).waitFor();
   await problems.getByRole('link', { name: 'sick on node3 is unhealthy' }).click();
+  await page.getByText('sick on node3 is unhealthy').and(page.locator('span')).waitFor();
+  await page.getByRole('button', { name: 'Details' }).click();
   await page.getByText('<b>no database', { exact: true }).waitFor();
   await page.locator(`a[href="http://${new URL(NODES[2]).hostname}:8099/"]`).waitFor();
   const { token, id } = await (await ask('/cluster/tokens', { method: 'POST', body: '{"name": "vic", "role": "viewer"}' })).json();
@@ -67,15 +70,15 @@ test('problems are listed with their reasons, and a viewer sees no output of a c
 test('an empty log fills, is saved as a whole, and names a wrong expression', async () => {
   await sleeper('node2', 'quiet');
   const page = await open('/ui/containers/quiet');
-  await page.getByText('Nothing is written yet').waitFor();
+  await page.getByText('The log is empty').waitFor();
   await docker('node1', 'exec', 'quiet', 'sh', '-c', 'seq 2000 >/proc/1/fd/1');
-  await page.getByText('Nothing is written yet').waitFor({ state: 'detached' });
+  await page.getByText('The log is empty').waitFor({ state: 'detached' });
   await eventually(async () => assert.equal(await docker('node1', 'logs', '--tail', '1', 'quiet'), '2000'));
   await page.reload();
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the whole log' }).click()]);
   assert.equal(file.suggestedFilename(), 'quiet.log');
   assert.equal(readFileSync(await file.path(), 'utf8').match(/Z \d+\n/g).length, 2000);
-  await page.getByLabel('.*').check();
+  await page.getByLabel('Regex').check();
   await page.getByLabel('Search in the logs').fill('(');
   await page.keyboard.press('Enter');
   await page.getByText(/The regular expression .* is wrong/).waitFor();
@@ -133,12 +136,12 @@ test('a hidden container is neither selected nor deleted', async () => {
   await page.getByText('3 selected on 3 nodes').waitFor();
   await page.getByRole('combobox', { name: 'Search the containers' }).fill('drop');
   await page.getByText('1 selected on 1 node').waitFor();
-  await page.getByRole('button', { name: 'Delete …' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Delete 1 container?' });
+  await page.getByRole('button', { name: 'Remove …' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Remove 1 container?' });
   assert.match(await dialog.innerText(), /drop-1 on node3/);
   assert.doesNotMatch(await dialog.innerText(), /keep/);
-  await dialog.getByRole('button', { name: 'Delete 1 container' }).click();
-  await page.getByText('drop-1 is deleted').waitFor();
+  await dialog.getByRole('button', { name: 'Remove 1 container' }).click();
+  await page.getByText('drop-1 is removed').waitFor();
   assert.equal(sent.filter((body) => body.includes('delete-container')).length, 1);
   assert.equal((await docker('node1', 'ps', '-q')).split('\n').length, 2);
 });
@@ -163,7 +166,7 @@ test('stopping many sends one request for each, and repeats only those that fail
   });
   await row(page, 'many-19').waitFor();
   await page.getByRole('checkbox', { name: 'Select all' }).check();
-  await page.getByRole('region', { name: 'Selection' }).getByRole('button', { name: 'Stop' }).click();
+  await page.getByRole('region', { name: 'Selection' }).getByRole('button', { name: 'Stop', exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Stop 20 containers' }).click();
   await page.getByText('Stop: 2 of 20 failed').waitFor();
   assert.equal(await page.getByText('the daemon is busy').count(), 2);
@@ -179,8 +182,8 @@ test('a deletion needs more than Enter, and gives the focus back', async () => {
   await sleeper('node2', 'precious');
   const page = await open();
   await row(page, 'precious').waitFor();
-  await choose(page, 'precious', 'Delete …');
-  const dialog = page.getByRole('dialog', { name: 'Delete 1 container?' });
+  await choose(page, 'precious', 'Remove …');
+  const dialog = page.getByRole('dialog', { name: 'Remove 1 container?' });
   assert.match(await dialog.innerText(), /precious on node2/);
   await page.keyboard.press('Enter');
   await dialog.waitFor({ state: 'detached' });
@@ -188,12 +191,22 @@ test('a deletion needs more than Enter, and gives the focus back', async () => {
   assert.notEqual(await page.evaluate(() => document.activeElement?.tagName), 'BODY');
 });
 
+test('temporary containers stay out of the list and its counts, and a search finds them', async () => {
+  await Promise.all([sleeper('node1', 'apple'), engine('node2', 'create', '--name', 'berry.dockermod-done', 'busybox', 'true')]);
+  const page = await open('/ui/?q=dockermod');
+  await row(page, 'berry.dockermod-done').waitFor();
+  await page.getByRole('combobox', { name: 'Search the containers' }).fill('');
+  await row(page, 'apple').waitFor();
+  await page.getByText('1 of 1', { exact: true }).waitFor();
+  assert.equal(await row(page, 'berry.dockermod-done').count(), 0);
+});
+
 test('a stopped container starts again with one click', async () => {
   await sleeper('node3', 'needed');
   const page = await open();
   await row(page, 'needed').waitFor();
   await choose(page, 'needed', 'Stop');
-  await row(page, 'needed').getByText('exited 137').waitFor();
+  await row(page, 'needed').getByText('exited (137)').waitFor();
   await page.getByRole('button', { name: 'Start again' }).click();
   await row(page, 'needed').getByText('running').waitFor();
 });

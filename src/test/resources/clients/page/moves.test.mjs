@@ -39,7 +39,8 @@ test('a project moves with its data, a reload finds the move, and a drain moves 
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Containers', exact: true }).click();
-  await page.getByRole('button', { name: 'Move paged …' }).press('Enter');
+  await page.getByRole('button', { name: 'More for the project paged' }).press('Enter');
+  await page.getByRole('button', { name: 'Move …', exact: true }).press('Enter');
   await dialog.getByRole('combobox').selectOption('node2');
   await dialog.getByText('paged_data').waitFor();
   assert.deepEqual(await barriers(page), []);

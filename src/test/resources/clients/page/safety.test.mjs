@@ -76,8 +76,9 @@ test('a viewer gets no button that changes anything, and a user only their own c
 
   const watching = await open('/ui/', { token: viewer });
   await row(watching, 'secret').waitFor();
+  await row(watching, 'own').getByText('uma', { exact: true }).waitFor();
   assert.equal(await row(watching, 'secret').getByRole('button').count(), 0);
-  assert.equal(await watching.getByRole('link', { name: '+ New' }).count(), 0);
+  assert.equal(await watching.getByRole('link', { name: 'New container' }).count(), 0);
   assert.equal((await ask('/', { token: viewer, method: 'POST', body: '{"action": "stop-container", "id": "secret"}' })).status, 403);
 
   const working = await open('/ui/', { token: user });

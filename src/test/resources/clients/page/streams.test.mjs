@@ -108,7 +108,7 @@ test('stats show the limit, and cost nothing after the tab is closed', async () 
   const streams = async () => Number(/^dockermod_page_streams_open\S* (\S+)/m.exec(await (await ask('/actuator/prometheus')).text())[1]);
   const before = await streams();
   const page = await open('/ui/containers/limited?tab=stats');
-  await page.getByText(/Memory: .* of 64 M/).waitFor();
+  await page.getByText(/Memory: .* of 64 MiB/).waitFor();
   await eventually(async () => assert.ok((await page.locator('canvas').count()) >= 4));
   await page.context().close();
   await eventually(async () => assert.ok((await streams()) <= before));
