@@ -175,7 +175,7 @@ final class ContainerWatch implements EventListener, Runnable {
 		}
 		ProblemClassifier symptoms = new ProblemClassifier(container, inspected, exitsOf(id), before, now());
 		Problem problem = symptoms.problem();
-		if (problem != null && problem.kind() != Kind.START_FAILED) {
+		if (problem != null && problem.kind() != Kind.START_FAILED && !inspected.status().equals("exited")) {
 			// no event tells that an exit is old, or that a health check has a new output
 			lookAt(id, (symptoms.recentUntil() > now()) ? symptoms.recentUntil() : now() + LATER);
 		}

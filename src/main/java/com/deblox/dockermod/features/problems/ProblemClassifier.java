@@ -25,7 +25,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 
 	/**
 	 * An exit counts for this many seconds, so a restart loop stays reported between two
-	 * exits.
+	 * exits. A container that has failed and stays dead keeps its problem.
 	 */
 	static final long RECENT = 600;
 
@@ -71,7 +71,10 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	}
 
 	private @Nullable Problem problemAfterStart() {
-		boolean hasEnded = this.now < recentUntil() && !this.exits.isAsked();
+		// an old exit without a problem so far can be a stop whose events this node
+		// missed
+		boolean staysDead = is("exited", "dead") && had(Kind.FAILED);
+		boolean hasEnded = (this.now < recentUntil() || staysDead) && !this.exits.isAsked();
 		boolean isRestarted = hasEnded && this.inspected.restartCount() > 0 && is("running", "restarting");
 		if (isRestarted && isLoop()) {
 			return problem(Kind.RESTART_LOOP, lastExit(), "");

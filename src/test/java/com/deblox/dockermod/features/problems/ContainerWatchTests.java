@@ -86,7 +86,14 @@ class ContainerWatchTests {
 		event("die", "exitCode", String.valueOf(code));
 		is("exited", code, 0, "");
 		assertThat(after(5).stream().map(Problem::reason)).isEqualTo(Stream.ofNullable(reason).toList());
-		assertThat(after(600)).isEmpty();
+		this.watch = newWatch();
+		assertThat(after(9000).stream().map(Problem::reason)).hasSameSizeAs(Stream.ofNullable(reason).toList());
+		this.daemon.asked.clear();
+		after(9000);
+		assertThat(this.daemon.asked).isEmpty();
+		event("start", "", "");
+		is("running", 0, 0, "");
+		assertThat(after(5)).isEmpty();
 	}
 
 	@Test
