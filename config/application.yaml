@@ -129,6 +129,8 @@
 #    log-reads: false              # true: the audit records who reads whose logs
 #    max-size: 100MB               # the disk space for the records of this node
 #    folder: /var/lib/dockermod/audit
+#  history:
+#    enabled: true                 # false: this node keeps no last hour for the charts of the web UI
 #  bus:
 #    max-sessions: 2000             # the maximum number of clients of the bus
 

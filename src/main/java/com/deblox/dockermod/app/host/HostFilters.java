@@ -24,6 +24,7 @@ import com.deblox.dockermod.features.compose.ComposeFilter;
 import com.deblox.dockermod.features.compose.FileSupplyFilter;
 import com.deblox.dockermod.features.failover.FailoverFilter;
 import com.deblox.dockermod.features.files.FilesFilter;
+import com.deblox.dockermod.features.history.HistoryFilter;
 import com.deblox.dockermod.features.leases.LeaseFilter;
 import com.deblox.dockermod.features.limits.LimitsFilter;
 import com.deblox.dockermod.features.logs.LogSearchFilter;
@@ -39,7 +40,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * {@code GET /containers/{id}/json} needs {@code rights}, {@code records},
  * {@code overlays}, {@code imageIds} and {@code networkIds}.
  * <p>
- * The reasons for the order: the first four need no daemon, and the next four turn one
+ * The reasons for the order: the first five need no daemon, and the next four turn one
  * request into several, which must all pass {@code rights}. {@code rights} comes before
  * the filters that ask the daemon or change a request, so that none of them works for a
  * user who lacks the permission. The ids come late, because all filters before them work
@@ -49,6 +50,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param members tells other nodes in which part of a split cluster this one is
  * @param departures learns which containers leave the traffic
  * @param audit searches in the audit records of this node, for administrators
+ * @param history answers with the last hour of this host, and checks the owners itself
  * @param backups runs backups and restores for administrators, and passes the other verbs
  * on to {@code moves}
  * @param moves runs moves for administrators, and freezes the containers that move
@@ -80,17 +82,19 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * subnets} or the daemon chose it
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
-		BackupFilter backups, MoveFilter moves, ComposeFilter compose, RecreationFilter recreation, FilesFilter files,
-		BuildsFilter builds, IndexFilter index, RightsFilter rights, LimitsFilter limits, HomeFilter homes,
-		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, LogSearchFilter logSearch,
-		StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
-		ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
+		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
+		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
+		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports,
+		OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds, NetworkIdFilter networkIds,
+		SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
-		return List.of(this.leases, this.members, this.departures, this.audit, this.backups, this.moves, this.compose,
-				this.recreation, this.files, this.builds, this.index, this.rights, this.limits, this.homes,
-				this.failoverFilter, this.fileSupply, this.records, this.logSearch, this.stats, this.starts, this.ports,
-				this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets, this.networkGuard);
+		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
+				this.compose, this.recreation, this.files, this.builds, this.index, this.rights, this.limits,
+				this.homes, this.failoverFilter, this.fileSupply, this.records, this.logSearch, this.stats, this.starts,
+				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+				this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

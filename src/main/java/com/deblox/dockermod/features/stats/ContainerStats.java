@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Turns the statistics of a daemon into those that {@code docker stats} shows.
  */
-final class ContainerStats {
+public final class ContainerStats {
 
 	private ContainerStats() {
 	}
@@ -34,7 +34,7 @@ final class ContainerStats {
 			.with("containerId", id)
 			.with("cpu", 100.0 * Math.max(0, used) / system * cpus)
 			.with("cpus", cpus)
-			.with("memory", Math.max(0, memory.path("usage").asLong(0) - cache(memory.path("stats"))))
+			.with("memory", memory(stats))
 			.with("memoryLimit", memory.path("limit").asLong(0))
 			.with("received", network(stats, "rx_bytes"))
 			.with("sent", network(stats, "tx_bytes"))
@@ -42,6 +42,12 @@ final class ContainerStats {
 			.with("written", disk(stats, "write"))
 			.with("pids", stats.path("pids_stats").path("current").asLong(0))
 			.line();
+	}
+
+	/** Returns the bytes that a container uses, without the page cache. */
+	public static long memory(JsonNode stats) {
+		JsonNode memory = stats.path("memory_stats");
+		return Math.max(0, memory.path("usage").asLong(0) - cache(memory.path("stats")));
 	}
 
 	/**

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The load of the host on which this node runs, from Linux's {@code /proc}. All clients
  * get the same numbers for two seconds. Thread-safe.
  */
-final class HostLoad {
+public final class HostLoad {
 
 	private static final Logger logger = LoggerFactory.getLogger(HostLoad.class);
 
@@ -40,7 +40,7 @@ final class HostLoad {
 
 	private @Nullable String line;
 
-	HostLoad(Path proc) {
+	public HostLoad(Path proc) {
 		this.proc = proc;
 	}
 
@@ -53,7 +53,7 @@ final class HostLoad {
 		}
 		try {
 			Reading reading = read(now);
-			this.line = (last != null && now - last.at() < OLD) ? describe(last, reading) : null;
+			this.line = (last != null && now - last.at() < OLD) ? describe(between(last, reading)) : null;
 			this.last = reading;
 		}
 		catch (IOException | RuntimeException ex) {
@@ -61,6 +61,23 @@ final class HostLoad {
 			this.line = null;
 		}
 		return this.line;
+	}
+
+	/**
+	 * Measures for a caller that has this object to itself, and sets its own pace.
+	 * @return {@code null} at the first call, and if the load cannot be read
+	 */
+	public synchronized @Nullable Load sinceLastCall() {
+		Reading last = this.last;
+		try {
+			Reading reading = read(System.nanoTime());
+			this.last = reading;
+			return (last != null) ? between(last, reading) : null;
+		}
+		catch (IOException | RuntimeException ex) {
+			logger.debug("The load of this host cannot be read: {}", ex.toString());
+			return null;
+		}
 	}
 
 	private Reading read(long now) throws IOException {
@@ -75,17 +92,21 @@ final class HostLoad {
 		return new Reading(now, idle, total);
 	}
 
-	private String describe(Reading before, Reading now) throws IOException {
+	private Load between(Reading before, Reading now) throws IOException {
 		List<String> memory = Files.readAllLines(this.proc.resolve("meminfo"));
 		long total = bytes(memory, "MemTotal:");
 		long time = Math.max(1, now.total() - before.total());
 		// Linux can correct iowait downwards
 		long idle = Math.max(0, now.idle() - before.idle());
+		return new Load(100.0 * Math.max(0, time - idle) / time, total - bytes(memory, "MemAvailable:"), total);
+	}
+
+	private static String describe(Load load) {
 		return new JsonLine().with("time", Instant.now().toString())
-			.with("cpu", 100.0 * Math.max(0, time - idle) / time)
+			.with("cpu", load.cpu())
 			.with("cpus", Runtime.getRuntime().availableProcessors())
-			.with("memory", total - bytes(memory, "MemAvailable:"))
-			.with("memoryTotal", total)
+			.with("memory", load.memory())
+			.with("memoryTotal", load.memoryTotal())
 			.line();
 	}
 
@@ -95,6 +116,15 @@ final class HostLoad {
 			.mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
 			.findFirst()
 			.orElse(0);
+	}
+
+	/**
+	 * The load between two readings.
+	 *
+	 * @param cpu in percent of all CPUs
+	 * @param memory the bytes in use at the second reading
+	 */
+	public record Load(double cpu, long memory, long memoryTotal) {
 	}
 
 	/**

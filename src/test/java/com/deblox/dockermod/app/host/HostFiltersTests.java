@@ -38,7 +38,7 @@ class HostFiltersTests {
 			"GET, host/search, RightsFilter LogSearchFilter", "GET, host/invented, RightsFilter",
 			"POST, host/lease/renew, LeaseFilter RightsFilter", "GET, host/members, MemberViews RightsFilter",
 			"POST, host/restarts/adopt, RightsFilter FailoverFilter", "GET, invented, RightsFilter",
-			"GET, audit/records, AuditFilter RightsFilter",
+			"GET, audit/records, AuditFilter RightsFilter", "GET, host/history, HistoryFilter RightsFilter",
 			"POST, networks/x/invented, IndexFilter RightsFilter NetworkIdFilter",
 			"GET, images/x/invented, RightsFilter ImageTagFilter ImageIdFilter" })
 	void requestPassesTheFiltersThatConcernItsOperation(String method, String path, String passed) {

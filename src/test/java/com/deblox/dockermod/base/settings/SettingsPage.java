@@ -30,7 +30,7 @@ final class SettingsPage {
 		GROUPS.put("The cluster", List.of("dockermod.cluster-address", "dockermod.join", "dockermod.members.",
 				"dockermod.tracking-interval", "dockermod.lost-node-retention", "spring.hazelcast."));
 		GROUPS.put("Secret and tokens", List.of("dockermod.security."));
-		GROUPS.put("The web UI", List.of("dockermod.page."));
+		GROUPS.put("The web UI", List.of("dockermod.page.", "dockermod.history."));
 		GROUPS.put("Users", List.of("dockermod.users.", "dockermod.limits.", "dockermod.builders."));
 		GROUPS.put("Sign-in with a provider", List.of("dockermod.oidc."));
 		GROUPS.put("TLS for clients", List.of("dockermod.tls.", "server.ssl."));

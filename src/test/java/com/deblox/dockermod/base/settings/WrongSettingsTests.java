@@ -57,6 +57,7 @@ class WrongSettingsTests {
 			dockermod.engine-patience | 500ms | is 500ms: use 1s to 1d
 			dockermod.page.address | node1:8080 | is 'node1:8080': use http or https, a host and a port, as in https://node1.example.com:8443
 			dockermod.page.address | https://node1/ui/ | is 'https://node1/ui/': use http or https, a host and a port, as in https://node1.example.com:8443
+			dockermod.history.enabled | some | is some: use true or false
 			dockermod.page.enabled | some | is some: use true or false
 			dockermod.page.idle-limit | 1s | is 1s: use 1m to 365d
 			dockermod.page.session-limit | 366d | is 366d: use 1m to 365d

@@ -166,7 +166,8 @@ class OpenApiTests extends ServedApi {
 			"/cluster/problems, Problems", "/cluster/problems?id=web, Error", "/cluster/problems?limit=-1, Error",
 			"/cluster/containers, ContainerPage", "/cluster/containers?limit=-1, Error",
 			"/cluster/doctor, ClusterCheckup", "/cluster/me, Caller", "/cluster/tokens, Tokens",
-			"/cluster/shares, Tokens", "/cluster/authority, Authority", "/nowhere, Error" })
+			"/cluster/shares, Tokens", "/cluster/authority, Authority", "/cluster/history, History",
+			"/cluster/history?node=nowhere, Error", "/nowhere, Error" })
 	void responsesMatchTheirSchemas(String path, String schema) {
 		this.containers.put("c1", new ContainerEntry("c1", new NodeName("node1"), List.of("web"), "nginx", "running",
 				"healthy", 0, 1, Map.of("dockermod.owner", "me"), 10, List.of(), List.of()));

@@ -31,7 +31,7 @@ class WebUiLabTests extends LabTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "compose", "safety", "failures" })
+	@ValueSource(strings = { "compose", "people", "history", "safety", "failures" })
 	void pageKeepsItsPromises(String file) {
 		assumeTrue(!file.equals("compose") || Lab.hasLandlock());
 		run(file);

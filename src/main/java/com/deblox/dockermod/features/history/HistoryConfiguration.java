@@ -1,0 +1,75 @@
+package com.deblox.dockermod.features.history;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.docker.DaemonSubscription;
+import com.deblox.dockermod.base.docker.DockerEngine;
+import com.deblox.dockermod.base.engine.ContainerOwners;
+import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.DiskSpace;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.cluster.replication.ShardedMap;
+import com.deblox.dockermod.core.events.Relocation;
+import com.deblox.dockermod.core.events.RelocationListener;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(HistoryProperties.class)
+@Import(HistoryController.class)
+class HistoryConfiguration {
+
+	@Bean
+	HostHistory hostHistory() {
+		return new HostHistory();
+	}
+
+	@Bean
+	HistoryFilter historyFilter(NodeName self, HistoryProperties settings, HostHistory history, Clock clock) {
+		return new HistoryFilter(self, settings.enabled() ? history : null, clock);
+	}
+
+	@Bean
+	@Nullable Recorder historyRecorder(HistoryProperties settings, HostHistory history, DockerEngine daemon,
+			DaemonSubscription events, ShardedMap<ContainerEntry> containers, ContainerIndex index,
+			ContainerOwners owners, Nodes nodes, Clock clock) {
+		if (!settings.enabled()) {
+			return null;
+		}
+		Sampler sampler = new Sampler(history, containers, new CgroupFiles(Path.of("/sys/fs/cgroup")),
+				EngineClient.ofNode(daemon, Duration.ofSeconds(3)), () -> diskOf(nodes), clock);
+		return new Recorder(history, sampler, owners, index).start(events);
+	}
+
+	private static @Nullable DiskSpace diskOf(Nodes nodes) {
+		Node self = nodes.find(nodes.self());
+		return (self != null) ? self.disk() : null;
+	}
+
+	/** The events of the daemon do not tell a failover from a first start. */
+	@Bean
+	RelocationListener failoverMarks(NodeName self, HostHistory history) {
+		return (container) -> {
+			Relocation relocation = container.relocation();
+			if (container.node().equals(self) && !relocation.planned()) {
+				history.add(new Mark(
+						Instant.ofEpochMilli(relocation.time()), "failed-over", Tracked.of(container.id(),
+								container.name(), container.owner(), container.labels().get(Labels.PROJECT)),
+						relocation.from()));
+			}
+		};
+	}
+
+}

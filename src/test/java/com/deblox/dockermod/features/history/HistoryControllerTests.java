@@ -1,0 +1,25 @@
+package com.deblox.dockermod.features.history;
+
+import com.deblox.dockermod.frontends.api.ServedApi;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link HistoryController}.
+ */
+class HistoryControllerTests extends ServedApi {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			200 | {"step":10}                  | "step":10
+			404 | {"message":"page not found"} | node1 has an older version of DockerMod, which keeps no history
+			403 | {"message":"not allowed"}    | node1 has an older version of DockerMod, which keeps no history
+			""")
+	void readHasPartOfEachNodeOrWhyItLacks(int status, String body, String expected) {
+		this.node.engine.answers(status, body);
+		assertThat(get("/cluster/history").body()).contains("\"dockerInstance\":\"node1\"", expected);
+	}
+
+}
