@@ -1,5 +1,7 @@
 <script lang="ts">
+  import Stethoscope from '@lucide/svelte/icons/stethoscope';
   import { node } from '../api/node.svelte';
+  import Warning from '../shared/Warning.svelte';
 
   interface Finding {
     severity: 'error' | 'warning';
@@ -18,41 +20,36 @@
   }
 </script>
 
-<section aria-labelledby="doctor">
+<section class="card" aria-labelledby="doctor">
   <div class="bar">
     <h2 id="doctor">Doctor</h2>
-    <button onclick={() => (examination = examine())}>Examine the cluster</button>
-    <span class="soft"><code>dockermod doctor</code> also examines a single host.</span>
+    <span class="soft">Finds wrong settings and says how to fix them. <code>dockermod doctor</code> also examines a single host.</span>
+    <button class="push" onclick={() => (examination = examine())}><Stethoscope /> Examine the cluster</button>
   </div>
-  <div aria-live="polite">
+  <div class="findings" aria-live="polite">
     {#await examination}
-      <p class="soft">The nodes are asked …</p>
+      <span class="soft">Examining …</span>
     {:then findings}
-      {#if findings?.length === 0}<p class="good">✓ Nothing is wrong with the cluster.</p>{/if}
+      {#if findings?.length === 0}<Warning tone="good" text="Nothing is wrong with the cluster." />{/if}
       {#each findings ?? [] as finding, i (i)}
-        <article class="panel">
-          <h3 class={finding.severity === 'error' ? 'bad' : 'warn'}>
-            <span aria-hidden="true">{finding.severity === 'error' ? '✕' : '▲'}</span>
-            {finding.node ? `${finding.node}: ` : ''}{finding.what}
-          </h3>
+        <Warning tone={finding.severity === 'error' ? 'bad' : 'warn'} text="{finding.node ? `${finding.node}: ` : ''}{finding.what}">
           <p>{finding.why}</p>
           <p><strong>Fix:</strong> {finding.fix}</p>
-        </article>
+        </Warning>
       {/each}
     {:catch failure}
-      <p class="bad">{failure.message}</p>
+      <Warning tone="bad" text={failure.message} />
     {/await}
   </div>
 </section>
 
 <style>
-  article {
-    padding: 0.8rem 1rem;
-    margin-top: 0.75rem;
-    overflow-wrap: anywhere;
+  section {
+    gap: 0;
   }
 
-  p {
-    margin: 0.4rem 0 0;
+  .findings > :global(*) {
+    display: block;
+    margin-top: var(--space-2);
   }
 </style>

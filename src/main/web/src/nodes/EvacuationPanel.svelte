@@ -4,7 +4,7 @@
   let { name, evacuation }: { name: string; evacuation: Evacuation } = $props();
 </script>
 
-<section class="panel" aria-label="Drain">
+<section class="card" aria-label="Drain">
   <p role="status">
     <strong>{evacuation.moved} moved{evacuation.failures.length > 0 ? `, ${evacuation.failures.length} not moved` : ''}.</strong>
     {#if evacuation.error}<span class="bad">{evacuation.error}</span>
@@ -23,9 +23,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: 0.5rem;
-    padding: 1rem;
     overflow-wrap: anywhere;
   }
 

@@ -2,15 +2,19 @@
   import { node as asked } from '../api/node.svelte';
   import type { ClusterNode } from '../api/types';
   import { nodes } from '../data/nodes.svelte';
-  import { clock } from '../shared/clock.svelte';
+  import HostHistory from '../history/HostHistory.svelte';
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
-  import { ago, bytes, count, diskSpace, exact } from '../shared/format';
+  import { count, exact } from '../shared/format';
   import { notices } from '../shared/notices.svelte';
-  import { describeNode } from '../shared/state';
+  import PageHeading from '../shared/PageHeading.svelte';
+  import Warning from '../shared/Warning.svelte';
   import { Drain } from './drain.svelte';
   import { Evacuation } from './evacuation.svelte';
   import EvacuationPanel from './EvacuationPanel.svelte';
+  import NodeFacts from './NodeFacts.svelte';
+  import NodeLoad from './NodeLoad.svelte';
+  import NodeState from './NodeState.svelte';
 
   let { node }: { node: ClusterNode } = $props();
 
@@ -25,17 +29,6 @@
   const name = $derived(node.dockerInstance);
   const stops = $derived(choice === 'stop');
   const isWorking = $derived(drain?.isOver === false || evacuation?.isOver === false);
-  const shown = $derived(describeNode(node));
-  const facts = $derived([
-    ['Address', node.address],
-    ['Containers', node.containers === undefined ? '' : `${node.containers}, of which ${node.running} run`],
-    ['CPUs', node.cpus],
-    ['Memory', node.memory && bytes(node.memory)],
-    ['Disk', diskSpace(node)],
-    ['Docker', node.engineVersion],
-    ['DockerMod', node.version],
-    ['Labels', Object.entries(node.labels ?? {}).map(([key, value]) => `${key}=${value}`).join(' ')],
-  ]);
 
   $effect(() => () => (drain ?? evacuation)?.stopHere());
 
@@ -75,16 +68,13 @@
   }
 </script>
 
-<div class="bar">
-  <h1>{name}</h1>
-  <span class={shown.tone}><span aria-hidden="true">{shown.mark}</span> {shown.text}</span>
-  {#if node.state === 'up'}<span class="soft" title={exact(node.since)}>started {ago(Date.parse(node.since), clock.now)}</span>{/if}
-  <a class="push" href="/ui/?q=node:{name}">Its containers</a>
+<PageHeading title={name} back={{ href: '/ui/nodes', label: 'Nodes' }}>
+  {#snippet detail()}<NodeState {node} />{/snippet}
   {#if asked.may('administer')}
     {#if node.registered}
-      <button onclick={() => (question = 'unregister')}>Remove from the pool …</button>
+      <button onclick={() => (question = 'unregister')}>Unregister …</button>
     {:else}
-      <button class="main" onclick={() => change('register')}>Add to the pool</button>
+      <button class="main" onclick={() => change('register')}>Register</button>
     {/if}
     {#if node.draining}
       {#if !isWorking}<button onclick={() => askToDrain('move')}>Move its projects …</button>{/if}
@@ -94,17 +84,19 @@
       <button onclick={() => askToDrain('stay')}>Drain …</button>
     {/if}
   {/if}
-</div>
+</PageHeading>
 
 {#if node.state === 'lost'}
-  <p class="bad">{name} has not answered since {exact(node.since)}. Its containers may still run. Look at the host, its network and the service: <code>systemctl status dockermod</code></p>
+  <Warning tone="bad" text="{name} has not answered since {exact(node.since)}.">
+    <p>Its containers may still run. Look at the host, its network and the service: <code>systemctl status dockermod</code></p>
+  </Warning>
 {:else if node.state === 'engine-down'}
-  <p class="bad">The Docker engine of {name} has not answered since {exact(node.since)}. On the host: <code>systemctl status docker</code></p>
+  <Warning tone="bad" text="The Docker engine of {name} has not answered since {exact(node.since)}."><p>On the host: <code>systemctl status docker</code></p></Warning>
 {/if}
 
 {#if drain}
-  <section class="panel" aria-label="Drain">
-    <p><span class="good">✓</span> {name} gets no new containers.</p>
+  <section class="card" aria-label="Drain">
+    <p>{name} gets no new containers.</p>
     <label>
       {drain.isOver ? 'Stopped' : 'Stopping'} {drain.done} of {drain.total}
       <progress max={drain.total || 1} value={drain.total ? drain.done : drain.isOver ? 1 : undefined}></progress>
@@ -132,11 +124,12 @@
 
 {#if evacuation}<EvacuationPanel {name} {evacuation} />{/if}
 
-<dl class="panel">
-  {#each facts as [title, value] (title)}
-    {#if value}<dt>{title}</dt><dd>{value}</dd>{/if}
-  {/each}
-</dl>
+<section class="card" aria-label="Now">
+  <div class="load"><NodeLoad {node} /></div>
+  <NodeFacts {node} />
+</section>
+
+{#if node.state !== 'lost'}<HostHistory {name} />{/if}
 
 {#if question === 'drain'}
   <Dialog title="Drain {name}?" onclose={() => (question = undefined)}>
@@ -146,58 +139,37 @@
       <label><input type="radio" name="choice" value="move" bind:group={choice} /> Also move its projects, containers and volumes to other hosts</label>
       <label><input type="radio" name="choice" value="stop" bind:group={choice} /> Also stop its containers, one after the other</label>
     </div>
-    {#if choice === 'move'}<p class="warn">They move one after the other. Each one is unavailable for a while, and then has the address of its new host.</p>{/if}
-    {#if stops}<p class="warn">Nothing starts them on another node. They stay down until you start them.</p>{/if}
+    {#if choice === 'move'}<Warning text="Each one is unavailable during its move, and then has the address of its new host." />{/if}
+    {#if stops}<Warning text="Nothing starts them on another node. They stay down until you start them." />{/if}
     <p><button onclick={() => copy(`dockermod drain ${name}${choice === 'stay' ? '' : ` --${choice}`}`)}>Copy as command</button></p>
     {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(node.running ?? 0, 'container')}` : choice === 'move' ? ' and move' : ''}</button>{/snippet}
   </Dialog>
 {:else if question === 'unregister'}
-  <Dialog title="Remove {name} from the pool?" onclose={() => (question = undefined)}>
+  <Dialog title="Unregister {name}?" onclose={() => (question = undefined)}>
     <p>Lists leave its containers out, and it gets no new ones. The containers go on running. {node.state === 'lost' ? 'The cluster forgets this lost node.' : ''}</p>
-    {#snippet buttons()}<button class="danger" onclick={() => change('unregister')}>Remove {name}</button>{/snippet}
+    {#snippet buttons()}<button class="danger" onclick={() => change('unregister')}>Unregister {name}</button>{/snippet}
   </Dialog>
 {/if}
 
 <style>
-  h1 {
-    font-size: 1.25rem;
+  .load {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(14rem, 1fr));
+    gap: var(--space-3) var(--space-6);
   }
 
-  section {
-    padding: 1rem;
-  }
-
-  p {
-    margin: 0 0 0.5rem;
+  section p {
+    margin: 0;
   }
 
   [role='radiogroup'] label {
     display: flex;
-    gap: 0.5rem;
-    align-items: baseline;
-    margin-bottom: 0.5rem;
-    accent-color: var(--accent);
+    gap: var(--space-2);
+    align-items: center;
+    margin-bottom: var(--space-2);
   }
 
   progress {
     width: 100%;
-    accent-color: var(--accent);
-  }
-
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 0.5rem 1.5rem;
-    padding: 1rem;
-    margin: 0;
-  }
-
-  dt {
-    color: var(--soft);
-  }
-
-  dd {
-    margin: 0;
-    overflow-wrap: anywhere;
   }
 </style>

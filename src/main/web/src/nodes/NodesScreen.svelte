@@ -1,12 +1,17 @@
 <script lang="ts">
+  import ChartLine from '@lucide/svelte/icons/chart-line';
+  import ServerOff from '@lucide/svelte/icons/server-off';
   import { node as asked } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { stats } from '../data/stats.svelte';
-  import { clock } from '../shared/clock.svelte';
-  import { age, bytes, diskSpace, exact, percent } from '../shared/format';
-  import { describeNode } from '../shared/state';
+  import Empty from '../shared/Empty.svelte';
+  import IconButton from '../shared/IconButton.svelte';
+  import PageHeading from '../shared/PageHeading.svelte';
   import Doctor from './Doctor.svelte';
   import NodeDetails from './NodeDetails.svelte';
+  import NodeFacts from './NodeFacts.svelte';
+  import NodeLoad from './NodeLoad.svelte';
+  import NodeState from './NodeState.svelte';
 
   /** The node to show, or empty for all. */
   let { name }: { name: string } = $props();
@@ -21,48 +26,45 @@
 <div class="sheet">
   {#if name}
     {#if chosen}
-      <NodeDetails node={chosen} />
+      {#key name}<NodeDetails node={chosen} />{/key}
     {:else if nodes.isLoaded}
-      <h1>No node has the name “{name}”</h1>
-      <p><a href="/ui/nodes">All nodes</a></p>
+      <Empty icon={ServerOff} title="No node has the name “{name}”"><a class="button" href="/ui/nodes">All nodes</a></Empty>
     {/if}
   {:else}
-    <h1>Nodes</h1>
-    <table class="panel">
-      <thead>
-        <tr><th>Node</th><th>State</th><th>Since</th><th>Containers</th><th>Running</th><th>CPU</th><th>Memory</th><th>Disk</th><th>Docker</th><th>DockerMod</th><th>Labels</th></tr>
-      </thead>
-      <tbody>
-        {#each nodes.all as node (node.dockerInstance)}
-          {@const state = describeNode(node)}
-          {@const load = stats.nodes[node.dockerInstance]}
-          <tr>
-            <td><a href="/ui/nodes/{node.dockerInstance}"><strong>{node.dockerInstance}</strong></a></td>
-            <td class={state.tone === 'good' ? '' : state.tone}><span class={state.tone} aria-hidden="true">{state.mark}</span> {state.text}</td>
-            <td title={exact(node.since)}>{age(Date.parse(node.since), clock.now)}</td>
-            <td>{node.containers ?? ''}</td>
-            <td>{node.running ?? ''}</td>
-            <td>{load && node.state === 'up' ? percent(load.cpu) : ''}</td>
-            <td>{load?.memoryTotal && node.state === 'up' ? `${bytes(load.memory)} of ${bytes(load.memoryTotal)}` : ''}</td>
-            <td>{diskSpace(node)}</td>
-            <td>{node.engineVersion ?? ''}</td>
-            <td>{node.version ?? ''}</td>
-            <td class="soft">{Object.entries(node.labels ?? {}).map(([key, value]) => `${key}=${value}`).join(' ')}</td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+    <PageHeading title="Nodes">
+      {#snippet detail()}{#if nodes.isLoaded}{nodes.all.filter(({ state }) => state === 'up').length} of {nodes.all.length} up{/if}{/snippet}
+    </PageHeading>
+    <div class="nodes">
+      {#each nodes.all as node (node.dockerInstance)}
+        {@const href = `/ui/nodes/${node.dockerInstance}`}
+        <article class="card">
+          <div class="bar">
+            <h2><a {href}>{node.dockerInstance}</a></h2>
+            <NodeState {node} />
+            <span class="push"><IconButton icon={ChartLine} label="Last hour of {node.dockerInstance}" {href} /></span>
+          </div>
+          <NodeLoad {node} />
+          <NodeFacts {node} />
+        </article>
+      {/each}
+    </div>
     {#if asked.may('administer')}<Doctor />{/if}
   {/if}
 </div>
 
 <style>
-  .sheet:has(table) {
-    max-width: 96rem;
+  .nodes {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr));
+    gap: var(--space-4);
   }
 
-  th,
-  td {
-    padding-inline: 0.6rem;
+  h2 {
+    font-size: 1.1rem;
+    overflow-wrap: anywhere;
+  }
+
+  h2 a:not(:hover) {
+    text-decoration: none;
   }
 </style>

@@ -1,0 +1,19 @@
+<!-- The bars for the present use of a host. -->
+<script lang="ts">
+  import type { ClusterNode } from '../api/types';
+  import { stats } from '../data/stats.svelte';
+  import { bytes, count, percent } from '../shared/format';
+  import Meter from '../shared/Meter.svelte';
+
+  let { node }: { node: ClusterNode } = $props();
+
+  const load = $derived(node.state === 'lost' ? undefined : stats.nodes[node.dockerInstance]);
+  const memory = $derived(load?.memoryTotal ?? node.memory ?? 0);
+  const disk = $derived((node.diskTotal ?? 0) - (node.diskFree ?? 0));
+</script>
+
+{#if node.state !== 'lost'}
+  <Meter label="CPU" value={load?.cpu ?? 0} max={100} text={load ? `${percent(load.cpu)} of ${count(node.cpus ?? load.cpus, 'CPU')}` : '…'} />
+  <Meter label="Memory" value={load?.memory ?? 0} max={memory} text={load ? `${bytes(load.memory)} of ${bytes(memory)}` : '…'} />
+  {#if node.diskTotal}<Meter label="Disk" value={disk} max={node.diskTotal} text="{bytes(disk)} of {bytes(node.diskTotal)}" />{/if}
+{/if}

@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import type { ClusterEvent } from '../src/api/types';
+import { happeningsOf, scaleOf } from '../src/history/series';
+import { foldEvents, isTemporary } from '../src/history/temporary';
+
+const PROJECT = { 'com.docker.compose.project': 'shop' };
+
+/** Each line is `node id event name oldName`, the oldest first. */
+function fold(...lines: string[]): string[] {
+  const events = lines.map((line, i): ClusterEvent => {
+    const [dockerInstance = '', containerId, event, name, oldName] = line.split(' ');
+    return { id: `${i}`, time: new Date(i * 1000).toISOString(), dockerInstance, containerId, event: `container-${event}`, name, oldName, labels: { ...PROJECT, 'dockermod.request': 'r' } };
+  });
+  return foldEvents(events.reverse(), 'admin')
+    .reverse()
+    .map(({ dockerInstance, event, name, from, reason }) => [dockerInstance, event.replace('container-', ''), name, from, reason].filter(Boolean).join(' '));
+}
+
+describe('temporary containers', () => {
+  it('are known by names that no user can choose, and never by a label', () => {
+    const of = (name: string, labels = {}) => ({ name, owner: 'ann', labels: { ...PROJECT, ...labels } });
+    expect(isTemporary(of('web.dockermod-old'), 'admin')).toBe(true);
+    expect(isTemporary(of('dockermod-helper-0123456789ab-source'), 'admin')).toBe(true);
+    expect(isTemporary(of('dockermod-helper-mine', { 'dockermod.helper': 'x', 'dockermod.move': '{}' }), 'admin')).toBe(false);
+    expect(isTemporary(of('web.old-0123456789ab'), 'admin')).toBe(false);
+    expect(isTemporary(of('web.old-0123456789ab'), 'user')).toBe(true);
+  });
+
+  it('leave one line of a move', () => {
+    const leave = (id: string, name: string) => [`a ${id} died ${name}`, `a ${id} renamed ${name}.dockermod-moved ${name}`];
+    expect(
+      fold('a h died dockermod-helper-0123456789ab-source', ...leave('1', 'web'), ...leave('2', 'db'), 'b 3 created web', 'b 4 created db', 'b 4 started db', 'b 3 started web', 'a 1 removed web.dockermod-moved', 'b 3 died web'),
+    ).toEqual(['b moved web a with db', 'b died web']);
+  });
+
+  it('do not make a failed move look like a move', () => {
+    expect(fold('a 1 died web', 'a 1 renamed web.dockermod-moved web', 'b 2 created web', 'b 2 started web', 'b 2 died web', 'a 1 renamed web web.dockermod-moved', 'a 1 started web')).toEqual([
+      'a died web',
+      'b created web',
+      'b started web',
+      'b died web',
+      'a started web',
+    ]);
+  });
+
+  it('show the new replica of a deploy under its name', () => {
+    expect(fold('a 2 started 0123456789ab_web', 'a 1 renamed web.old-0123456789ab web', 'a 2 renamed web 0123456789ab_web', 'a 1 died web.old-0123456789ab')).toEqual(['a started web']);
+  });
+});
+
+describe('charts', () => {
+  it('have a scale of round, different figures, also without any use', () => {
+    expect(scaleOf(0, true)).toEqual({ top: 4096, tick: 1024 });
+    expect(scaleOf(100, false)).toEqual({ top: 100, tick: 25 });
+    expect(scaleOf(0.2, false)).toEqual({ top: 1, tick: 0.5 });
+  });
+
+  it('have one mark for a deploy', () => {
+    const marks = ['web', 'db'].map((name, i) => ({ time: new Date(i * 5000).toISOString(), kind: 'deployed', containerId: name, name }));
+    expect(happeningsOf(marks).map(({ text }) => text)).toEqual(['web, db deployed']);
+  });
+});
