@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Draft } from '../src/create/draft';
-import { differences, draftOf, type Original, unshownOf, updateFor } from '../src/create/edit';
+import { differences, draftOf, inheritedOf, type Original, unshownOf, updateFor } from '../src/create/edit';
 
 const M = 1024 ** 2;
 const PART = { Type: 'volume', Source: 'site', Target: '/site', VolumeOptions: { Subpath: 'www' } };
@@ -32,9 +32,15 @@ test('the form names the values that it cannot show', () => {
   expect(unshownOf(OLD)).toEqual(['the variable KEY', 'the mount /tmp', 'the network back']);
 });
 
+test("the variables of the image stand apart, unless the container overrides them", () => {
+  const old = { ...OLD, imageEnv: ['A=1', 'B=other'] };
+  expect([draftOf(old).variables, inheritedOf(old)]).toEqual(['B= 2 ', ['A=1']]);
+});
+
 test.each<[Partial<Draft>, object]>([
   [{ image: 'nginx:2' }, { image: 'nginx:2' }],
   [{ variables: 'B= 2 \nC=a=b' }, { env: { A: null, C: 'a=b' } }],
+  [{ failover: 'on-node-failure' }, { env: { 'reschedule:on-node-failure': '' } }],
   [{ command: '' }, { spec: { Cmd: null } }],
   [{ ports: '81:80' }, { spec: { ExposedPorts: { '53/udp': null }, HostConfig: { PortBindings: { '53/udp': null } } } }],
   [{ memory: '1g', restart: 'always' }, { spec: { HostConfig: { Memory: 1024 * M, MemorySwap: 1024 * M, RestartPolicy: { Name: 'always', MaximumRetryCount: 0 } } } }],

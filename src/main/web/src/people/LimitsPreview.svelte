@@ -79,6 +79,7 @@
         <Meter label={titleOf(name) + (more ? ` ${more > 0 ? '+' : '−'}${amountOf(name, Math.abs(more))}` : '')} value={after} max={limit} text="{amountOf(name, after)} of {limitText}" />
       {/each}
     </div>
+    {#if needs?.isRough}<Warning tone="info" text="This is an estimate: settings from other compose files are not counted." />{/if}
     {#each rows.filter(({ isOver }) => isOver) as { name, more, limit, used = 0, usedBy } (name)}
       <Warning tone="bad" text="{titleOf(name)}: this needs {amountOf(name, more)} more, and the limit leaves {amountOf(name, Math.max(0, limit - used))}.">
         The node refuses what exceeds a limit. {usedBy ? `In use by ${usedBy}.` : ''}

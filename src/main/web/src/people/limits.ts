@@ -26,6 +26,8 @@ export interface Needs {
   containers: Replicas[];
   networks: string[];
   volumes: string[];
+  /** Whether some of it could not be read, and counts with the defaults. */
+  isRough?: boolean;
 }
 
 export interface Sized {

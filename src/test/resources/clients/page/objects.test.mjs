@@ -47,19 +47,19 @@ test('an edit says why the old container is back, and keeps the values that the 
   await page.close();
 });
 
-test('"Delete unused" deletes only the chosen volumes that are still unused', async () => {
+test('"Remove unused" deletes only the chosen volumes that are still unused', async () => {
   await engine('node2', 'run', '--rm', '-v', 'shelf-spare:/a', '-v', 'shelf-kept:/b', '-v', 'shelf-late:/c', 'busybox', 'sh', '-c', 'head -c 2097152 /dev/zero >/a/file');
   await engine('node2', 'create', '--name', 'reader', '-v', 'shelf-used:/a', 'busybox', 'true');
   const page = await open('/ui/volumes?q=shelf');
   await page.getByRole('row').filter({ hasText: 'shelf-used' }).getByRole('link', { name: 'reader' }).waitFor();
-  await page.getByRole('button', { name: 'Delete unused' }).click();
-  assert.ok(await page.getByRole('button', { name: 'Delete 0 volumes' }).isDisabled());
+  await page.getByRole('button', { name: 'Remove unused' }).click();
+  assert.ok(await page.getByRole('button', { name: 'Remove 0 volumes' }).isDisabled());
   await page.getByLabel('Also choose the 3 volumes with a name').check();
   await page.getByLabel('shelf-kept').uncheck();
   await page.getByText('This frees about 2.0 M').waitFor();
   await engine('node2', 'create', '-v', 'shelf-late:/a', 'busybox', 'true');
-  await page.getByRole('button', { name: 'Delete 2 volumes' }).click();
-  await page.getByText('1 of 2 volumes deleted.').waitFor();
+  await page.getByRole('button', { name: 'Remove 2 volumes' }).click();
+  await page.getByText('1 of 2 volumes removed.').waitFor();
   await page.getByText('shelf-late: A container uses it now').waitFor();
   assert.ok(await hasFocus(page.getByRole('dialog')));
   assert.equal(await docker('node1', 'volume', 'ls', '-qf', 'name=shelf'), 'shelf-kept\nshelf-late\nshelf-used');
