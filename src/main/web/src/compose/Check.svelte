@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { node } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
   import LimitsPreview from '../people/LimitsPreview.svelte';
+  import { needsOfProject } from '../people/project-needs';
   import Findings from '../projects/Findings.svelte';
   import Plan from '../projects/Plan.svelte';
   import type { Checked } from '../projects/types';
@@ -39,6 +41,11 @@
   const isEmpty = $derived(Object.values(project.files).every((text) => !text.trim()));
   const isTaken = $derived(isNew && checked?.services.some(({ action, containers }) => action === 'remove' || (action !== 'create' && containers > 0)));
   const isRunning = $derived(project.isRunning);
+  /** The files are read once for each check, and not at each key. */
+  const needs = $derived.by(() => {
+    const services = checked?.services;
+    return services && untrack(() => needsOfProject(project.name, project.files, services));
+  });
   const isHostUp = $derived(nodes.isUp(project.host));
   const lacksVariables = $derived(/variable is not set|required variable/.test(error + checked?.warnings) && !('.env' in project.files));
   const missing = $derived(missingIn(error + checked?.objections) ?? (lacksVariables ? '.env' : undefined));
@@ -88,7 +95,7 @@
     <Plan steps={checked.services} />
     {#if project.pulls}<p class="soft">A newer image also recreates its service.</p>{/if}
     <Findings {checked} anyway="Deploy anyway" bind:isAccepted={() => project.isAccepted, (isOn) => (project.accepted = isOn ? project.objections : [])} />
-    <LimitsPreview needs={checked.needs} project={project.name} {owner} />
+    <LimitsPreview {needs} project={project.name} {owner} />
     {#if project.name}
       <details class="soft">
         <summary>{project.isOnHost ? `The files are saved in their folder on ${project.host}` : 'Every node keeps the files, encrypted'}</summary>

@@ -75,7 +75,7 @@
       // a lone CR stays in the text
       EditorState.lineSeparator.of('\n'),
       EditorView.clipboardInputFilter.of((pasted) => pasted.replaceAll('\r\n', '\n')),
-      EditorView.contentAttributes.of({ 'aria-label': `Text of ${file}`, tabindex: '0' }),
+      EditorView.contentAttributes.of({ 'aria-label': `Text of ${file}`, 'aria-description': 'Tab indents. Escape and then Tab leaves the editor.', tabindex: '0' }),
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
         if (docChanged && state.doc.toString() !== shown) {
           onchange(withLineEndsOf(text, state.doc.toString()), transactions.some((each) => each.isUserEvent('input.paste')));

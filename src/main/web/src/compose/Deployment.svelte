@@ -60,7 +60,7 @@
       {#snippet actions()}<button onclick={() => (project.files = project.filesBefore)}>Load the previous files</button>{/snippet}
     </Warning>
   {/if}
-  <div class="columns">
+  <div class="columns" style:--around={isNew ? '13rem' : '16.5rem'}>
     <Editor {project} {mistake} bind:this={editor} />
     <div class="side">
       <form id="project" class="card" hidden={members.length > 0 && !isNew} onsubmit={deploy}>

@@ -46,7 +46,7 @@
 
   function change(typed: string, isPasted: boolean): void {
     project.files[name] = typed;
-    left = typed.trim() ? left : undefined;
+    left = left?.length && typed.includes('# Not converted') ? left : undefined;
     if (isPasted && isCommand) {
       convertCommand();
     }
@@ -128,7 +128,7 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-2);
-    height: max(22rem, 100dvh - 18.5rem);
+    height: max(22rem, 100dvh - var(--around, 16.5rem));
   }
 
   .text {

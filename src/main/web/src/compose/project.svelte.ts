@@ -80,7 +80,7 @@ export class Project {
   /** The request for a deploy, and the verb of its preview. Both verbs roll out in the same way. */
   get order(): { verb: string; preview: string; body: object } {
     const { [OPTIONS]: options = '{}', ...files } = this.files;
-    if (this.pulls) {
+    if (this.pulls && this.canPull) {
       try {
         return { verb: 'deploy', preview: 'deploy/preview', body: { files, options: JSON.parse(options) as unknown, pull: 'always', recreate: this.recreate } };
       } catch {
@@ -94,9 +94,16 @@ export class Project {
     return `/cluster/projects/${encodeURIComponent(this.name || 'new-project')}/${verb}?${new URLSearchParams({ ...(this.host && { node: this.host }), ...more })}`;
   }
 
-  /** Reads the files, and by default drops the changes in the editor. */
-  async open(keepsChanges = false): Promise<void> {
-    const opened = await node.json<Opened>(this.path('files'));
+  /** Reads the files, and drops the changes in the editor. */
+  async open(): Promise<void> {
+    this.take(await this.read());
+  }
+
+  private read(): Promise<Opened> {
+    return node.json<Opened>(this.path('files'));
+  }
+
+  private take(opened: Opened, keepsChanges = false): void {
     this.host = opened.dockerInstance;
     this.saved = opened.files;
     this.previous = unlessEmpty(opened.previous);
@@ -124,7 +131,7 @@ export class Project {
     const [{ verb, body }, files] = [this.order, { ...this.files }];
     // an older node has no objections, and refuses the field
     const accept = this.objections.length > 0 && this.isAccepted && { accept: true };
-    if (verb === 'deploy' && differ((await node.json<Opened>(this.path('files'))).files, this.saved)) {
+    if (verb === 'deploy' && differ((await this.read()).files, this.saved)) {
       throw new Error('Somebody has changed the files since you opened them: copy your changes, and open the project again.');
     }
     await this.start('deploy', this.path(verb), { ...body, ...accept }, () => {
@@ -134,7 +141,7 @@ export class Project {
       onaccepted?.();
     });
     // after a failure the node may have the former files again, and the editor keeps the rejected ones
-    await this.open(this.isChanged || this.run?.error !== undefined).catch(() => undefined);
+    await this.read().then((opened) => this.take(opened, this.isChanged || this.run?.error !== undefined), () => undefined);
   }
 
   /** Returns to the files and the images of an earlier deploy. */
@@ -164,7 +171,7 @@ export class Project {
           this.run = latest;
         }
       }
-      if (this.run === latest && (isLive || latest?.error)) {
+      if (this.run === latest && (this.opened || latest?.error)) {
         await this.refresh();
       }
     } catch {
@@ -176,8 +183,9 @@ export class Project {
 
   /** Changes in the editor stay with the versions that they began from, so that a deploy of them is refused. */
   private async refresh(): Promise<void> {
-    if (!this.isChanged) {
-      await this.open().catch(() => undefined);
+    const opened = await this.read().catch(() => undefined);
+    if (opened && !this.isChanged) {
+      this.take(opened);
     }
   }
 

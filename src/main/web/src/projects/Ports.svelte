@@ -10,13 +10,15 @@
   const ports = $derived(
     members
       .filter(({ state }) => state === 'running')
-      .flatMap((each) => portsOf({ NetworkSettings: { Ports: published.of(each) }, HostConfig: {} }, nodes.find(each.dockerInstance)?.address ?? '', location.hostname)),
+      .flatMap((each) => portsOf({ NetworkSettings: { Ports: published.of(each) }, HostConfig: {} }, nodes.find(each.dockerInstance)?.address ?? '', location.hostname).map((port) => ({ ...port, host: each.dockerInstance }))),
   );
+  const isSpread = $derived(ports.some(({ host }) => host !== ports[0]?.host));
 </script>
 
 <span class="bar mono">
-  {#each ports.slice(0, most) as { short, link }, i (i)}
-    {#if link}<a href={link} target="_blank" rel="noreferrer" title="Open {link}">{short} <ExternalLink /></a>{:else}<span>{short}</span>{/if}
+  {#each ports.slice(0, most) as { short, link, host }, i (i)}
+    {@const text = isSpread ? `${host} ${short}` : short}
+    {#if link}<a href={link} target="_blank" rel="noreferrer" title="Open {link}">{text} <ExternalLink /></a>{:else}<span>{text}</span>{/if}
   {/each}
   {#if ports.length > most}<span class="soft">and {ports.length - most} more</span>{/if}
 </span>

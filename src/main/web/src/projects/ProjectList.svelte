@@ -26,12 +26,12 @@
     <input type="search" aria-label="Search the projects" placeholder="Search" bind:value={() => search, (q) => route.set({ q })} />
     {#if node.may('create')}<a class="button main" href="/ui/compose"><Plus /> New project</a>{/if}
   </PageHeading>
-  {#if projects.error}<Warning text="The list lacks the removed projects, and the times of the deploys.">{projects.error}</Warning>{/if}
+  {#if projects.error}<Warning text="The list lacks the removed projects, and the times of the changes.">{projects.error}</Warning>{/if}
   {#if containers.isRemote}<Warning text="The cluster has more containers than this page holds, so projects and replicas are missing here." />{/if}
   {#if shown.length > 0}
     <div class="panel">
       <table class="fitted">
-        <thead><tr><th>Project</th><th>State</th><th>Services</th><th>Hosts</th><th>Ports</th><th>Last deploy</th></tr></thead>
+        <thead><tr><th>Project</th><th>State</th><th>Services</th><th>Hosts</th><th>Ports</th><th>Last change</th></tr></thead>
         <tbody>
           {#each shown as { name, host, owner, address, members, stored } (address)}
             <tr>
@@ -39,7 +39,7 @@
               <td><Health {members} /></td>
               <td class="long">{distinct(members.map(serviceOf))}</td>
               <td class="long soft">{distinct(members.map(({ dockerInstance }) => dockerInstance)) || host}</td>
-              <td><Ports {members} most={3} /></td>
+              <td><Ports {members} most={2} /></td>
               <td class="soft">
                 {#if stored}<span title={exact(stored.changed)}>{ago(Date.parse(stored.changed), clock.now)} by {person(stored.by)}</span>
                 {:else if !owner && node.may('create')}Started by compose{/if}

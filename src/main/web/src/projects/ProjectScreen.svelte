@@ -86,8 +86,8 @@
 <svelte:head><title>{name || 'New project'} · DockerMod</title></svelte:head>
 
 {#snippet afterFailure()}
-  {#if project.canGoBack}<button onclick={restoreFiles}>Restore the previous files</button>{/if}
-  <a class="button" href={addressOf(place, 'files')}>Correct the files</a>
+  {#if project.canGoBack && !project.isChanged}<button onclick={restoreFiles}>Restore the previous files</button>{/if}
+  {#if project.run?.kind !== 'removal' && !project.run?.isCutOff}<a class="button" href={addressOf(place, 'files')}>Correct the files</a>{/if}
 {/snippet}
 
 <div class="sheet">

@@ -1,5 +1,3 @@
-import type { Needs } from '../people/limits';
-
 /** The JSON of the routes below /cluster/projects. */
 
 export interface Step {
@@ -19,7 +17,6 @@ export interface Checked {
   warnings: string[];
   /** An older node has none. */
   objections?: string[];
-  needs?: Needs;
 }
 
 /** A project whose files the cluster keeps. */

@@ -15,48 +15,88 @@ services:
     image: busybox
     command: httpd -f
     stop_signal: KILL
-    network_mode: none
+    network_mode: bridge
+    ports: ['80']
+    healthcheck: {test: [CMD, pidof, httpd], interval: 500ms}
     env_file: web.env
     volumes: ['./httpd.conf:/etc/httpd.conf:ro']
 `;
 
-test('a person starts a project, breaks it through another node, goes back, and removes it', async () => {
-  const page = await open('/ui/compose');
+const deploy = (page) => page.getByRole('button', { name: 'Deploy', exact: true });
+
+test('a pasted command becomes a file, an error has its line, and Deploy is on a small screen', async () => {
+  const page = await open('/ui/compose', { viewport: { width: 390, height: 700 }, colorScheme: 'dark' });
+  const editor = page.getByLabel('Text of compose.yaml');
+  await editor.evaluate((element) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'docker run -d --link db -p 8080:80 busybox httpd -f');
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  });
+  await page.getByRole('status').getByText('Not converted: --link db').waitFor();
+  await page.getByText('1 service will change').waitFor();
+  const box = await deploy(page).boundingBox();
+  assert.ok(box.y + box.height <= 700 && box.x + box.width <= 390);
+  await editor.fill('services:\n  web:\n    image: busybox\n    prots: [80]\n');
+  await page.getByRole('button', { name: 'Error in compose.yaml, line 4' }).waitFor();
+  await page.locator('.cm-lintRange-error', { hasText: 'prots' }).waitFor();
+  // the policy of the page has let the editor's styles through
+  const colourOf = (locator) => locator.evaluate((element) => getComputedStyle(element).color);
+  assert.notEqual(await colourOf(editor.getByText('image', { exact: true })), await colourOf(editor));
+  assert.deepEqual([...(await barriers(page)), ...page.mistakes, ...page.violations], []);
+});
+
+test('a person deploys a project, breaks it through another node, rolls back, and removes it', async () => {
+  const page = await open('/ui/projects');
+  await page.getByRole('link', { name: 'New project' }).click();
   await page.locator('input[type=file]').setInputFiles({ name: 'docker-compose.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${FILE}`, 'utf16le') });
   await page.getByRole('button', { name: 'Add web.env' }).click();
   await page.getByLabel('Text of web.env').fill('GREETING=<b>hello</b>');
-  await page.getByLabel('Apply anyway').check();
-  await page.getByRole('button', { name: 'Start', exact: true }).click({ trial: true });
-  await page.getByLabel('Apply anyway').uncheck();
-  assert.ok(await page.getByRole('button', { name: 'Start', exact: true }).isDisabled());
+  await page.getByLabel('Deploy anyway').check();
+  await deploy(page).click({ trial: true });
+  await page.getByLabel('Deploy anyway').uncheck();
+  assert.ok(await deploy(page).isDisabled());
   await page.getByRole('button', { name: 'Add httpd.conf' }).click();
   await page.getByLabel('Text of httpd.conf').fill('A:*');
   await page.getByLabel('Host').selectOption('node2');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.getByText('The last run succeeded').waitFor();
+  await deploy(page).click();
+  await page.getByText('The deploy succeeded').waitFor();
   assert.ok(await hasFocus(page.getByRole('region', { name: 'Progress' })));
   assert.equal(await engine('node2', 'exec', 'blog-web-1', 'sh', '-c', 'echo "$GREETING"'), '<b>hello</b>');
+  await page.getByRole('region', { name: 'Service web' }).getByRole('link', { name: /^\d+:80/ }).waitFor();
 
-  const other = await open('/ui/', { url: NODES[2], colorScheme: 'dark' });
-  await other.getByRole('link', { name: 'Edit the compose file of blog' }).click();
-  await other.getByText(/blog-web-1 +Running/).waitFor();
+  const other = await open('/ui/compose/blog', { url: NODES[2], colorScheme: 'dark' });
   await other.getByLabel('Text of compose.yaml').fill(FILE.replace('httpd -f', `sh -c 'echo no database; exit 3'`));
-  await other.getByText('web is replaced').waitFor();
+  await other.getByRole('list', { name: 'Plan' }).getByText('Recreate').waitFor();
   assert.deepEqual(await barriers(other), []);
-  await other.getByRole('button', { name: 'Apply' }).click();
+  await deploy(other).click();
   await other.getByRole('alert').filter({ hasText: /exit code 3.*no database/s }).waitFor();
   assert.ok(await hasFocus(other.getByRole('region', { name: 'Progress' })));
+  await page.getByText('The last deploy failed and was rolled back').waitFor();
   await other.reload();
-  await other.getByRole('alert').filter({ hasText: 'no database' }).waitFor();
-  assert.deepEqual(await barriers(other), []);
-  await other.getByRole('button', { name: 'Roll back to the previous files' }).click();
-  await other.getByText('The last run succeeded').waitFor();
-  assert.equal(await engine('node2', 'ps', '--format', '{{.Command}}'), '"httpd -f"');
+  await other.getByRole('button', { name: 'Restore the previous files' }).click();
+  await other.getByText('The deploy succeeded').waitFor();
 
+  await other.getByRole('link', { name: 'Edit and deploy' }).click();
+  await other.getByLabel('Text of compose.yaml').fill(FILE.replace('image: busybox', 'image: busybox:latest').replace('httpd -f', 'httpd -f -v'));
+  await other.getByLabel('Pull the newest image').check();
+  await deploy(other).click();
+  await other.getByRole('link', { name: 'Edit and deploy' }).waitFor();
+  await other.getByText('The deploy succeeded').waitFor();
+  await other.getByRole('link', { name: 'History' }).click();
+  await other.getByRole('listitem').filter({ hasText: /Deploy 2.*busybox.*became.*busybox:latest/s }).waitFor();
+  await other.getByRole('button', { name: 'Roll back to deploy 1' }).click();
+  await other.getByRole('list', { name: 'Plan' }).getByText('Recreate').waitFor();
+  assert.deepEqual(await barriers(other), []);
+  await other.getByRole('button', { name: 'Roll back', exact: true }).click();
+  await other.getByText('The rollback succeeded').waitFor();
+  assert.equal(await engine('node2', 'inspect', '--format', '{{.Config.Cmd}}', 'blog-web-1'), '[httpd -f]');
+  assert.deepEqual(await barriers(other), []);
+
+  await other.getByRole('button', { name: 'More actions' }).click();
   await other.getByRole('button', { name: 'Remove …' }).click();
   await other.getByLabel('Also delete the files').check();
   await other.getByRole('button', { name: 'Remove', exact: true }).click();
-  await other.waitForURL('**/ui/');
-  assert.equal(await engine('node2', 'ps', '-aq'), '');
-  assert.deepEqual([...page.mistakes, ...page.violations, ...other.mistakes, ...other.violations], []);
+  await other.waitForURL('**/ui/projects');
+  assert.equal(await engine('node2', 'ps', '-aq', '--filter', 'name=blog-'), '');
+  assert.deepEqual([...(await barriers(other)), ...page.mistakes, ...page.violations, ...other.mistakes, ...other.violations], []);
 });
