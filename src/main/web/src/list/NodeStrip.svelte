@@ -90,7 +90,7 @@
   }
 
   .panel {
-    flex: 1 0 21.5rem;
+    flex: 1 0 20rem;
     min-width: 0;
     max-width: min(32rem, 100%);
     padding: var(--space-1) var(--space-3) var(--space-3);

@@ -51,7 +51,7 @@
     {#if showsName}
       <span class="name" title="{entry.name} on {entry.node}" style:color="var(--log-{colourOf(entry.name)})">{entry.name} <small>{entry.node}</small></span>
     {/if}
-    {#if entry.isError}<span class="bad" title="standard error">!</span>{/if}
+    {#if entry.isError}<span class="stderr" role="img" aria-label="stderr" title="stderr"></span>{/if}
     <span class="text">
       {#if json}
         <button class="plain" aria-expanded={isOpen} aria-label="All fields" onclick={() => (isOpen = !isOpen)}>{#if isOpen}<ChevronDown />{:else}<ChevronRight />{/if}</button>
@@ -73,6 +73,7 @@
 
 <style>
   .line {
+    position: relative;
     display: flex;
     gap: 0.75rem;
     min-height: 21px;
@@ -89,6 +90,14 @@
 
   .hit {
     background: var(--warn-back);
+  }
+
+  /* Many programs write their whole log there, so the mark is quiet. */
+  .stderr {
+    position: absolute;
+    inset: 1px auto 1px 2px;
+    width: 10px;
+    border-left: 2px solid var(--edge);
   }
 
   time {

@@ -179,6 +179,17 @@
     margin: 0;
   }
 
+  @media (width < 40rem) {
+    .tools .push {
+      flex: 1 1 6rem;
+      min-width: 0;
+    }
+
+    select {
+      width: 100%;
+    }
+  }
+
   .end {
     position: absolute;
     bottom: 1rem;

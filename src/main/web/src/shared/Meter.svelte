@@ -25,7 +25,7 @@
   .meter {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: var(--space-1) var(--space-2);
+    gap: var(--space-1);
     align-items: center;
     font-size: 0.86rem;
   }
@@ -59,6 +59,7 @@
   }
 
   .inline {
+    column-gap: var(--space-2);
     grid-template-columns: auto minmax(2rem, 1fr) minmax(2.5rem, auto);
   }
 

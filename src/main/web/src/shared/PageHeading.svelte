@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ArrowLeft from '@lucide/svelte/icons/arrow-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
 
@@ -16,7 +17,7 @@
 </script>
 
 <div class="bar heading">
-  {#if back}<span class="soft"><a href={back.href}>{back.label}</a> <ChevronRight /></span>{/if}
+  {#if back}<span class="soft back"><a href={back.href}><ArrowLeft /><span class="wordy">{back.label}</span></a><ChevronRight /></span>{/if}
   <h1>{title}</h1>
   {#if detail}<div class="bar soft detail">{@render detail()}</div>{/if}
   {#if children}<div class="bar push">{@render children()}</div>{/if}
@@ -33,11 +34,33 @@
     margin-left: var(--space-1);
   }
 
+  .back,
+  a {
+    position: relative;
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+    min-width: 24px;
+    min-height: 24px;
+  }
+
   a {
     color: inherit;
   }
 
   a:not(:hover) {
     text-decoration: none;
+  }
+
+  @media (width < 40rem) {
+    .back > :global(svg) {
+      display: none;
+    }
+  }
+
+  @media (width >= 40rem) {
+    a > :global(svg) {
+      display: none;
+    }
   }
 </style>

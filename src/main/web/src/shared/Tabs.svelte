@@ -8,9 +8,16 @@
   }
 
   let { label, tabs, current }: Props = $props();
+
+  /** On a narrow screen, the tabs scroll sideways. */
+  function showCurrent(nav: HTMLElement): void {
+    void current;
+    const tab = nav.querySelector('[aria-current]')?.getBoundingClientRect();
+    nav.scrollLeft += tab ? tab.left + tab.width / 2 - innerWidth / 2 : 0;
+  }
 </script>
 
-<nav aria-label={label}>
+<nav aria-label={label} {@attach showCurrent}>
   {#each tabs as { name, href, count } (name)}
     <a {href} aria-current={name === current ? 'page' : undefined}>{name}{#if count !== undefined}{' '}<span class="badge">{count}</span>{/if}</a>
   {/each}
@@ -20,7 +27,8 @@
   nav {
     display: flex;
     flex: none;
-    flex-wrap: wrap;
+    overflow-x: auto;
+    scrollbar-width: thin;
     box-shadow: inset 0 -1px var(--line);
   }
 

@@ -167,6 +167,22 @@
     border-bottom: 1px solid var(--line);
   }
 
+  @media (width < 40rem) {
+    [role='status'] {
+      flex: 1 0 auto;
+      max-width: 100%;
+    }
+
+    form {
+      flex: 1 0 80%;
+    }
+
+    input {
+      flex: 1;
+      width: 0;
+    }
+  }
+
   .place {
     flex: 1;
     min-height: 0;

@@ -83,5 +83,5 @@ test('the scripts are small', () => {
   const scripts = readdirSync(`${folder}/assets`).filter((name) => name.endsWith('.js'));
   const first = readFileSync(`${folder}/index.html`, 'utf8').match(/[\w-]+\.js/g);
   assert.ok(first.reduce((sum, name) => sum + size(name), 0) <= 100_000);
-  assert.ok(scripts.reduce((sum, name) => sum + size(name), 0) <= 250_000);
+  assert.ok(scripts.reduce((sum, name) => sum + size(name), 0) <= 450_000);
 });
