@@ -70,6 +70,7 @@ test('an error of compose gets its line', () => {
   expect(lineOf('error while interpolating services.web.image: required variable X is missing a value: no')).toBe(5);
   expect(lineOf('Invalid hostPort: 8x')).toBe(8);
   expect(lineOf('service "web" depends on undefined service "dbs": invalid compose project')).toBe(9);
+  expect(lineOf('The service web publishes the port 80, which is in use on node1')).toBe(8);
   expect(lineOf('Line 2 of compose.yaml is indented with a tab')).toBe(2);
   expect(lineOf('failed to parse ./compose.yaml: yaml: line 1: did not find expected key', 'services:\n  web:\n    image: a\n   bad: 1\n')).toBe(4);
   expect(lineOf('node2 does not answer')).toBeUndefined();

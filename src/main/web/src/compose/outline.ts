@@ -58,7 +58,7 @@ function lineOf(message: string, text: string, isMeant: boolean): number | undef
     // for a wrong indentation, compose names the beginning of the block
     return /did not find expected/.test(message) && broken && broken >= said ? broken : said;
   }
-  const service = /service "([^"]+)"/.exec(message)?.[1];
+  const service = /(?:service "|^The service )([\w.-]+)/.exec(message)?.[1];
   const unknown = /additional propert(?:y|ies) '?([^\s',]+)/i.exec(message)?.[1];
   const parent = /\b(?:services|volumes|networks|configs|secrets)[.[][^\s:']+/.exec(message)?.[0].replace(/\[(.*?)\]/g, '.$1') ?? (service && `services.${service}`);
   const path = [parent, unknown].filter(Boolean).join('.');
@@ -66,7 +66,7 @@ function lineOf(message: string, text: string, isMeant: boolean): number | undef
   if (parent && !entry?.path.includes('.') && !isMeant) {
     return undefined;
   }
-  const word = /undefined \w+ "?([^\s":]+)|(?:open|stat) \.\/(.+?): no such|^invalid [\w ]+: '?([^\s']+)/i.exec(message)?.slice(1).find(Boolean);
+  const word = /undefined \w+ "?([^\s":]+)|(?:open|stat) \.\/(.+?): no such|publishes the port (\d+)|^invalid [\w ]+: '?([^\s']+)/i.exec(message)?.slice(1).find(Boolean);
   const at = word ? text.split('\n').findIndex((line, i) => i >= (entry?.line ?? 0) && !/^\s*#/.test(line) && line.split(/[\s"',:[\]]+|\.\//).includes(word)) : -1;
   return at >= 0 ? at + 1 : entry?.line;
 }

@@ -12,8 +12,9 @@
   import Trash from '@lucide/svelte/icons/trash';
   import { onDestroy, untrack } from 'svelte';
   import { node } from '../api/node.svelte';
-  import { addressOf, type Place } from '../compose/link';
+  import { addressOf, type Place, placeOfContainer } from '../compose/link';
   import { projectAt, settle } from '../compose/project.svelte';
+  import { containers } from '../data/containers.svelte';
   import { ACTIONS, actions } from '../list/actions.svelte';
   import { moves } from '../moves/moves.svelte';
   import Empty from '../shared/Empty.svelte';
@@ -44,7 +45,11 @@
   const found = $derived(named.find((each) => each.host === (project.host || each.host)));
   const members = $derived(found?.members ?? []);
   const mayDeploy = $derived(node.may('create') && !owner);
-  const states = $derived(members.map(({ containerId, state }) => containerId + state).join());
+  /** Also of the new replicas, which are no members until their deploy succeeds. */
+  const states = $derived.by(() => {
+    void containers.version;
+    return [...containers.all()].flatMap((each) => (placeOfContainer(each)?.name === name ? each.containerId + each.state : [])).join();
+  });
   const tabs = $derived(([['Services', ''], ['Files', 'files'], ['History', 'history']] as const).map(([name, part]) => ({ name, part, href: addressOf(place, part) })));
   const current = $derived((mayDeploy && tabs.find(({ part }) => part === tab)?.name) || 'Services');
 

@@ -29,7 +29,7 @@ test('a pasted command becomes a file, an error has its line, and Deploy is on a
   const editor = page.getByLabel('Text of compose.yaml');
   await editor.evaluate((element) => {
     const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', 'docker run -d --link db -p 8080:80 busybox httpd -f');
+    clipboardData.setData('text/plain', 'docker run -d --link db -p 80 busybox httpd -f');
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   });
   await page.getByRole('status').getByText('Not converted: --link db').waitFor();
