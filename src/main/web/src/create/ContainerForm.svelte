@@ -3,6 +3,7 @@
   import { node } from '../api/node.svelte';
   import { nodes } from '../data/nodes.svelte';
   import { count } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
   import { type Draft, type Errors, TITLES } from './draft';
   import Field from './Field.svelte';
 
@@ -22,8 +23,8 @@
   const POLICIES: Record<string, string> = { no: 'never', 'on-failure': 'after a failure', 'unless-stopped': 'unless stopped', always: 'always' };
 
   const FAILOVERS: Record<string, { title: string; promise: string }> = {
-    'on-node-failure-or-split': { title: 'rather two copies than none', promise: 'It starts on another host if its own is lost. In a network split, each side can run one. It cannot have local volumes.' },
-    'on-node-failure': { title: 'never two copies at once', promise: 'It starts on another host if its own is lost. This needs three nodes and the guard. It cannot have local volumes.' },
+    'on-node-failure-or-split': { title: 'rather two copies than none', promise: 'It starts on another host if its own is lost. In a network split, each side can run one.' },
+    'on-node-failure': { title: 'never two copies at once', promise: 'It starts on another host if its own is lost. This needs three nodes and the guard.' },
   };
 
   const LISTS = [
@@ -145,6 +146,7 @@
       {/snippet}
     </Field>
     {#if draft.failover}<p class="soft">{FAILOVERS[draft.failover]?.promise}</p>{/if}
+    {#if draft.failover && draft.volumes.trim()}<Warning text="A failover needs shared storage. The node refuses local volumes and folders." />{/if}
     <details>
       <summary class={{ bad: errors.json }}>More: a create spec of Docker's API, as JSON</summary>
       <Field title={TITLES.json} hint={existing ? 'only the values that change; null removes one' : ''} error={errors.json}>

@@ -80,7 +80,7 @@
 {:else if all.length === 0 && !error}
   <Empty icon={Activity} title="Nothing has happened yet"><p>New events appear here.</p></Empty>
 {:else if all.length > 0}
-  <table class="panel">
+  <table class="panel fitted">
     <thead><tr><th>Time</th><th>Node</th><th>Event</th><th>Container</th><th>Details</th></tr></thead>
     <tbody>
       {#each all as event (event.id)}
@@ -88,8 +88,8 @@
           <td class="soft" title={exact(event.time)}>{timeOfDay(event.time)}</td>
           <td>{event.dockerInstance}</td>
           <td><span class="badge {toneOf(event)}">{event.event.replace('container-', '').replace('-', ' ')}</span></td>
-          <td>{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
-          <td class="soft">
+          <td class="long">{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
+          <td class="soft long">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}
             {event.from ? `from ${event.from}: ${event.reason}` : ''}
           </td>
@@ -98,3 +98,17 @@
     </tbody>
   </table>
 {/if}
+
+<style>
+  table.fitted tr > :last-child {
+    width: 40%;
+    text-align: left;
+  }
+
+  @media (width <= 60rem) {
+    table.fitted tr > td:is(:first-child, :last-child) {
+      width: auto;
+      margin: 0;
+    }
+  }
+</style>

@@ -40,7 +40,7 @@
 </script>
 
 <Dialog {title} {onclose} cancel={action ? cancel : 'Close'}>
-  <form {id} tabindex="-1" aria-busy={isBusy} onsubmit={submit} bind:this={form}>
+  <form {id} tabindex="-1" aria-busy={isBusy} onsubmit={submit} oninput={() => (error = '')} bind:this={form}>
     <fieldset disabled={isBusy}>{@render children()}</fieldset>
     {#if error}<Warning tone="bad" text={error} />{/if}
   </form>
@@ -69,7 +69,7 @@
 
   fieldset :global(.pair) {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(11rem, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(13rem, 1fr));
     gap: var(--space-3);
   }
 

@@ -95,7 +95,7 @@
     {/if}
   </PageHeading>
   <div class="bar">
-    <input type="search" aria-label="Search the {kind}" placeholder="Search by name, owner or node" value={query} oninput={(event) => route.set({ q: event.currentTarget.value })} />
+    <input type="search" aria-label="Search the {kind}" placeholder="Name, owner or node" value={query} oninput={(event) => route.set({ q: event.currentTarget.value })} />
     {#if kind !== 'networks'}
       <label class="bar"><input type="checkbox" checked={isBySize} onchange={() => route.set({ sort: isBySize ? '' : 'size' })} /> Largest first</label>
     {/if}
@@ -123,7 +123,7 @@
         {#each found.slice(0, MOST) as row (row.id)}
           <tr>
             <td class="long"><strong>{row.name}</strong></td>
-            <td data-title={row.owner && 'Owner'}>{row.owner ?? ''}{#if !row.owner}<span class="soft wordy">{kind === 'images' || row.isFixed ? 'everybody' : 'administrators'}</span>{/if}</td>
+            <td class={{ soft: !row.owner }} data-title="Owner">{row.owner ?? (kind === 'images' || row.isFixed ? 'everybody' : 'administrators')}</td>
             <td class="long" data-title="Used by">{#if row.users.length > 0}<Users users={row.users} />{:else}<span class="soft">{nobody}</span>{/if}</td>
             {#if kind !== 'networks'}<td data-title="Size">{row.size !== undefined ? bytes(row.size) : inventory.isMeasuring ? '…' : 'not known'}</td>{/if}
             {#each row.cells as cell, i (i)}<td class={['soft', { long: cell.length > 16 }]} data-title={cell ? columns[i] : undefined}>{cell}</td>{/each}

@@ -13,18 +13,24 @@
   const nameOf = ({ Names }: Listed) => withoutNode(Names.find((name) => name.lastIndexOf('/') === 0) ?? Names[0] ?? '');
 </script>
 
-<span class="bar">
+<span class="users">
   {#each users.slice(0, shown) as user (user.Id)}
     <span>
       <a href={screenOf({ name: nameOf(user), containerId: user.Id, dockerInstance: user.Nodes[0]! })}>{nameOf(user)}</a>
       {#if user.State !== 'running'}<span class="soft">({user.State})</span>{/if}
-    </span>
+    </span>{' '}
   {/each}
   {#if users.length > shown}<button class="plain" onclick={() => (shown += STEP)}>and {number(users.length - shown)} more</button>{/if}
 </span>
 
 <style>
-  .bar {
-    display: inline-flex;
+  .users > * {
+    margin-right: var(--space-2);
+  }
+
+  button.plain {
+    min-height: 1.5rem;
+    padding-block: 0;
+    color: var(--soft);
   }
 </style>

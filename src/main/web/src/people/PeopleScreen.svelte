@@ -39,8 +39,7 @@
   });
   const groups = $derived([...new Set([...[...members.keys()].map((group) => `@${group}`), ...owners.filter((owner) => owner.startsWith('@'))])].sort());
   const names = $derived([...new Set([...(data?.tokens ?? []).map(({ name }) => name), ...owners.filter((owner) => !owner.startsWith('@'))])]);
-  const counts = $derived<Record<string, number>>(data ? { Tokens: valid(data.tokens).length, Groups: groups.length, Shares: valid(data.shares).length } : {});
-  const tabs = $derived((isAdmin ? ['Tokens', 'Groups', 'Limits', 'Shares', 'Audit'] : ['Limits', 'Shares']).map((name) => ({ name, href: `/ui/people/${name.toLowerCase()}`, count: counts[name] })));
+  const tabs = $derived((isAdmin ? ['Tokens', 'Groups', 'Limits', 'Shares', 'Audit'] : ['Limits', 'Shares']).map((name) => ({ name, href: `/ui/people/${name.toLowerCase()}` })));
   const tab = $derived((tabs.find(({ name }) => name.toLowerCase() === route.parts[1]) ?? tabs[0]!).name);
 
   async function load(): Promise<void> {
@@ -92,7 +91,7 @@
     {/if}
   </PageHeading>
   <Tabs label={title} {tabs} current={tab} />
-  {#if error}<Warning tone="bad" text={error} />{/if}
+  {#if error && tab !== 'Audit'}<Warning tone="bad" text={error} />{/if}
   {#if tab === 'Audit'}
     <Audit {names} />
   {:else if !data}
