@@ -101,7 +101,7 @@
   </PageHeading>
   <ContainerForm bind:draft {errors} {isBusy} onsubmit={create}>
     <Preview {message} obstacle={summaryOf(errors) || 'Choose an image first.'} onresult={(isPossible) => (canCreate = isPossible)} />
-    <LimitsPreview needs={spec && needsOf(spec, draft.isStarted, draft.instances)} {owner} />
+    <LimitsPreview needs={spec && !isMade ? needsOf(spec, draft.isStarted, draft.instances) : undefined} {owner} />
     {#each tally(failures) as failure, i (i)}<Warning tone="bad" text={failure} />{/each}
     {#if isMade}<p role="status">Created: {made.names}. Change the form to create more.</p>{/if}
     <div class="bar">

@@ -47,8 +47,10 @@
 {#if entries.length > shown}<button onclick={() => (shown += STEP)}>Show more of the {number(entries.length)} entries</button>{/if}
 
 <style>
-  td {
-    padding-block: var(--space-1);
+  @media (width > 60rem) {
+    td {
+      padding-block: var(--space-1);
+    }
   }
 
   .icon {

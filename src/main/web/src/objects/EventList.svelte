@@ -4,6 +4,7 @@
   import { node } from '../api/node.svelte';
   import type { ClusterEvent } from '../api/types';
   import { events } from '../data/events.svelte';
+  import { foldEvents } from '../history/temporary';
   import { screenOf } from '../list/links';
   import Empty from '../shared/Empty.svelte';
   import { exact, timeOfDay } from '../shared/format';
@@ -25,6 +26,8 @@
   let error = $state('');
   let waiting: ClusterEvent[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const shown = $derived(foldEvents(all, node.me?.role));
 
   function add(event: ClusterEvent): void {
     waiting.push(event);
@@ -75,15 +78,15 @@
 </script>
 
 {#if error}<Warning tone="bad" text={error} />{/if}
-{#if isLoading && all.length === 0}
+{#if isLoading && shown.length === 0}
   <p class="soft">Loading …</p>
-{:else if all.length === 0 && !error}
+{:else if shown.length === 0 && !error}
   <Empty icon={Activity} title="Nothing has happened yet"><p>New events appear here.</p></Empty>
-{:else if all.length > 0}
+{:else if shown.length > 0}
   <table class="panel fitted">
     <thead><tr><th>Time</th><th>Node</th><th>Event</th><th>Container</th><th>Details</th></tr></thead>
     <tbody>
-      {#each all as event (event.id)}
+      {#each shown as event (event.id)}
         <tr>
           <td class="soft" title={exact(event.time)}>{timeOfDay(event.time)}</td>
           <td>{event.dockerInstance}</td>
@@ -91,7 +94,7 @@
           <td class="long">{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
           <td class="soft long">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}
-            {event.from ? `from ${event.from}: ${event.reason}` : ''}
+            {event.from ? `from ${event.from}${event.reason ? `: ${event.reason}` : ''}` : ''}
           </td>
         </tr>
       {/each}

@@ -175,15 +175,10 @@
     max-width: 26rem;
   }
 
-  td {
-    height: 2.75rem;
-    padding-block: var(--space-1);
-  }
-
-  @media (width <= 60rem) {
+  @media (width > 60rem) {
     td {
-      height: auto;
-      padding-block: 0;
+      height: 2.75rem;
+      padding-block: var(--space-1);
     }
   }
 

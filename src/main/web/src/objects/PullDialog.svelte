@@ -70,7 +70,7 @@
         {@const { current = 0, total = 0 } = progressDetail ?? {}}
         <li>
           <code>{id}</code>
-          <span class="soft">{status}{total > 0 ? ` ${bytes(current)} of ${bytes(total)}` : ''}</span>
+          <span class="soft">{status}{total > 0 ? ` ${bytes(total)}` : ''}</span>
           {#if total > 0}<progress aria-label={id} value={current} max={total}></progress>{/if}
         </li>
       {/each}

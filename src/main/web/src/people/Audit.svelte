@@ -140,8 +140,10 @@
     padding-bottom: var(--space-1);
   }
 
-  td {
-    padding-block: var(--space-1);
+  @media (width > 60rem) {
+    td {
+      padding-block: var(--space-1);
+    }
   }
 
   table.fitted tr > td.details {
