@@ -10,6 +10,8 @@
     times: number[];
     series: { name: string; values: Values; colour?: string }[];
     unit: 'bytes' | 'percent';
+    /** Whether the title has the figure of the first series, also if there are several. */
+    leads?: boolean;
     /** The left edge, if it is not the first time. */
     begin?: number;
     /** Shown as a dashed line. */
@@ -20,7 +22,7 @@
     onchoose?: (time: number) => void;
   }
 
-  let { title, times, series, unit, begin, limit, marks = [], chosen, onchoose }: Props = $props();
+  let { title, times, series, unit, leads, begin, limit, marks = [], chosen, onchoose }: Props = $props();
 
   const HEIGHT = 170;
 
@@ -76,6 +78,12 @@
     near = left < 0 ? '' : marks.filter(({ time }) => Math.abs(plot.valToPos(time, 'x') - left) < NEAR).map(({ text }) => text).join('; ');
   }
 
+  /** A value between two gaps makes no line, so it gets a dot. */
+  function lonely({ data }: uPlot, series: number): number[] {
+    const values = Array.from(data[series] ?? []);
+    return values.flatMap((value, i) => (value != null && values[i - 1] == null && values[i + 1] == null ? [i] : []));
+  }
+
   function create(colours: string[]): uPlot {
     const axis = { font: '11px system-ui, sans-serif', stroke: () => getComputedStyle(place).color, ticks: { show: false } };
     let scale = scaleOf(0, false);
@@ -84,9 +92,9 @@
         width: place.clientWidth,
         height: HEIGHT,
         padding: [10, 16, 0, 0],
-        series: [{}, ...colours.map((stroke, i) => ({ stroke, width: 1.5, fill: colours.length < 3 && i === 0 ? `${stroke}22` : undefined, points: { show: false } }))],
+        series: [{}, ...colours.map((stroke, i) => ({ stroke, width: 1.5, fill: colours.length < 3 && i === 0 ? `${stroke}22` : undefined, points: { show: false, filter: lonely, size: 4, fill: stroke } }))],
         axes: [
-          { ...axis, size: 26, space: 70, grid: { show: false }, values: (_, ticks, __, ___, step) => ticks.map((tick) => timeOfDay(tick * 1000).slice(0, step < 60 ? 8 : 5)) },
+          { ...axis, size: 26, space: 48, incrs: [60, 120, 300, 600, 900, 1800], grid: { show: false }, values: (_, ticks) => ticks.map((tick) => timeOfDay(tick * 1000).slice(0, 5)) },
           {
             ...axis,
             size: 58,
@@ -130,7 +138,7 @@
 
 <figure class="card">
   <figcaption class="bar">
-    <strong>{title}{series.length === 1 ? `: ${figures[0]}` : ''}{series.length === 1 && limit ? ` of ${format(limit)}` : ''}</strong>
+    <strong>{title}{leads || series.length === 1 ? `: ${figures[0]}${limit ? ` of ${format(limit)}` : ''}` : ''}</strong>
     {#if index >= 0}<span class="soft push">at {timeOfDay((times[index] ?? 0) * 1000)}</span>{/if}
   </figcaption>
   <div bind:this={place} bind:clientWidth={width} role="img" aria-label="{title}: {series.map(({ name }, i) => `${name} ${figures[i]}`).join(', ')}{limit ? `, limit ${format(limit)}` : ''}"></div>

@@ -15,6 +15,9 @@
   /** One hour, one measurement each two seconds. */
   const MOST = 1800;
 
+  /** The history can lack the values of its last seconds. */
+  const UNSURE = 15;
+
   let points = $state.raw<Stats[]>([]);
   /** Why nothing is measured. */
   let notice = $state('');
@@ -44,7 +47,8 @@
   /** Without a limit of its own, a container has that of its host. */
   const limit = $derived(latest && (latest.memoryLimit ?? 0) < (nodes.find(latest.dockerInstance)?.memory ?? Infinity) ? latest.memoryLimit : undefined);
   const lack = $derived(history.error || history.nodes?.find((part) => part.dockerInstance === container?.dockerInstance)?.notice);
-  const marks = $derived(happeningsOf((history.nodes ?? []).flatMap((part) => part.marks ?? []).filter(({ owner }) => owner === container?.owner)));
+  /** Each move has a mark on both hosts. */
+  const marks = $derived(happeningsOf((history.nodes ?? []).flatMap((part) => part.marks ?? []).filter(({ owner, kind }) => owner === container?.owner && kind !== 'moved-away')));
   const tracks = $derived(
     (history.nodes ?? []).flatMap((part) =>
       (part.containers ?? [])
@@ -53,7 +57,7 @@
     ),
   );
   /** The steps of the history, up to the first live measurement, and then the live ones. */
-  const steps = $derived([...new Set(tracks.flatMap(({ times }) => times))].filter((time) => time < (liveTimes[0] ?? Infinity) && time > (liveTimes.at(-1) ?? 0) - 3600).sort((a, b) => a - b));
+  const steps = $derived([...new Set(tracks.flatMap(({ times }) => times))].filter((time) => time < (liveTimes[0] ?? Infinity) - UNSURE && time > (liveTimes.at(-1) ?? 0) - 3600).sort((a, b) => a - b));
   const times = $derived([...steps, ...liveTimes]);
   const memory = $derived(seriesOf('memory'));
   const begin = $derived(beginOf(times, memory.map(({ values }) => values)));
@@ -87,8 +91,8 @@
   {#if lack}<Warning tone="info" text={lack} />{/if}
   {#if times.length > 0}
     <div class="charts">
-      <Chart title="CPU" {times} {begin} {marks} series={seriesOf('cpu')} unit="percent" />
-      <Chart title="Memory" {times} {begin} {marks} series={memory} {limit} unit="bytes" />
+      <Chart title="CPU" leads {times} {begin} {marks} series={seriesOf('cpu')} unit="percent" />
+      <Chart title="Memory" leads {times} {begin} {marks} series={memory} {limit} unit="bytes" />
       {#if latest}
         <Chart title="Network I/O per second" times={liveTimes} series={[speed('received'), speed('sent')]} unit="bytes" />
         <Chart title="Block I/O per second" times={liveTimes} series={[speed('read'), speed('written')]} unit="bytes" />

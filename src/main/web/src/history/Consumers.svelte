@@ -82,6 +82,12 @@
     }
   }
 
+  @media (width <= 60rem) {
+    table td:last-child {
+      margin-left: 0;
+    }
+  }
+
   p {
     margin: var(--space-2) 0 0;
   }

@@ -6,7 +6,8 @@
   import Consumers from './Consumers.svelte';
   import Happenings from './Happenings.svelte';
   import { History } from './history.svelte';
-  import { beginOf, COLOURS, happeningsOf, peakOf, timesOf } from './series';
+  import { beginOf, COLOURS, happeningsOf, peakOf, timesOf, type Track } from './series';
+  import { isTemporary } from './temporary';
 
   let { name }: { name: string } = $props();
 
@@ -16,7 +17,7 @@
 
   const part = $derived(history.nodes?.[0]);
   const host = $derived(part?.host);
-  const tracks = $derived(part?.containers ?? []);
+  const tracks = $derived((part?.containers ?? []).filter(isWorthShowing));
   const times = $derived(part && host ? timesOf(part, host.memory) : []);
   const begin = $derived(beginOf(times, [host?.memory ?? [], ...tracks.map(({ memory }) => memory)]));
   const chosen = $derived(picked !== undefined && picked >= begin ? picked : undefined);
@@ -24,12 +25,25 @@
   const onchoose = (time: number) => (picked = time);
   const common = $derived({ times, begin, marks, chosen, onchoose });
 
+  /** A helper of DockerMod stays out, unless it explains a load. */
+  function isWorthShowing(track: Track): boolean {
+    return !isTemporary({ ...track, labels: {} }, undefined) || peakOf(track.memory).value > 64 * 2 ** 20 || peakOf(track.cpu).value > 25;
+  }
+
   function largest(figure: 'cpu' | 'memory') {
     return tracks
-      .map((track) => ({ name: track.name, values: track[figure], peak: peakOf(track[figure]).value }))
+      .map((track) => ({ id: track.containerId, name: track.name, values: track[figure], peak: peakOf(track[figure]).value }))
       .sort((a, b) => b.peak - a.peak)
       .slice(0, COLOURS.length);
   }
+
+  const byMemory = $derived(largest('memory'));
+  /** A container has the same colour in both charts. */
+  const byCpu = $derived.by(() => {
+    const lines = largest('cpu').map((line) => ({ ...line, colour: COLOURS[byMemory.findIndex(({ id }) => id === line.id)] }));
+    const free = COLOURS.filter((colour) => lines.every((line) => line.colour !== colour));
+    return lines.map((line) => ({ ...line, colour: line.colour ?? free.shift() }));
+  });
 
   const titleOf = (figure: string) => `${figure} of ${tracks.length === 1 ? tracks[0]!.name : tracks.length > COLOURS.length ? 'the top containers' : 'containers'}`;
 </script>
@@ -57,8 +71,8 @@
   </div>
   {#if tracks.length > 0}
     <div class="charts">
-      <Chart title={titleOf('CPU')} {...common} series={largest('cpu')} unit="percent" />
-      <Chart title={titleOf('Memory')} {...common} series={largest('memory')} unit="bytes" />
+      <Chart title={titleOf('CPU')} {...common} series={byCpu} unit="percent" />
+      <Chart title={titleOf('Memory')} {...common} series={byMemory} unit="bytes" />
     </div>
   {/if}
   <div class="lists">
