@@ -12,6 +12,7 @@
     name: string;
     /** The node that has a container or a volume. A project is saved from all its hosts. */
     from?: string | undefined;
+    /** The owner of a project. Without one, it belongs to the administrators. */
     owner?: string | undefined;
     onclose: () => void;
   }
@@ -34,7 +35,7 @@
   let received = $state<number>();
   let saved = $state.raw<{ file: string; size: number; problems: string[] }>();
 
-  const body = $derived({ [kind]: name, ...(kind === 'project' ? { owner: owner || undefined } : { from }) });
+  const body = $derived({ [kind]: name, ...(kind === 'project' ? { owner: owner || '-' } : { from }) });
   const writers = $derived(preview?.nodes.flatMap(({ stops, stopped, dockerInstance }) => (stops ? (stopped ?? [`containers on ${dockerInstance}`]) : [])) ?? []);
   const skipped = $derived([
     ...(preview?.mounts ?? []).flatMap(({ container, path, reason }) => (reason ? [`${path} of ${container}: ${reason}`] : [])),
