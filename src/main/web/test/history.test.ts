@@ -29,7 +29,7 @@ describe('temporary containers', () => {
   it('leave one line of a move', () => {
     const leave = (id: string, name: string) => [`a ${id} died ${name}`, `a ${id} renamed ${name}.dockermod-moved ${name}`];
     expect(
-      fold('a h died dockermod-helper-0123456789ab-source', ...leave('1', 'web'), ...leave('2', 'db'), 'b 3 created web', 'b 4 created db', 'b 4 started db', 'b 3 started web', 'a 1 removed web.dockermod-moved', 'b 3 died web'),
+      fold('a h died dockermod-helper-0123456789ab-source', ...leave('1', 'web'), ...leave('2', 'db'), 'b 3 created web', 'b 4 created db', 'b 4 started db', 'b 3 started web', 'a 1 removed web.dockermod-moved', 'a 2 removed db.dockermod-moved', 'b 3 died web'),
     ).toEqual(['b moved web a with db', 'b died web']);
   });
 

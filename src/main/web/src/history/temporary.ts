@@ -34,7 +34,8 @@ function hasOwner(labels: Record<string, string>): boolean {
 
 /**
  * The events for people, the newest first as in `events`: without those of temporary containers, and with one event
- * `container-moved` for each move. A move that fails keeps the events of its real containers.
+ * `container-moved` for each move, which is `container-moving` until the old container is gone. A move that fails keeps
+ * the events of its real containers.
  */
 export function foldEvents(events: ClusterEvent[], role: string | undefined): ClusterEvent[] {
   const hidden = new Set<ClusterEvent>();
@@ -57,7 +58,7 @@ export function foldEvents(events: ClusterEvent[], role: string | undefined): Cl
       [copy, start, isStop ? before : undefined, ofCopy.find((each) => each.event === 'container-rescheduled')].forEach((each) => each && hidden.add(each));
       const key = `${left.dockerInstance} ${copy.labels?.['dockermod.request'] ?? copy.id}`;
       const first = moves.get(key);
-      moves.set(key, first ? { ...first, reason: `${first.reason ? `${first.reason},` : 'with'} ${name}` } : { ...copy, event: 'container-moved', from: left.dockerInstance });
+      moves.set(key, first ? { ...first, reason: `${first.reason ? `${first.reason},` : 'with'} ${name}` } : { ...copy, event: end ? 'container-moved' : 'container-moving', from: left.dockerInstance });
     }
   });
   const shown = events.flatMap((event) => (hidden.has(event) ? [] : tidy(event, role)));
