@@ -61,6 +61,15 @@
     return () => created.destroy();
   }
 
+  /** If Chrome itself typed over coloured text, it would try a style attribute, which the policy refuses, too. */
+  function typeOver(event: InputEvent, target: EditorView): boolean {
+    if (event.inputType !== 'insertText' || !event.data || target.state.selection.main.empty) {
+      return false;
+    }
+    target.dispatch(target.state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  }
+
   $effect(() => {
     const extensions = [
       lineNumbers(),
@@ -72,6 +81,7 @@
       /\.ya?ml$/.test(file) ? [yaml(), syntaxHighlighting(COLOURS)] : [],
       placeholder(untrack(() => hint)),
       THEME,
+      EditorView.domEventHandlers({ beforeinput: typeOver }),
       // a lone CR stays in the text
       EditorState.lineSeparator.of('\n'),
       EditorView.clipboardInputFilter.of((pasted) => pasted.replaceAll('\r\n', '\n')),

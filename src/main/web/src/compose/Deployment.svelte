@@ -131,8 +131,8 @@
     position: sticky;
     bottom: 0;
     gap: var(--space-2);
-    padding: var(--space-3) 0;
-    margin-bottom: calc(-1 * var(--space-4));
+    padding: var(--space-3) var(--space-1);
+    margin: 0 calc(-1 * var(--space-1)) calc(-1 * var(--space-4));
     background: var(--page);
     border-top: 1px solid var(--line);
   }

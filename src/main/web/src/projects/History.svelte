@@ -39,11 +39,11 @@
           <h2>Deploy {deploy.number}</h2>
           {#if i === 0}<span class="badge good">Latest</span>{/if}
           {#if deploy.rollbackTo}<span class="badge soft">Rollback to {deploy.rollbackTo}</span>{/if}
-          <span class="soft">by {person(deploy.by)}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}</span>
           <button class="push" disabled={isRunning} aria-label={i > 0 ? `Roll back to deploy ${deploy.number}` : undefined} onclick={() => (chosen = deploy)}>
             {#if i > 0}<Undo2 /> Roll back{:else}Deploy again{/if}
           </button>
         </div>
+        <div class="soft">By {person(deploy.by)}, {ago(Date.parse(deploy.time), clock.now)} · {exact(deploy.time)}</div>
         {#each changesOf(deploy, before) as { service, from, to } (service)}
           <div>
             <strong>{service}</strong>

@@ -100,8 +100,8 @@
     {#snippet detail()}
       {#if found && (members.length > 0 || !project.isRunning)}<Health {members} /> <span>{owner ? `of ${owner}, ` : ''}home {found.host}</span>{/if}
     {/snippet}
-    {#if members.length > 0 && node.may('logs')}<a class="button" href="/ui/logs?q=project:{encodeURIComponent(name)}"><ScrollText /> Logs</a>{/if}
-    {#if found && mayDeploy && current !== 'Files'}<a class="button main" href={addressOf(place, 'files')}><Pencil /> Edit and deploy</a>{/if}
+    {#if members.length > 0 && node.may('logs')}<a class="button" href="/ui/logs?q=project:{encodeURIComponent(name)}"><ScrollText /> <span class="wordy">Logs</span></a>{/if}
+    {#if found && mayDeploy && current !== 'Files'}<a class="button main" href={addressOf(place, 'files')}><Pencil /> <span class="wordy">Edit and deploy</span></a>{/if}
     {#if found && node.may('change')}
       <Menu label="More actions">
         {#snippet button()}<Ellipsis />{/snippet}
