@@ -14,6 +14,7 @@
   import Audit from './Audit.svelte';
   import type { Limit } from './limits';
   import Owners from './Owners.svelte';
+  import RevokeByName from './RevokeByName.svelte';
   import ShareDialog from './ShareDialog.svelte';
   import TokenDialog from './TokenDialog.svelte';
   import { membersOf, type Token } from './tokens';
@@ -23,7 +24,7 @@
 
   let data = $state.raw<{ tokens: Token[]; shares: Token[]; limits: Limit[] }>();
   let error = $state('');
-  let dialog = $state<'token' | 'share'>();
+  let dialog = $state<'token' | 'share' | 'revoke'>();
   let showsRevoked = $state(false);
   let readings = 0;
 
@@ -75,7 +76,7 @@
   {#if shown.length > 0}
     <TokenTable {kind} tokens={shown} onchange={load} />
   {:else if kind === 'token'}
-    <Empty icon={KeyRound} title="Nobody has a token of their own"><p>With a token, a person works with their own containers, without root access.</p></Empty>
+    <Empty icon={KeyRound} title="No tokens are listed"><p>With a token, a person works with their own containers, without root access.</p></Empty>
   {:else}
     <Empty icon={Share} title="No project is shared"><p>A share lets somebody read the states and logs of one project.</p></Empty>
   {/if}
@@ -98,6 +99,10 @@
     {#if !error}<p class="soft" role="status">Loading …</p>{/if}
   {:else if tab === 'Tokens'}
     {@render list('token', data.tokens)}
+    <div class="bar">
+      <span class="soft">After a restart of all nodes, this list lacks tokens until they are used.</span>
+      <button class="push" onclick={() => (dialog = 'revoke')}>Revoke by name …</button>
+    </div>
   {:else if tab === 'Shares'}
     {@render list('share', data.shares)}
   {:else if tab === 'Groups' && groups.length === 0}
@@ -111,4 +116,10 @@
   {/if}
 </div>
 
-{#if dialog === 'token'}<TokenDialog known={names} onclose={close} />{:else if dialog === 'share'}<ShareDialog onclose={close} />{/if}
+{#if dialog === 'token'}
+  <TokenDialog known={names} onclose={close} />
+{:else if dialog === 'share'}
+  <ShareDialog onclose={close} />
+{:else if dialog === 'revoke'}
+  <RevokeByName onclose={close} />
+{/if}

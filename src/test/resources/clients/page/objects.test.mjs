@@ -55,7 +55,7 @@ test('"Remove unused" deletes only the chosen volumes that are still unused', as
   await page.getByRole('button', { name: 'Remove unused' }).click();
   assert.ok(await page.getByRole('button', { name: 'Remove 0 volumes' }).isDisabled());
   await page.getByLabel('Also choose the 3 volumes with a name').check();
-  await page.getByLabel('shelf-kept').uncheck();
+  await page.getByRole('checkbox', { name: 'shelf-kept' }).uncheck();
   await page.getByText('This frees about 2.0 M').waitFor();
   await engine('node2', 'create', '-v', 'shelf-late:/a', 'busybox', 'true');
   await page.getByRole('button', { name: 'Remove 2 volumes' }).click();
