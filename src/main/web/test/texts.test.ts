@@ -36,7 +36,7 @@ test('a state is a word, also when its node is lost', () => {
   const container = { state: 'running', health: 'unhealthy' } as Container;
   expect(describeState(container, 'up').text).toBe('unhealthy');
   expect(describeState(container, 'lost').text).toBe('was running');
-  expect(describeState({ state: 'exited', exitCode: 137 } as Container, 'up').text).toBe('exited 137');
+  expect(describeState({ state: 'exited', exitCode: 137 } as Container, 'up').text).toBe('exited (137)');
 });
 
 test('the end of a container has a reason', () => {

@@ -37,9 +37,7 @@
     <button onclick={() => moves.ask(project ? 'project' : 'container', project || container.name, [container.dockerInstance])}>
       <ArrowLeftRight />Move{project ? ' its project' : ''} …
     </button>
-    <button onclick={() => backup.ask({ kind: project ? 'project' : 'container', name: project || container.name, owner: container.owner, from: project ? undefined : container.dockerInstance })}>
-      <Archive />Back up{project ? ' its project' : ''} …
-    </button>
+    <button onclick={() => backup.ask({ kind: 'container', name: container.name, from: container.dockerInstance })}><Archive />Back up …</button>
   {/if}
   {#if node.may('create') && project}<a href={composeFileOf(container)}><Pencil />Edit the compose file</a>{/if}
   <button onclick={() => copy(commandFor(likely, [container]))}><Copy /><span class="cut">Copy “{commandFor(likely, [container])}”</span></button>

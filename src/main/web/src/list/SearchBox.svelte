@@ -108,7 +108,7 @@
     autocapitalize="off"
     spellcheck="false"
     {value}
-    oninput={(event) => ((isOpen = true), (chosen = -1), onchange(event.currentTarget.value))}
+    oninput={(event) => ((isOpen = event.currentTarget.value !== ''), (chosen = -1), onchange(event.currentTarget.value))}
     onblur={() => (isOpen = false)}
     {onkeydown}
   />
