@@ -32,7 +32,9 @@
     {:then findings}
       {#if findings?.length === 0}<Warning tone="good" text="Nothing is wrong with the cluster." />{/if}
       {#each findings ?? [] as finding, i (i)}
-        <Warning tone={finding.severity === 'error' ? 'bad' : 'warn'} text="{finding.node ? `${finding.node}: ` : ''}{finding.what}">
+        {@const [line = '', rest] = finding.what.split(': ')}
+        <Warning tone={finding.severity === 'error' ? 'bad' : 'warn'} text={line.includes(finding.node) ? line : `${finding.node}: ${line}`}>
+          {#if rest}<p>{finding.what}</p>{/if}
           <p>{finding.why}</p>
           <p><strong>Fix:</strong> {finding.fix}</p>
         </Warning>
