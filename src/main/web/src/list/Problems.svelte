@@ -64,6 +64,7 @@
 
   ul {
     flex: 1;
+    align-self: center;
     max-height: 40dvh;
     padding: 0;
     margin: 0;

@@ -25,17 +25,17 @@
 
 <section class="bar" aria-label="Selection">
   <strong>{selected.length} selected on {count(onNodes, 'node')}</strong>
-  {#if node.may('logs')}<a class="button" href={logs}><ScrollText />Logs</a>{/if}
+  {#if node.may('logs')}<a class="button" href={logs}><ScrollText /><span class="wordy">Logs</span></a>{/if}
   {#if node.may('change')}
     {#each NAMES as name (name)}
       {@const possible = selected.filter((container) => actions.isPossible(name, container)).length}
       {@const Icon = ICONS[name]}
       <button class:bad={name === 'delete'} disabled={possible === 0} onclick={() => actions.begin(name, selected)}>
-        <Icon />{ACTIONS[name].verb}{name === 'delete' ? ' …' : ''}
+        <Icon /><span class="wordy">{ACTIONS[name].verb}{name === 'delete' ? ' …' : ''}</span>
       </button>
     {/each}
   {/if}
-  <button class="push" title={command} onclick={() => copy(command)}><Copy />Copy as command</button>
+  <button class="push" title={command} onclick={() => copy(command)}><Copy /><span class="wordy">Copy as command</span></button>
   <IconButton icon={X} label="Clear the selection" onclick={onclear} />
 </section>
 
@@ -45,5 +45,16 @@
     background: var(--chosen);
     border: 1px solid var(--accent);
     border-radius: var(--round);
+  }
+
+  @media (width < 40rem) {
+    strong {
+      flex: 1 0 80%;
+      order: -1;
+    }
+
+    section > :global(.plain) {
+      order: -1;
+    }
   }
 </style>
