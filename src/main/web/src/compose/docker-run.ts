@@ -124,7 +124,7 @@ function addFlag(file: Tree, service: Tree, flag: string, value: string): boolea
   } else if (!value) {
     return false;
   } else if (TEXTS.has(flag)) {
-    return set(TEXTS.get(flag)!, value);
+    return set(TEXTS.get(flag)!, flag === 'memory-swap' && value === '-1' ? -1 : value);
   } else if (NUMBERS.has(flag)) {
     return /^-?\d+$/.test(value) && set(NUMBERS.get(flag)!, Number(value));
   } else if (LISTS.has(flag)) {

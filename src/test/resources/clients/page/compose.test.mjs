@@ -24,6 +24,12 @@ services:
 
 const deploy = (page) => page.getByRole('button', { name: 'Deploy', exact: true });
 
+/** Playwright's fill() selects in a way that the editor does not see. */
+async function write(page, text) {
+  await page.getByLabel('Text of compose.yaml').press('Control+a');
+  await page.keyboard.insertText(text);
+}
+
 test('a pasted command becomes a file, an error has its line, and Deploy is on a small screen', async () => {
   const page = await open('/ui/compose', { viewport: { width: 390, height: 700 }, colorScheme: 'dark' });
   const editor = page.getByLabel('Text of compose.yaml');
@@ -36,7 +42,7 @@ test('a pasted command becomes a file, an error has its line, and Deploy is on a
   await page.getByText('1 service will change').waitFor();
   const box = await deploy(page).boundingBox();
   assert.ok(box.y + box.height <= 700 && box.x + box.width <= 390);
-  await editor.fill('services:\n  web:\n    image: busybox\n    prots: [80]\n');
+  await write(page, 'services:\n  web:\n    image: busybox\n    prots: [80]\n');
   await page.getByRole('button', { name: 'Error in compose.yaml, line 4' }).waitFor();
   await page.locator('.cm-lintRange-error', { hasText: 'prots' }).waitFor();
   // the policy of the page has let the editor's styles through
@@ -65,7 +71,7 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await page.getByRole('region', { name: 'Service web' }).getByRole('link', { name: /^\d+:80/ }).waitFor();
 
   const other = await open('/ui/compose/blog', { url: NODES[2], colorScheme: 'dark' });
-  await other.getByLabel('Text of compose.yaml').fill(FILE.replace('httpd -f', `sh -c 'echo no database; exit 3'`));
+  await write(other, FILE.replace('httpd -f', `sh -c 'echo no database; exit 3'`));
   await other.getByRole('list', { name: 'Plan' }).getByText('Recreate').waitFor();
   assert.deepEqual(await barriers(other), []);
   await deploy(other).click();
@@ -77,7 +83,7 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByText('The deploy succeeded').waitFor();
 
   await other.getByRole('link', { name: 'Edit and deploy' }).click();
-  await other.getByLabel('Text of compose.yaml').fill(FILE.replace('image: busybox', 'image: busybox:latest').replace('httpd -f', 'httpd -f -v'));
+  await write(other, FILE.replace('image: busybox', 'image: busybox:latest').replace('httpd -f', 'httpd -f -v'));
   await other.getByLabel('Pull the newest image').check();
   await deploy(other).click();
   await other.getByRole('link', { name: 'Edit and deploy' }).waitFor();
