@@ -42,15 +42,16 @@ class HistoryConfiguration {
 	}
 
 	@Bean
-	@Nullable Recorder historyRecorder(HistoryProperties settings, HostHistory history, DockerEngine daemon,
-			DaemonSubscription events, ShardedMap<ContainerEntry> containers, ContainerIndex index,
-			ContainerOwners owners, Nodes nodes, Clock clock) {
-		if (!settings.enabled()) {
-			return null;
-		}
-		Sampler sampler = new Sampler(history, containers, new CgroupFiles(Path.of("/sys/fs/cgroup")),
+	Sampler historySampler(HostHistory history, DockerEngine daemon, ShardedMap<ContainerEntry> containers, Nodes nodes,
+			Clock clock) {
+		return new Sampler(history, containers, new CgroupFiles(Path.of("/sys/fs/cgroup")),
 				EngineClient.ofNode(daemon, Duration.ofSeconds(3)), () -> diskOf(nodes), clock);
-		return new Recorder(history, sampler, owners, index).start(events);
+	}
+
+	@Bean
+	@Nullable Recorder historyRecorder(HistoryProperties settings, HostHistory history, Sampler sampler,
+			DaemonSubscription events, ContainerIndex index, ContainerOwners owners) {
+		return settings.enabled() ? new Recorder(history, sampler, owners, index).start(events) : null;
 	}
 
 	private static @Nullable DiskSpace diskOf(Nodes nodes) {

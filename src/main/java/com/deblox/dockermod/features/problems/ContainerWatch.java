@@ -175,11 +175,15 @@ final class ContainerWatch implements EventListener, Runnable {
 		}
 		ProblemClassifier symptoms = new ProblemClassifier(container, inspected, exitsOf(id), before, now());
 		Problem problem = symptoms.problem();
-		if (problem != null && problem.kind() != Kind.START_FAILED && !inspected.status().equals("exited")) {
+		if (problem != null && mayChangeSilently(problem, inspected)) {
 			// no event tells that an exit is old, or that a health check has a new output
 			lookAt(id, (symptoms.recentUntil() > now()) ? symptoms.recentUntil() : now() + LATER);
 		}
 		return problem;
+	}
+
+	private static boolean mayChangeSilently(Problem problem, ContainerDetails inspected) {
+		return problem.kind() != Kind.START_FAILED && !inspected.status().equals("exited");
 	}
 
 	private ExitHistory exitsOf(String id) {
