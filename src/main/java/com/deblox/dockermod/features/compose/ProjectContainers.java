@@ -96,20 +96,21 @@ final class ProjectContainers {
 			.orElse(host.value());
 	}
 
-	/** Returns the home of a container's project. */
-	NodeName homeOf(ContainerDetails container) {
-		return this.index.byId(container.id())
-			.stream()
-			.map(this::homeOf)
-			.map(NodeName::new)
-			.findFirst()
-			.orElse(this.cluster.self());
+	/** Returns the project of a container that compose has created. */
+	ProjectId projectOf(ContainerDetails container) {
+		return new ProjectId(container.label(Labels.PROJECT), container.owner(),
+				this.index.byId(container.id())
+					.stream()
+					.map(this::homeOf)
+					.findFirst()
+					.orElse(this.cluster.self().value()));
 	}
 
 	/** Returns the other homes at which a project's name has containers or volumes. */
 	Set<String> otherHomes(ProjectId project) {
 		String name = ContainerEntry.project(project.name(), project.owner().isEmpty() ? null : project.owner());
-		return Stream.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream())
+		return Stream
+			.concat(this.index.homes(name).stream(), this.resources.nodesOfVolumes(name).stream().filter(this::isKnown))
 			.map(NodeName::value)
 			.filter((node) -> !node.equals(project.node()))
 			.collect(Collectors.toSet());
@@ -142,7 +143,10 @@ final class ProjectContainers {
 	List<String> homes(String name, Caller caller) {
 		String project = ContainerEntry.project(name, caller.ownerOfNew(null));
 		Set<String> homes = indexed(name, caller).map(this::homeOf).collect(Collectors.toCollection(TreeSet::new));
-		this.resources.nodesOfVolumes(project).forEach((node) -> homes.add(node.value()));
+		this.resources.nodesOfVolumes(project)
+			.stream()
+			.filter(this::isKnown)
+			.forEach((node) -> homes.add(node.value()));
 		if (homes.isEmpty()) {
 			this.resources.nodesOfNetworks(project).forEach((node) -> homes.add(node.value()));
 		}
@@ -162,9 +166,11 @@ final class ProjectContainers {
 
 	/** The label can name a node that has another name now, or is gone for good. */
 	private String homeOf(ContainerEntry entry) {
-		return (this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(entry.home())) ? entry.home()
-				: entry.node())
-			.value();
+		return (isKnown(entry.home()) ? entry.home() : entry.node()).value();
+	}
+
+	private boolean isKnown(NodeName name) {
+		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(name));
 	}
 
 	/**
@@ -257,6 +263,21 @@ final class ProjectContainers {
 			.flatMap((response) -> json(response).valueStream()
 				.map((row) -> new ContainerSummary(((ObjectNode) row).put(NODE, String.valueOf(response.node())))))
 			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE), TreeMap::new, Collectors.toList()));
+	}
+
+	/**
+	 * Lists the running containers in a network of a project.
+	 * @param spans whether the network can be on any host
+	 */
+	Stream<ContainerSummary> listIn(String network, boolean spans, ProjectId project, RequestContext context) {
+		return this.cluster
+			.executeOn(spans ? this.cluster.nodes().stream().map(Node::name).filter(this::isUp).toList()
+					: nodesOf(project, context), get(DockerPath.of("containers", "json"), context))
+			.stream()
+			.filter((response) -> !isUnavailable(response))
+			.flatMap((response) -> json(response).valueStream())
+			.map(ContainerSummary::new)
+			.filter((row) -> row.networks().anyMatch(network::equals));
 	}
 
 	/** Asks the daemons for the volumes that compose has created for a project. */
