@@ -100,7 +100,7 @@ test('a drain counts each move once, and is not complete without its last line',
   const [moved, undone] = [move({ state: 'moved' }), move({ id: 'b2', name: 'wiki', state: 'undone' })];
   expect(await drain(move(), moved, moved, undone, { name: 'db', state: 'refused' }, { moved: 1, failed: 2 })).toEqual([1, ['wiki', 'db'], false]);
   expect(await drain(moved)).toEqual([1, [], false]);
-  expect(await drain(moved, { moved: 1, failed: 0 })).toEqual([1, [], true]);
+  expect(await drain({ detached: true }, moved, { moved: 1, failed: 0 })).toEqual([1, [], true]);
 });
 
 test('the command does the same as the order', () => {

@@ -34,9 +34,8 @@
   {/each}
   <hr />
   {#if node.may('administer')}
-    <button onclick={() => moves.ask(project ? 'project' : 'container', project || container.name, [container.dockerInstance])}>
-      <ArrowLeftRight />Move{project ? ' its project' : ''} …
-    </button>
+    <button onclick={() => moves.ask('container', container.name, [container.dockerInstance])}><ArrowLeftRight />Move{project ? ' this container' : ''} …</button>
+    {#if project}<button onclick={() => moves.ask('project', project, [container.dockerInstance])}><ArrowLeftRight />Move its project …</button>{/if}
     <button onclick={() => backup.ask({ kind: 'container', name: container.name, from: container.dockerInstance })}><Archive />Back up …</button>
   {/if}
   {#if node.may('create') && project}<a href={composeFileOf(container)}><Pencil />Edit the compose file</a>{/if}

@@ -10,15 +10,11 @@
     {#if evacuation.error}<span class="bad">{evacuation.error}</span>
     {:else if !evacuation.isOver}{evacuation.now ? `${evacuation.now} moves now.` : `${name} prepares the next move …`}
     {:else if evacuation.isComplete}{name} has nothing more to move.
+    {:else if !evacuation.hasEnded}The connection has broken, and the drain may still go on.
     {:else}The node stays draining, and “Move its projects” tries the rest.{/if}
   </p>
   {#each evacuation.failures as failure, i (i)}<p><strong class="bad">{failure.name}</strong>: {failure.error}</p>{/each}
-  {#if !evacuation.isOver}
-    <div class="bar">
-      <span class="soft">If you leave this page, the current move goes on, and no other one begins.</span>
-      <button class="push" onclick={() => evacuation.stopHere()}>Stop here</button>
-    </div>
-  {/if}
+  {#if !evacuation.isOver}<p class="soft">The drain goes on if you close this page. “Take new containers again” ends it after the current move.</p>{/if}
 </section>
 
 <style>

@@ -9,6 +9,7 @@
   import { notices } from '../shared/notices.svelte';
   import PageHeading from '../shared/PageHeading.svelte';
   import Warning from '../shared/Warning.svelte';
+  import { countsOf } from './counts';
   import { Drain } from './drain.svelte';
   import { Evacuation } from './evacuation.svelte';
   import EvacuationPanel from './EvacuationPanel.svelte';
@@ -27,6 +28,7 @@
   let evacuation = $state.raw<Evacuation>();
 
   const name = $derived(node.dockerInstance);
+  const running = $derived(countsOf(node).running);
   const stops = $derived(choice === 'stop');
   const isWorking = $derived(drain?.isOver === false || evacuation?.isOver === false);
 
@@ -133,16 +135,16 @@
 
 {#if question === 'drain'}
   <Dialog title="Drain {name}?" onclose={() => (question = undefined)}>
-    <p>{name} gets no new containers, until you undo it. Its {count(node.running ?? 0, 'running container')} can stay, move, or stop now.</p>
+    <p>{name} gets no new containers, until you undo it. Its {count(running, 'running container')} can stay, move, or stop now.</p>
     <div role="radiogroup" aria-label="Its containers">
       <label><input type="radio" name="choice" value="stay" bind:group={choice} /> Leave its containers as they are</label>
       <label><input type="radio" name="choice" value="move" bind:group={choice} /> Also move its projects, containers and volumes to other hosts</label>
       <label><input type="radio" name="choice" value="stop" bind:group={choice} /> Also stop its containers, one after the other</label>
     </div>
-    {#if choice === 'move'}<Warning text="Each one is unavailable during its move, and then has the address of its new host." />{/if}
+    {#if choice === 'move'}<Warning text="Each one is unavailable during its move, and then has the address of its new host." /><p class="soft">The drain goes on if you close this page.</p>{/if}
     {#if stops}<Warning text="Nothing starts them on another node. They stay down until you start them." />{/if}
     <p><button onclick={() => copy(`dockermod drain ${name}${choice === 'stay' ? '' : ` --${choice}`}`)}>Copy as command</button></p>
-    {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(node.running ?? 0, 'container')}` : choice === 'move' ? ' and move' : ''}</button>{/snippet}
+    {#snippet buttons()}<button class={stops ? 'danger' : 'main'} onclick={begin}>Drain {name}{stops ? ` and stop ${count(running, 'container')}` : choice === 'move' ? ' and move' : ''}</button>{/snippet}
   </Dialog>
 {:else if question === 'unregister'}
   <Dialog title="Unregister {name}?" onclose={() => (question = undefined)}>

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { ClusterNode } from '../api/types';
+  import { countsOf } from './counts';
 
   let { node }: { node: ClusterNode } = $props();
 
+  const counts = $derived(countsOf(node));
   const facts = $derived([
     ['Address', node.address],
     ['Docker', node.engineVersion],
@@ -13,7 +15,7 @@
 
 <dl>
   {#if node.containers !== undefined}
-    <div><dt>Containers</dt><dd><a href="/ui/?q=node:{node.dockerInstance}">{node.running} of {node.containers} running</a></dd></div>
+    <div><dt>Containers</dt><dd><a href="/ui/?q=node:{node.dockerInstance}">{counts.running} of {counts.all} running</a></dd></div>
   {/if}
   {#each facts as [title, value] (title)}
     {#if value}<div><dt>{title}</dt><dd>{value}</dd></div>{/if}

@@ -4,9 +4,9 @@ import { moves } from '../moves/moves.svelte';
 import type { Move } from '../moves/types';
 
 /** A line of the answer to POST /cluster/nodes/{name}/drain?move=true. */
-type Line = Move | { state: 'refused'; name: string; error: string } | { state?: undefined; moved: number; failed: number; error?: string };
+type Line = Move | { detached: true } | { state: 'refused'; name: string; error: string } | { state?: undefined; moved: number; failed: number; error?: string };
 
-/** Moves the projects of a draining node to other hosts, one after the other, as long as this page stays open. */
+/** Moves the projects of a draining node to other hosts, one after the other. The node goes on without this page. */
 export class Evacuation {
   moved = $state(0);
   now = $state('');
@@ -14,6 +14,8 @@ export class Evacuation {
   isOver = $state(false);
   /** Whether the node has moved everything that it wanted to move. */
   isComplete = $state(false);
+  /** Whether the node has reported the end. Otherwise, the drain may go on unseen. */
+  hasEnded = $state(false);
   error = $state('');
 
   private readonly leaving = new AbortController();
@@ -25,13 +27,14 @@ export class Evacuation {
       .finally(() => (this.isOver = true));
   }
 
+  /** Stops watching. Only an undrain stops the moves. */
   stopHere(): void {
     this.leaving.abort();
     this.isOver = true;
   }
 
   private async run(name: string): Promise<void> {
-    const response = await node.ask(`/cluster/nodes/${encodeURIComponent(name)}/drain?move=true`, { method: 'POST', signal: this.leaving.signal });
+    const response = await node.ask(`/cluster/nodes/${encodeURIComponent(name)}/drain?move=true&detach=true`, { method: 'POST', signal: this.leaving.signal });
     for await (const line of linesOf(response)) {
       if (line) {
         this.take(JSON.parse(line) as Line);
@@ -40,7 +43,11 @@ export class Evacuation {
   }
 
   private take(line: Line): void {
+    if ('detached' in line) {
+      return;
+    }
     if (line.state === undefined) {
+      this.hasEnded = true;
       this.error = line.error ?? '';
       this.isComplete = line.failed === 0 && !line.error;
     } else if (line.state === 'refused') {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import Clock from '@lucide/svelte/icons/clock';
+  import FileDiff from '@lucide/svelte/icons/file-diff';
   import Undo2 from '@lucide/svelte/icons/undo-2';
   import { node } from '../api/node.svelte';
   import type { Project } from '../compose/project.svelte';
@@ -8,6 +9,7 @@
   import Empty from '../shared/Empty.svelte';
   import { ago, exact, person } from '../shared/format';
   import Warning from '../shared/Warning.svelte';
+  import DeployFiles from './DeployFiles.svelte';
   import RollbackDialog from './RollbackDialog.svelte';
   import { changesOf } from './run';
   import type { Deployed } from './types';
@@ -16,6 +18,8 @@
 
   let deploys = $state.raw<Deployed[]>();
   let error = $state('');
+  /** The files can hold secrets, so they are shown only on request. */
+  let compared = $state<Record<number, boolean>>({});
   let chosen = $state.raw<Deployed>();
 
   const isRunning = $derived(project.isRunning);
@@ -39,7 +43,13 @@
           <h2>Deploy {deploy.number}</h2>
           {#if i === 0}<span class="badge good">Latest</span>{/if}
           {#if deploy.rollbackTo}<span class="badge soft">Rollback to {deploy.rollbackTo}</span>{/if}
-          <button class="push" disabled={isRunning} aria-label={i > 0 ? `Roll back to deploy ${deploy.number}` : undefined} onclick={() => (chosen = deploy)}>
+          <span class="push"></span>
+          {#if before}
+            <button aria-label="Differences of deploy {deploy.number}" aria-expanded={compared[deploy.number] ?? false} onclick={() => (compared[deploy.number] = !compared[deploy.number])}>
+              <FileDiff /><span class="wordy">Differences</span>
+            </button>
+          {/if}
+          <button disabled={isRunning} aria-label={i > 0 ? `Roll back to deploy ${deploy.number}` : undefined} onclick={() => (chosen = deploy)}>
             {#if i > 0}<Undo2 /> Roll back{:else}Deploy again{/if}
           </button>
         </div>
@@ -53,8 +63,9 @@
             {#if before && !(from && to)}<span class="badge {to ? 'good' : 'bad'}">{to ? 'Added' : 'Removed'}</span>{/if}
           </div>
         {:else}
-          <div class="soft">The same image tags as before, with other files or newer images.</div>
+          <div class="soft">The same image tags as before.</div>
         {/each}
+        {#if before && compared[deploy.number]}<DeployFiles {project} before={before.number} after={deploy.number} />{/if}
       </li>
     {/each}
   </ol>

@@ -3,6 +3,7 @@
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { keyOf } from '../data/key';
+  import ContainerMenu from '../list/ContainerMenu.svelte';
   import { screenOf } from '../list/links';
   import { clock } from '../shared/clock.svelte';
   import { ago } from '../shared/format';
@@ -37,6 +38,7 @@
           <span>{container.dockerInstance}</span>
           <Ports members={[container]} />
           <span class="soft">Created {ago(container.created * 1000, clock.now)}</span>
+          {#if node.may('change')}<span class="push"><ContainerMenu {container} tabindex={0} /></span>{/if}
         </li>
       {/each}
       {#if replicas.length > MOST_SHOWN}<li><a href="/ui/?q=project:{encodeURIComponent(project)}">All {replicas.length} replicas</a></li>{/if}
@@ -76,7 +78,7 @@
   @media (width > 60rem) {
     li {
       display: grid;
-      grid-template-columns: 3fr 2fr 2fr 3fr 11rem;
+      grid-template-columns: 3fr 2fr 2fr 3fr 11rem auto;
     }
 
     li > .soft {

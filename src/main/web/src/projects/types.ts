@@ -33,4 +33,5 @@ export interface Deployed {
   by: string;
   images: Record<string, string>;
   rollbackTo?: number;
+  files?: Record<string, string>;
 }

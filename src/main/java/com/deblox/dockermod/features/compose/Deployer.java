@@ -64,7 +64,7 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, FileVol
 		ComposeWarnings findings = loaded.findings();
 		if (!draft.accept() && !findings.objections().isEmpty()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", findings.objections())
-					+ " Nothing has changed. To go on all the same, tick \"Apply anyway\", or send \"accept\": true");
+					+ " Nothing has changed. To go on all the same, tick \"Deploy anyway\", or send \"accept\": true");
 		}
 		StoredProject stored = this.parts.files().stored(project);
 		SentFiles sent = order.sent();

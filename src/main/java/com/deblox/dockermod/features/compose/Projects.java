@@ -114,13 +114,16 @@ public final class Projects {
 					.toList();
 	}
 
-	/** Lists the deploys of a project that a rollback can return to, the newest first. */
-	List<Deployed> deploys(Target target) {
+	/**
+	 * Lists the deploys of a project that a rollback can return to, the newest first.
+	 * @param withFiles the number of the one deploy whose files to add, or {@code null}
+	 */
+	List<Deployed> deploys(Target target, @Nullable Long withFiles) {
 		return this.history.of(find(target)).stream().map((deploy) -> {
 			Map<String, String> images = new TreeMap<>();
 			deploy.images().forEach((service, image) -> images.put(service, image.name()));
 			return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), images,
-					deploy.rollbackTo());
+					deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null);
 		}).toList();
 	}
 
@@ -301,9 +304,11 @@ public final class Projects {
 	 *
 	 * @param images the image of each service, as the files name it
 	 * @param rollbackTo the number of the deploy that it has repeated
+	 * @param files the text of each of its files, if the client has asked for them
 	 */
 	record Deployed(long number, String time, String by, Map<String, String> images,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> files) {
 
 	}
 

@@ -98,8 +98,12 @@ class ProjectsController {
 
 	@GetMapping("/cluster/projects/{name}/deploys")
 	Map<String, List<Projects.Deployed>> deploys(@PathVariable String name,
-			@RequestParam(required = false) @Nullable String node, HttpServletRequest request) {
-		return Map.of("deploys", this.projects.deploys(target(name, node, request)));
+			@RequestParam(required = false) @Nullable String node, @RequestParam(required = false) @Nullable Long files,
+			HttpServletRequest request) {
+		if (files != null) {
+			ObservedRequests.audit(request, null);
+		}
+		return Map.of("deploys", this.projects.deploys(target(name, node, request), files));
 	}
 
 	@PostMapping("/cluster/projects/{name}/down")
