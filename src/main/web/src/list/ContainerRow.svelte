@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ArrowLeft from '@lucide/svelte/icons/arrow-left';
   import LifeBuoy from '@lucide/svelte/icons/life-buoy';
   import ScrollText from '@lucide/svelte/icons/scroll-text';
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
@@ -64,7 +65,7 @@
   {#if isBusy}<span class="soft">working …</span>{:else}<State {container} />{/if}
 </div>
 <div role="gridcell" class="node cut" title={promise}>
-  {container.dockerInstance}{#if reschedule}<span class="promise" role="img" aria-label={promise}><LifeBuoy />{reschedule.moved ? ` from ${reschedule.moved.from}` : ''}</span>{/if}
+  {container.dockerInstance}{#if reschedule}<span class="promise" role="img" aria-label={promise}><LifeBuoy />{#if reschedule.moved}<ArrowLeft />{/if}</span>{/if}
 </div>
 <div role="gridcell" class="image cut" title={container.image}>{container.image}</div>
 <div role="gridcell" class="ports">{#if isRunning}<RowPorts {container} />{/if}</div>

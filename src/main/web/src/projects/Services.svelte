@@ -69,6 +69,10 @@
     border-top: 1px solid var(--line);
   }
 
+  li > .push {
+    margin-left: auto;
+  }
+
   li > a {
     width: 100%;
     line-height: 24px;
