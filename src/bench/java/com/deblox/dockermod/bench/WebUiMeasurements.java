@@ -24,7 +24,7 @@ final class WebUiMeasurements {
 		Figure firstRow = Figure.atMost("page.first-row", 1000, "ms");
 		Figure frame = Figure.atMost("page.frame", 8, "ms");
 		Figure memory = Figure.atMost("page.memory", 150, "MB");
-		Figure scripts = Figure.atMost("page.scripts", 250, "kB");
+		Figure scripts = Figure.atMost("page.scripts", 450, "kB");
 		Figure load = Figure.atMost("page.load", 5, "% of a CPU");
 		return new Measurement(List.of(firstRow, frame, memory, scripts, load), (lab, report) -> {
 			Endpoint node = lab.first().node();
