@@ -33,7 +33,7 @@ test('a project moves with its data, a reload finds the move, and a drain moves 
   await docker('node1', 'exec', 'paged-web-1', 'sh', '-c', 'echo kept > /data/file; touch /data/hold');
   const page = await open('/ui/volumes', { colorScheme: 'dark' });
   const dialog = page.getByRole('dialog');
-  await page.getByRole('button', { name: 'Move paged_data' }).click();
+  await page.getByRole('button', { name: 'Move paged_data', exact: true }).click();
   await dialog.getByRole('button', { name: 'Check again' }).waitFor();
   assert.match(await dialog.getByRole('status').innerText(), /paged-web-1/);
   await page.keyboard.press('Escape');
