@@ -100,7 +100,7 @@ test('a drain counts each move once, and is not complete without its last line',
   const [moved, undone] = [move({ state: 'moved' }), move({ id: 'b2', name: 'wiki', state: 'undone' })];
   expect(await drain(move(), moved, moved, undone, { name: 'db', state: 'refused' }, { moved: 1, failed: 2 })).toEqual([1, ['wiki', 'db'], false]);
   expect(await drain(moved)).toEqual([1, [], false]);
-  expect(await drain(moved, { moved: 1, failed: 0 })).toEqual([1, [], true]);
+  expect(await drain({ detached: true }, moved, { moved: 1, failed: 0 })).toEqual([1, [], true]);
 });
 
 test('the command does the same as the order', () => {
@@ -112,8 +112,8 @@ test('the command does the same as the order', () => {
 
 test('the texts give sizes and times', () => {
   expect([0.2, 99, 100, 3599, 5400].map(duration)).toEqual(['1 s', '99 s', '2 min', '1 h 0 min', '1 h 30 min']);
-  expect(amount(move({ bytes: 2048, totalBytes: 4096, remainingSeconds: 40 }))).toBe('2.0 K of 4.0 K, about 40 s left');
-  expect(amount(move({ bytes: 5000, totalBytes: 4096 }))).toBe('4.0 K of 4.0 K');
+  expect(amount(move({ bytes: 2048, totalBytes: 4096, remainingSeconds: 40 }))).toBe('2.0 KiB of 4.0 KiB, about 40 s left');
+  expect(amount(move({ bytes: 5000, totalBytes: 4096 }))).toBe('4.0 KiB of 4.0 KiB');
   expect(amount(move({ step: 'starting', totalBytes: 4096 }))).toBe('');
   expect(report(move({ state: 'moved', awaySeconds: 12.3 }))).toBe('It was unavailable for 12 s.');
   expect(report(move({ state: 'undone', error: 'The disk is full.' }))).toBe('The move was rolled back. The disk is full.');

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Anser from 'anser';
   import { exact, timeOfDay } from '../shared/format';
   import { colourOf } from './colours';
@@ -42,17 +44,17 @@
 {#snippet marked(text: string)}{#each split(text) as part, i (i)}{#if i % 2}<mark>{part}</mark>{:else}{part}{/if}{/each}{/snippet}
 
 {#if entry.isNotice}
-  <div class="notice">{entry.text || '⋯'}</div>
+  <div class="notice">{entry.text || '…'}</div>
 {:else}
   <div class="line" class:wrapped={isWrapped} class:hit={entry.isHit}>
     <time datetime={entry.time} title={exact(entry.time)}>{timeOfDay(entry.time)}{milliseconds}</time>
     {#if showsName}
       <span class="name" title="{entry.name} on {entry.node}" style:color="var(--log-{colourOf(entry.name)})">{entry.name} <small>{entry.node}</small></span>
     {/if}
-    {#if entry.isError}<span class="bad" title="standard error">!</span>{/if}
+    {#if entry.isError}<span class="stderr" role="img" aria-label="stderr" title="stderr"></span>{/if}
     <span class="text">
       {#if json}
-        <button class="plain" aria-expanded={isOpen} aria-label="All fields" onclick={() => (isOpen = !isOpen)}>{isOpen ? '▾' : '▸'}</button>
+        <button class="plain" aria-expanded={isOpen} aria-label="All fields" onclick={() => (isOpen = !isOpen)}>{#if isOpen}<ChevronDown />{:else}<ChevronRight />{/if}</button>
         {#if json.level}<span class={json.tone}>{json.level}</span>{/if}
         {@render marked(json.message)}
         {#if !isOpen}<span class="soft">{@render marked(json.rest)}</span>{/if}
@@ -71,6 +73,7 @@
 
 <style>
   .line {
+    position: relative;
     display: flex;
     gap: 0.75rem;
     min-height: 21px;
@@ -87,6 +90,14 @@
 
   .hit {
     background: var(--warn-back);
+  }
+
+  /* Many programs write their whole log there, so the mark is quiet. */
+  .stderr {
+    position: absolute;
+    inset: 1px auto 1px 2px;
+    width: 10px;
+    border-left: 2px solid var(--edge);
   }
 
   time {

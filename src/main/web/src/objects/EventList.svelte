@@ -1,10 +1,14 @@
 <script lang="ts">
+  import Activity from '@lucide/svelte/icons/activity';
   import { linesOf } from '../api/lines';
   import { node } from '../api/node.svelte';
   import type { ClusterEvent } from '../api/types';
   import { events } from '../data/events.svelte';
+  import { foldEvents } from '../history/temporary';
   import { screenOf } from '../list/links';
+  import Empty from '../shared/Empty.svelte';
   import { exact, timeOfDay } from '../shared/format';
+  import Warning from '../shared/Warning.svelte';
 
   /** Only the events of this container, or all. */
   let { container = '' }: { container?: string } = $props();
@@ -23,6 +27,8 @@
   let waiting: ClusterEvent[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
 
+  const shown = $derived(foldEvents(all, node.me?.role));
+
   function add(event: ClusterEvent): void {
     waiting.push(event);
     timer ??= setTimeout(() => {
@@ -35,6 +41,13 @@
 
   function linkTo({ name = '', containerId = '', dockerInstance }: ClusterEvent): string {
     return screenOf({ name, containerId, dockerInstance });
+  }
+
+  function toneOf({ event, exitCode, health }: ClusterEvent): string {
+    if (exitCode || health === 'unhealthy' || /-(lost|down)$/.test(event)) {
+      return 'bad';
+    }
+    return health === 'healthy' || /-(started|up|back|joined)$/.test(event) ? 'good' : 'soft';
   }
 
   /** Reads the events before this moment. */
@@ -64,27 +77,41 @@
   });
 </script>
 
-{#if error}<p class="bad" role="alert">{error}</p>{/if}
-{#if isLoading && all.length === 0}
-  <p class="soft">The node is asked …</p>
-{:else if all.length === 0 && !error}
-  <p class="soft">Nothing has happened yet. New events appear here.</p>
-{:else if all.length > 0}
-  <table class="panel">
+{#if error}<Warning tone="bad" text={error} />{/if}
+{#if isLoading && shown.length === 0}
+  <p class="soft">Loading …</p>
+{:else if shown.length === 0 && !error}
+  <Empty icon={Activity} title="Nothing has happened yet"><p>New events appear here.</p></Empty>
+{:else if shown.length > 0}
+  <table class="panel fitted">
     <thead><tr><th>Time</th><th>Node</th><th>Event</th><th>Container</th><th>Details</th></tr></thead>
     <tbody>
-      {#each all as event (event.id)}
+      {#each shown as event (event.id)}
         <tr>
-          <td title={exact(event.time)}>{timeOfDay(event.time)}</td>
+          <td class="soft" title={exact(event.time)}>{timeOfDay(event.time)}</td>
           <td>{event.dockerInstance}</td>
-          <td class:bad={event.event === 'container-died' && event.exitCode !== 0}>{event.event.replace('container-', '')}</td>
-          <td>{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
-          <td class="soft">
+          <td><span class="badge {toneOf(event)}">{event.event.replace('container-', '').replace('-', ' ')}</span></td>
+          <td class="long">{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
+          <td class="soft long">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}
-            {event.from ? `from ${event.from}: ${event.reason}` : ''}
+            {event.from ? `from ${event.from}${event.reason ? `: ${event.reason}` : ''}` : ''}
           </td>
         </tr>
       {/each}
     </tbody>
   </table>
 {/if}
+
+<style>
+  table.fitted tr > :last-child {
+    width: 40%;
+    text-align: left;
+  }
+
+  @media (width <= 60rem) {
+    table.fitted tr > td:is(:first-child, :last-child) {
+      width: auto;
+      margin: 0;
+    }
+  }
+</style>

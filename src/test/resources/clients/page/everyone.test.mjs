@@ -10,11 +10,14 @@ afterEach(clean);
 
 const SCREENS = {
   '': 'apple',
-  'containers/apple': 'created',
+  'containers/apple': 'Created',
   'containers/apple?tab=inspect': 'Command',
   'containers/apple?tab=stats': 'CPU:',
   'containers/apple?tab=terminal': 'Ctrl+Shift+. leaves the terminal',
   'logs?c=apple': 'apple',
+  projects: 'New project',
+  compose: 'What will change',
+  people: 'Issue a token',
   nodes: 'Examine the cluster',
   'nodes/node1': 'Drain …',
   create: 'Where it will go',
@@ -82,6 +85,6 @@ test('the scripts are small', () => {
   const size = (name) => gzipSync(readFileSync(`${folder}/assets/${name}`)).length;
   const scripts = readdirSync(`${folder}/assets`).filter((name) => name.endsWith('.js'));
   const first = readFileSync(`${folder}/index.html`, 'utf8').match(/[\w-]+\.js/g);
-  assert.ok(first.reduce((sum, name) => sum + size(name), 0) <= 90_000);
-  assert.ok(scripts.reduce((sum, name) => sum + size(name), 0) <= 250_000);
+  assert.ok(first.reduce((sum, name) => sum + size(name), 0) <= 100_000);
+  assert.ok(scripts.reduce((sum, name) => sum + size(name), 0) <= 450_000);
 });

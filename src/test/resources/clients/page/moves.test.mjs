@@ -33,13 +33,14 @@ test('a project moves with its data, a reload finds the move, and a drain moves 
   await docker('node1', 'exec', 'paged-web-1', 'sh', '-c', 'echo kept > /data/file; touch /data/hold');
   const page = await open('/ui/volumes', { colorScheme: 'dark' });
   const dialog = page.getByRole('dialog');
-  await page.getByRole('row', { name: 'paged_data' }).getByRole('button', { name: 'Move …', exact: true }).click();
+  await page.getByRole('button', { name: 'Move paged_data', exact: true }).click();
   await dialog.getByRole('button', { name: 'Check again' }).waitFor();
   assert.match(await dialog.getByRole('status').innerText(), /paged-web-1/);
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Containers', exact: true }).click();
-  await page.getByRole('button', { name: 'Move paged …' }).press('Enter');
+  await page.getByRole('button', { name: 'More for the project paged' }).press('Enter');
+  await page.getByRole('button', { name: 'Move …', exact: true }).press('Enter');
   await dialog.getByRole('combobox').selectOption('node2');
   await dialog.getByText('paged_data').waitFor();
   assert.deepEqual(await barriers(page), []);
