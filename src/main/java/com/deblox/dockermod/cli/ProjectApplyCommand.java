@@ -31,7 +31,7 @@ import static com.deblox.dockermod.cli.CliJson.text;
  * which runs compose.
  */
 @Command(name = "apply", aliases = "up",
-		description = "Starts or changes a project, as Apply in the web UI does, and waits until its services run. "
+		description = "Starts or changes a project, as Deploy in the web UI does, and waits until its services run. "
 				+ "Services that the files no longer have are removed.",
 		footer = { "", "Each FILE replaces the project's file of the same name, and the other files stay. A file "
 				+ "keeps its path if that is relative and below this folder, and otherwise only its name. A new project "

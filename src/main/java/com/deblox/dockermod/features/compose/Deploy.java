@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.compose;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -29,6 +30,11 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping,
 		@Nullable Journal journal) implements DurableMap.Value {
+
+	/** An earlier record has no such field. */
+	Deploy {
+		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
+	}
 
 	@Override
 	public String key() {

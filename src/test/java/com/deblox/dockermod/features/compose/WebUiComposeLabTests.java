@@ -109,8 +109,8 @@ class WebUiComposeLabTests extends LabTests {
 		ObjectNode again = ((ObjectNode) ann.send(node3, "GET", PATH + "files?node=node2", null).json()).retain("files",
 				"versions");
 		again.withObjectProperty("files").put("word.txt", "ONE");
-		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", again.toString()).text()).contains("Recreated",
-				"{\"done\":true}");
+		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", again.toString()).text())
+			.contains("Stopped the old one", "{\"done\":true}");
 		assertThat(
 				ann.send(node1, "POST", "/cluster/updates?container=paged-web-1", "{\"env\": {\"A\": \"1\"}}").text())
 			.contains("\"updated\"");
