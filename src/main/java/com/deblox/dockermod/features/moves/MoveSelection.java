@@ -114,17 +114,19 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		}
 		List<ContainerSummary> next = this.others.stream()
 			.filter((row) -> isNamed(row, MoveOrder.CONTAINER) || isTied(row)
-					|| this.containers.stream()
-						.anyMatch((container) -> bridges.ties(container, row)
-								|| (hasProjectLabel(row) && bridges.connect(container, row))
-								|| (isOfSameProject(container, row)
-										&& (bridges.connect(container, row) || sharesFolder(container, row)))))
+					|| this.containers.stream().anyMatch((container) -> takesAlong(container, row, bridges)))
 			.toList();
 		if (this.containers.size() + next.size() > MOST) {
 			throw MoveHost.refusal(this.order.name() + " has more than " + MOST
 					+ " containers, the most that one move takes: remove some replicas first");
 		}
 		return next;
+	}
+
+	private boolean takesAlong(ContainerView container, ContainerView other, BridgeNetworks bridges) {
+		boolean isOfProject = isOfSameProject(container, other);
+		return bridges.ties(container, other) || (isOfProject && sharesFolder(container, other))
+				|| ((isOfProject || hasProjectLabel(other)) && bridges.connect(container, other));
 	}
 
 	private static boolean isOfSameProject(DockerObject one, DockerObject other) {

@@ -193,7 +193,7 @@ class DrainApiTests extends ServedApi {
 			stop=true&timeout=86401   | must be a whole number of seconds from 0 to 86400
 			stop=true&timeout=soon    | The parameter "timeout" is "soon": it must be a whole number
 			stop=maybe                | The parameter "stop" is "maybe": it must be true or false
-			force=true                | knows move, stop, timeout
+			force=true                | knows detach, move, stop, timeout
 			""")
 	void drainWhenParameterIsWrongChangesNothing(String query, String sentence) {
 		HttpResponse<String> response = post("/cluster/nodes/node1/drain?" + query);
