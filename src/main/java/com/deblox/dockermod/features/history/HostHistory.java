@@ -53,11 +53,11 @@ final class HostHistory {
 	synchronized void putHost(long first, long last, HostLoad.@Nullable Load load, @Nullable DiskSpace disk) {
 		if (load != null) {
 			this.cpu.put(first, last, load.cpu());
-			this.memory.put(first, last, load.memory());
+			this.memory.put(first, last, (double) load.memory());
 			this.memoryTotal = load.memoryTotal();
 		}
 		if (disk != null) {
-			this.disk.put(first, last, disk.total() - disk.free());
+			this.disk.put(first, last, (double) (disk.total() - disk.free()));
 			this.diskTotal = disk.total();
 		}
 	}
@@ -97,7 +97,7 @@ final class HostHistory {
 		track.subject = subject;
 		track.newest = last;
 		track.cpu.put(first, last, cpu);
-		track.memory.put(first, last, memory);
+		track.memory.put(first, last, (double) memory);
 	}
 
 	synchronized void add(Mark mark) {
