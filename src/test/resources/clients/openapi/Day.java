@@ -46,7 +46,7 @@ class Day {
 		}
 		System.out.println("listed");
 
-		String progress = Files.readString(nodes.drainNode("node2", true, 1, null).toPath());
+		String progress = Files.readString(nodes.drainNode("node2", true, 1, null, null).toPath());
 		System.out.println("drained " + progress.lines().toList().getLast());
 		System.out.println("draining " + nodes.getNode("node2").getDraining());
 		nodes.undrainNode("node2");
