@@ -3,10 +3,12 @@ package com.deblox.dockermod.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+
 
 /**
  * Adds up the CPU time that some work needs: in the nodes, and in the rest of the
@@ -47,6 +49,20 @@ final class CpuTime {
 		this.elapsed += millis;
 		this.calls += rate * millis / 1e3;
 		return rate;
+	}
+
+	/** Adds what the nodes do after the work, such as the last batches of changes. */
+	void addAftermath(Duration time) throws IOException {
+		double before = nodes();
+		Wait.pause(time);
+		double used = nodes() - before;
+		this.ofNodes += used;
+		this.ofMachine += used;
+	}
+
+	/** Returns the CPU time of all nodes for one call, in milliseconds. */
+	double ofNodes() {
+		return this.ofNodes / this.calls;
 	}
 
 	private double nodes() {

@@ -2,6 +2,8 @@ package com.deblox.dockermod.bench;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+
 
 /**
  * Lists and creates many containers, and compares this with parallel calls to all
@@ -12,6 +14,9 @@ final class ListMeasurements {
 	private static final int ROUNDS = 31;
 
 	private static final int CREATE_WARM_UP_ROUNDS = 3;
+
+	/** For each container, the time in which the nodes can still work on the changes. */
+	private static final Duration AFTERMATH = Duration.ofMillis(7);
 
 	private ListMeasurements() {
 	}
@@ -55,10 +60,15 @@ final class ListMeasurements {
 		return new Callers(lab.hosts().stream().map(BenchHost::listDirectly).toList());
 	}
 
-	/** The time to create several containers with one action. */
+	/**
+	 * The time to create several containers with one action. The nodes also follow the
+	 * direct creates, on the same CPUs, so their cost for those is a figure, too.
+	 */
 	static Measurement create(int instances, int rounds, double aim) {
 		Figure figure = Figure.atMost("create." + instances, aim, "x direct");
-		return new Measurement(figure, (lab, report) -> {
+		Figure cpu = Figure.atMost(figure.name() + ".cpu", 7, "ms");
+		Figure followed = Figure.atMost(figure.name() + ".followed", 3, "ms");
+		return new Measurement(List.of(figure, cpu, followed), (lab, report) -> {
 			if (rounds > 1) {
 				CpuTime ignored = new CpuTime(lab);
 				Comparison.of(CREATE_WARM_UP_ROUNDS, () -> createDirectly(lab, instances, ignored),
@@ -69,15 +79,17 @@ final class ListMeasurements {
 			Comparison times = Comparison.of(rounds, () -> createDirectly(lab, instances, direct),
 					() -> create(lab, instances, throughNode));
 			report.add(figure, times.ratio(1), "%.2f s, direct %.2f s", times.median(1), times.median(0));
+			report.add(cpu, throughNode.ofNodes(), "of all nodes, for a create through a node");
+			report.add(followed, direct.ofNodes(), "of all nodes, for a create directly at a daemon");
 			report.print(direct.describe("to the daemon"));
 			report.print(throughNode.describe("through a node"));
 		});
 	}
 
 	private static double createDirectly(BenchLab lab, int instances, CpuTime used) throws IOException {
-		lab.stock().resize(0);
+		removeAll(lab, instances);
 		try (Stock.Batch batch = new Stock.Batch(lab.stock().creates(instances))) {
-			return instances / used.add(() -> {
+			return seconds(instances, used, () -> {
 				long start = System.nanoTime();
 				int errors = batch.run();
 				if (errors > 0) {
@@ -89,13 +101,24 @@ final class ListMeasurements {
 	}
 
 	private static double create(BenchLab lab, int instances, CpuTime used) throws IOException {
-		lab.stock().resize(0);
+		removeAll(lab, instances);
 		try (Callers caller = new Callers(lab.first()
 			.node()
 			.post("/", "{\"action\": \"create-raw-container\", \"instances\": " + instances + ", \"body\": "
 					+ Stock.SPEC + "}"))) {
-			return instances / used.add(() -> instances * 1e3 / caller.call());
+			return seconds(instances, used, () -> instances * 1e3 / caller.call());
 		}
+	}
+
+	private static void removeAll(BenchLab lab, int instances) throws IOException {
+		lab.stock().resize(0);
+		Wait.pause(AFTERMATH.multipliedBy(instances));
+	}
+
+	private static double seconds(int instances, CpuTime used, Comparison.Sample creates) throws IOException {
+		double seconds = instances / used.add(creates);
+		used.addAftermath(AFTERMATH.multipliedBy(instances));
+		return seconds;
 	}
 
 }

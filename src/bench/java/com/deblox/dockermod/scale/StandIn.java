@@ -33,6 +33,9 @@ final class StandIn {
 
 	private final StandInEvents events = new StandInEvents();
 
+	private volatile Consumer<String> onRequest = (request) -> {
+	};
+
 	private volatile Consumer<StandInContainer> onCreate = (container) -> {
 	};
 
@@ -118,6 +121,15 @@ final class StandIn {
 
 	void onCreate(Consumer<StandInContainer> listener) {
 		this.onCreate = listener;
+	}
+
+	/** The listener gets the method and the target of each request. */
+	void onRequest(Consumer<String> listener) {
+		this.onRequest = listener;
+	}
+
+	void received(String request) {
+		this.onRequest.accept(request);
 	}
 
 	void setDelay(Duration delay) {

@@ -86,6 +86,7 @@ final class StandInServer {
 			String[] pair = parameter.split("=", 2);
 			query.put(pair[0], URLDecoder.decode(pair[pair.length - 1], StandardCharsets.UTF_8));
 		}
+		this.daemon.received(request[0] + " " + path + (query.containsKey("filters") ? "?filters" : ""));
 		this.daemon.awaitTurn();
 		if (path.equals("/events") && !query.containsKey("until")) {
 			streamEvents(query.getOrDefault("since", ""), out);

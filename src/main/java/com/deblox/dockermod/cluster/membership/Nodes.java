@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -52,6 +53,9 @@ public final class Nodes {
 	/** The last member of each node during this process, by name. */
 	private final Map<String, Member> lastMembers = new ConcurrentHashMap<>();
 
+	/** The records that have former names. Most clusters have none. */
+	private final Map<String, NodeRecord> renamed = new ConcurrentSkipListMap<>();
+
 	private Set<Member> lastSet = Set.of();
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -64,6 +68,8 @@ public final class Nodes {
 		this.pool = pool;
 		this.retention = retention;
 		this.clock = clock;
+		records.addListener((name, before, now) -> this.renamed.compute(name, (key, known) -> (now != null
+				&& now.identity() != null && !now.identity().formerNames().isEmpty()) ? now : null));
 	}
 
 	public NodeName self() {
@@ -91,7 +97,7 @@ public final class Nodes {
 	 * @return the name that this node has today; the same one if it was not renamed since
 	 */
 	public NodeName presentName(NodeName name, long time) {
-		for (NodeRecord node : this.records.values()) {
+		for (NodeRecord node : this.renamed.values()) {
 			Long renamed = (node.identity() != null) ? node.identity().formerNames().get(name.value()) : null;
 			// a clone can have had the name while its original was off
 			if (renamed != null && TimeUnit.SECONDS.toMillis(time) <= renamed

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
+import com.deblox.dockermod.base.tasks.BatchDelay;
+
 /**
  * Limits how often a node sends to all of its peers, so that a burst is sent in batches.
  * The first few messages after a quiet time go at once. The pause between the others
- * grows with the cluster. Not thread-safe.
+ * grows with the cluster, and while changes come fast. Not thread-safe.
  */
 public final class SendThrottle {
 
@@ -26,18 +28,30 @@ public final class SendThrottle {
 
 	private final IntSupplier peers;
 
+	private final BatchDelay delay;
+
 	private final LongSupplier nanoTime;
 
 	private long next;
 
-	public SendThrottle(IntSupplier peers) {
-		this(peers, System::nanoTime);
+	/**
+	 * Creates a throttle.
+	 * @param delay counts the changes that the messages carry
+	 */
+	public SendThrottle(IntSupplier peers, BatchDelay delay) {
+		this(peers, delay, System::nanoTime);
 	}
 
-	SendThrottle(IntSupplier peers, LongSupplier nanoTime) {
+	SendThrottle(IntSupplier peers, BatchDelay delay, LongSupplier nanoTime) {
 		this.peers = peers;
+		this.delay = delay;
 		this.nanoTime = nanoTime;
 		this.next = nanoTime.getAsLong() - AT_ONCE * LONGEST_PAUSE;
+	}
+
+	/** Counts a change that a message will carry. */
+	public void changed() {
+		this.delay.count(1);
 	}
 
 	/** Returns the nanoseconds until the next message may be sent, or 0. */
@@ -50,7 +64,9 @@ public final class SendThrottle {
 		long peers = this.peers.getAsInt();
 		long pause = Math.min(peers * peers * PAUSE_UNIT, LONGEST_PAUSE);
 		long now = this.nanoTime.getAsLong();
-		this.next = now + Math.clamp(this.next - now, -(AT_ONCE - 1) * pause, 0) + pause;
+		long left = Math.clamp(this.next - now, -(AT_ONCE - 1) * pause, 0) + pause;
+		long batching = this.delay.current().toNanos();
+		this.next = now + ((batching > 0) ? Math.max(left, batching) : left);
 	}
 
 }

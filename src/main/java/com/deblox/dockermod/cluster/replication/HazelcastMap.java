@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.hazelcast.core.LifecycleEvent;
@@ -37,6 +38,9 @@ final class HazelcastMap<V> {
 	/** In this time, a new container usually starts: one write is enough for both. */
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
+	/** No client waits for this map, so its batches can be much larger than others. */
+	private static final int DELAYS = 10;
+
 	private final ShardChannel channel;
 
 	private final IMap<String, V> map;
@@ -48,6 +52,8 @@ final class HazelcastMap<V> {
 	private final OlderNodes<V> olderNodes;
 
 	private final WriteBarrier barrier;
+
+	private final BatchDelay delay;
 
 	private final BackgroundTask worker;
 
@@ -68,7 +74,8 @@ final class HazelcastMap<V> {
 
 	private volatile boolean isFirst;
 
-	HazelcastMap(ShardChannel channel, Shards<V> shards, ShardWriter<V> writes) {
+	HazelcastMap(ShardChannel channel, Shards<V> shards, ShardWriter<V> writes, BatchDelay delay) {
+		this.delay = delay;
 		this.channel = channel;
 		this.map = channel.hazelcast().getMap(channel.map());
 		this.shards = shards;
@@ -181,7 +188,8 @@ final class HazelcastMap<V> {
 		}
 		restoreLostPartitions();
 		writeLostShards();
-		if (!this.olderNodes.arePresent() && this.hurry.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+		Duration pause = PAUSE.plus(this.delay.current().multipliedBy(DELAYS));
+		if (!this.olderNodes.arePresent() && this.hurry.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
 			this.hurry.drainPermits();
 		}
 	}

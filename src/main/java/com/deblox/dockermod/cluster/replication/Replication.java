@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.SendThrottle;
 import com.deblox.dockermod.cluster.membership.ValueBytes;
@@ -46,6 +47,8 @@ final class Replication<V> implements AutoCloseable {
 
 	private final BackgroundTask worker;
 
+	private final BatchDelay delay = new BatchDelay(System::nanoTime);
+
 	/** The id of this member when it created the senders. */
 	private @Nullable UUID member;
 
@@ -57,7 +60,7 @@ final class Replication<V> implements AutoCloseable {
 		this.writes = new ShardWriter<>(shards);
 		this.codec = new ShardCodec<>(new ValueBytes(channel.hazelcast()));
 		this.offers = new ShardOffers<>(shards, this.writes, this.codec);
-		this.hazelcastMap = new HazelcastMap<>(channel, shards, this.writes);
+		this.hazelcastMap = new HazelcastMap<>(channel, shards, this.writes, this.delay);
 		this.isForgotten = isForgotten;
 		this.worker = channel.worker("follow the members for", this::follow);
 	}
@@ -68,8 +71,14 @@ final class Replication<V> implements AutoCloseable {
 		if (!new InitialSync<>(this.channel, this.shards, this.codec).run()) {
 			this.hazelcastMap.fill();
 		}
-		this.writes.onOwnChange((keys) -> this.peers.values().forEach(ShardSender::wake));
-		this.writes.onEdit(this.worker::wake);
+		this.writes.onOwnChange((keys) -> {
+			this.delay.count(keys.size());
+			this.peers.values().forEach(ShardSender::wake);
+		});
+		this.writes.onEdit(() -> {
+			this.delay.count(1);
+			this.worker.wakeAfter(this.delay.current());
+		});
 		follow();
 		this.channel.handlers()
 			.register(ShardReceiver.class, this.channel.map(), new ShardReceiver<>(this.channel, this.shards,
@@ -164,7 +173,7 @@ final class Replication<V> implements AutoCloseable {
 		for (Member other : others) {
 			if (!this.peers.containsKey(other.getUuid())) {
 				ShardSender<V> peer = new ShardSender<>(other, this.channel, this.offers,
-						new SendThrottle(this.peers::size));
+						new SendThrottle(this.peers::size, this.delay));
 				this.peers.put(other.getUuid(), peer);
 				peer.start();
 			}

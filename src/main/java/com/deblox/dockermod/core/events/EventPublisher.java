@@ -133,6 +133,7 @@ final class EventPublisher implements AutoCloseable {
 		this.gapBefore = false;
 		this.local.accept(message);
 		this.batch.add(message);
+		this.throttle.changed();
 	}
 
 	private void sendBatch() {

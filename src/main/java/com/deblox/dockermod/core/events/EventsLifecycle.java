@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 
 import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -56,7 +57,7 @@ final class EventsLifecycle implements SmartLifecycle, RelocationListener {
 		this.events = new ClusterEvents(this.self, process, new ReplayBuffer(clusterTime.getAsLong()));
 		this.loop = new EventLoop(nodes, this.events, clock, clusterTime, process);
 		this.publisher = new EventPublisher(this.self, this.epoch, identity::verify, new EventOwners(owners)::addTo,
-				this.loop::receive, this::send, new SendThrottle(() -> hazelcast.getCluster().getMembers().size() - 1));
+				this.loop::receive, this::send, new SendThrottle(() -> hazelcast.getCluster().getMembers().size() - 1, new BatchDelay(System::nanoTime)));
 	}
 
 	static void configure(Config config) {

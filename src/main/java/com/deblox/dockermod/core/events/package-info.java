@@ -7,7 +7,7 @@
  * different nodes have no common order, which would cost a hop for each event, while the
  * hosts' clocks differ anyway.
  */
-@ApplicationModule(id = "events", allowedDependencies = { "membership", "docker", "engine" })
+@ApplicationModule(id = "events", allowedDependencies = { "tasks", "membership", "docker", "engine" })
 @NullMarked
 package com.deblox.dockermod.core.events;
 

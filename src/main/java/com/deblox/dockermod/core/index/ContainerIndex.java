@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -34,7 +35,9 @@ public final class ContainerIndex {
 
 	private final IdsByName idsByName = new IdsByName();
 
-	private final Map<String, Set<String>> idsByProject = new ConcurrentHashMap<>();
+	private final IdsByGroup idsByProject = new IdsByGroup();
+
+	private final IdsByGroup idsByNetwork = new IdsByGroup();
 
 	private final Map<NodeName, Loads> loads = new ConcurrentHashMap<>();
 
@@ -92,13 +95,19 @@ public final class ContainerIndex {
 	 * @param project the project, as {@link ContainerEntry#project()} names it
 	 */
 	public List<ContainerEntry> byProject(String project) {
-		return this.idsByProject.getOrDefault(project, Set.of())
-			.stream()
-			.sorted()
-			.map(this.map::get)
-			.filter(Objects::nonNull)
-			.filter((entry) -> entry.project().equals(project))
-			.toList();
+		return entries(this.idsByProject.get(project)).filter((entry) -> entry.project().equals(project)).toList();
+	}
+
+	/**
+	 * Finds the containers in the networks of a name on all nodes, sorted by id, without
+	 * scanning the index.
+	 */
+	public Stream<ContainerEntry> byNetwork(String network) {
+		return entries(this.idsByNetwork.get(network)).filter((entry) -> entry.networks().contains(network));
+	}
+
+	private Stream<ContainerEntry> entries(Stream<String> ids) {
+		return ids.map(this.map::get).filter(Objects::nonNull);
 	}
 
 	/**
@@ -298,7 +307,9 @@ public final class ContainerIndex {
 	 * removes, so that a reader never misses a name or a network that stays.
 	 */
 	private void changed(String id, @Nullable ContainerEntry before, @Nullable ContainerEntry now) {
-		changeProject(id, (before != null) ? before.project() : "", (now != null) ? now.project() : "");
+		this.idsByProject.change(id, projectsOf(before), projectsOf(now));
+		this.idsByNetwork.change(id, (before != null) ? before.networks() : List.of(),
+				(now != null) ? now.networks() : List.of());
 		if (now != null) {
 			now.names().forEach((name) -> this.idsByName.add(name, id));
 			count(now, 1);
@@ -319,14 +330,8 @@ public final class ContainerIndex {
 		}
 	}
 
-	private void changeProject(String id, String before, String now) {
-		if (before.equals(now)) {
-			return;
-		}
-		if (!now.isEmpty()) {
-			this.idsByProject.computeIfAbsent(now, (project) -> ConcurrentHashMap.newKeySet()).add(id);
-		}
-		this.idsByProject.computeIfPresent(before, (project, ids) -> (ids.remove(id) && ids.isEmpty()) ? null : ids);
+	private static List<String> projectsOf(@Nullable ContainerEntry entry) {
+		return (entry == null || entry.project().isEmpty()) ? List.of() : List.of(entry.project());
 	}
 
 	/**
@@ -336,7 +341,7 @@ public final class ContainerIndex {
 	private void rememberHome(String project, NodeName home) {
 		Set<NodeName> homes = homes(project);
 		if (!homes.isEmpty() && !homes.contains(home)
-				&& all().stream().anyMatch((other) -> other.project().equals(project) && isSettled(other))) {
+				&& byProject(project).stream().anyMatch(this::isSettled)) {
 			this.formerHomes.remember(project, home);
 		}
 	}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.EventListener;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.base.tasks.TaskClock;
 import com.deblox.dockermod.cluster.membership.TrackingStatus;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -69,6 +70,8 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 
 	private final Clock clock;
 
+	private final BatchDelay delay;
+
 	/** The start of the last successful reconciliation of all containers. */
 	private volatile @Nullable Instant last;
 
@@ -81,7 +84,9 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 		this.interval = properties.trackingInterval();
 		this.clock = clock;
 		this.everything.withClock(timers.get()).every(this.interval).startIdle();
-		this.changedOnes.withClock(timers.get()).startIdle();
+		TaskClock delays = timers.get();
+		this.delay = new BatchDelay(delays::now);
+		this.changedOnes.withClock(delays).startIdle();
 	}
 
 	private BackgroundTask task(String name, Runnable work) {
@@ -170,9 +175,12 @@ final class TrackerTrigger implements EventListener, MeterBinder, AutoCloseable 
 
 	private void changed(String id, StateChange change) {
 		synchronized (this.changed) {
+			if (!this.changed.containsKey(id)) {
+				this.delay.count(1);
+			}
 			this.changed.merge(id, change, StateChange::then);
 		}
-		this.changedOnes.wakeAfter(BURST);
+		this.changedOnes.wakeAfter(BURST.plus(this.delay.current()));
 	}
 
 	@Override

@@ -1,8 +1,6 @@
 package com.deblox.dockermod.features.overlay;
 
 import java.net.InetSocketAddress;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -91,10 +89,7 @@ final class OverlayDirectory {
 
 	/** Returns the names and services of a network's containers, also of stopped ones. */
 	Stream<String> namesIn(LocalNetwork network) {
-		return this.containers.all()
-			.stream()
-			.filter((container) -> container.networks().contains(network.name()))
-			.flatMap(OverlayDirectory::namesOf);
+		return this.containers.byNetwork(network.name()).flatMap(OverlayDirectory::namesOf);
 	}
 
 	/**
@@ -103,26 +98,22 @@ final class OverlayDirectory {
 	 * @return each such name, with one of these containers
 	 */
 	Map<String, String> findShadowed(LocalNetwork network, Set<String> names) {
-		Collection<ContainerEntry> all = this.containers.all();
-		List<ContainerEntry> askers = all.stream()
-			.filter((one) -> one.networks().size() > 1 && one.networks().contains(network.name())
-					&& !one.state().equals("created"))
-			.toList();
 		Map<String, String> shadowed = new TreeMap<>();
-		for (ContainerEntry other : askers.isEmpty() ? List.<ContainerEntry>of() : all) {
-			namesOf(other).filter(names::contains)
-				.forEach((name) -> askers.stream()
-					.filter((asker) -> shareOrdinaryNetwork(asker, other))
-					.findFirst()
-					.ifPresent((asker) -> shadowed.putIfAbsent(name, asker.name())));
-		}
+		this.containers.byNetwork(network.name())
+			.filter((asker) -> asker.networks().size() > 1 && !asker.state().equals("created"))
+			.forEach((asker) -> ordinaryNeighbours(asker).flatMap(OverlayDirectory::namesOf)
+				.filter(names::contains)
+				.forEach((name) -> shadowed.putIfAbsent(name, asker.name())));
 		return shadowed;
 	}
 
-	private boolean shareOrdinaryNetwork(ContainerEntry one, ContainerEntry other) {
-		return one.node().equals(other.node()) && one.networks()
+	/** Finds the containers that share an ordinary network of its host with one. */
+	private Stream<ContainerEntry> ordinaryNeighbours(ContainerEntry container) {
+		return container.networks()
 			.stream()
-			.anyMatch((name) -> other.networks().contains(name) && this.resources.overlays(name).isEmpty());
+			.filter((name) -> this.resources.overlays(name).isEmpty())
+			.flatMap(this.containers::byNetwork)
+			.filter((other) -> other.node().equals(container.node()));
 	}
 
 	private static Stream<String> namesOf(ContainerEntry container) {

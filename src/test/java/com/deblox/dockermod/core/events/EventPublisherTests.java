@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
+import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.SendThrottle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class EventPublisherTests {
 	void publishWhenEventsComeInABurstSendsBatchesInOrder() {
 		List<List<EventMessage>> batches = new CopyOnWriteArrayList<>();
 		this.publisher = new EventPublisher(A, 7, () -> true, UnaryOperator.identity(), (message) -> {
-		}, batches::add, new SendThrottle(() -> 100));
+		}, batches::add, new SendThrottle(() -> 100, new BatchDelay(System::nanoTime)));
 		for (int i = 0; i < 1000; i++) {
 			publish("n" + i);
 		}
@@ -124,7 +125,7 @@ class EventPublisherTests {
 			}
 			return true;
 		}, UnaryOperator.identity(), this.received::add, (messages) -> {
-		}, new SendThrottle(() -> 0));
+		}, new SendThrottle(() -> 0, new BatchDelay(System::nanoTime)));
 		this.publisher.start();
 		publish("x", "y", "z");
 		await().until(() -> this.received.size() == 2);
@@ -138,7 +139,7 @@ class EventPublisherTests {
 			this.checks.incrementAndGet();
 			return may;
 		}, UnaryOperator.identity(), this.received::add, (messages) -> messages.forEach(others),
-				new SendThrottle(() -> 0));
+				new SendThrottle(() -> 0, new BatchDelay(System::nanoTime)));
 	}
 
 	private void publish(String... names) {

@@ -83,6 +83,20 @@ class ContainerIndexTests {
 	}
 
 	@Test
+	void byNetworkFollowsConnectsAndDisconnects() {
+		Function<List<String>, ContainerEntry> web = (networks) -> new ContainerEntry("a", NODE1, List.of("web"),
+				"alpine", "running", Map.of(), 1, networks);
+		this.map.put("a", web.apply(List.of("front")));
+		this.map.put("a", web.apply(List.of("front", "back")));
+		assertThat(this.index.byNetwork("front")).map(ContainerEntry::id).containsExactly("a");
+		this.map.put("a", web.apply(List.of("back")));
+		assertThat(this.index.byNetwork("front")).isEmpty();
+		assertThat(this.index.byNetwork("back")).hasSize(1);
+		this.map.remove("a");
+		assertThat(this.index.byNetwork("back")).isEmpty();
+	}
+
+	@Test
 	void readerNeverMissesANameOrANetworkThatStays() {
 		Function<String, ContainerEntry> web = (state) -> new ContainerEntry("a", NODE1, List.of("web"), "alpine",
 				state, Map.of(), 1, List.of("net"));

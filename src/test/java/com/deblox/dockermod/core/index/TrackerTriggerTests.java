@@ -133,6 +133,18 @@ class TrackerTriggerTests {
 	}
 
 	@Test
+	void eventsThatComeFastShareTheirLists() {
+		useManualTimers();
+		for (int i = 0; i < 200; i++) {
+			this.trigger.event(event("container", "create", "id" + i));
+			this.delays.advance(Duration.ofMillis(20));
+		}
+		this.delays.advance(Duration.ofMillis(210));
+		assertThat(asked()).hasSizeBetween(40, 60);
+		assertThat(this.docker.asked.getLast().path().parameter("filters")).contains("id199");
+	}
+
+	@Test
 	void eventWhenTheDaemonIsBusyLooksAgain() {
 		useManualTimers();
 		this.docker.fails(ErrorCode.BUSY);
