@@ -39,7 +39,7 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 	}
 
 	public String networkMode() {
-		return hostConfig().path("NetworkMode").asString("");
+		return settings().networkMode();
 	}
 
 	public JsonNode restartPolicy() {
@@ -47,7 +47,7 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 	}
 
 	public boolean hasAutoRemove() {
-		return hostConfig().path("AutoRemove").asBoolean(false);
+		return settings().hasAutoRemove();
 	}
 
 	public JsonNode state() {
@@ -102,6 +102,29 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 	/** Returns a word such as {@code starting}, {@code healthy} or {@code unhealthy}. */
 	public String health() {
 		return state().path("Health").path("Status").asString("");
+	}
+
+	public String hostname() {
+		return config().path("Hostname").asString("");
+	}
+
+	public int exitCode(int unknown) {
+		return state().path("ExitCode").asInt(unknown);
+	}
+
+	/** Returns why the daemon could not start it. */
+	public String error() {
+		return state().path("Error").asString("");
+	}
+
+	public String finishedAt() {
+		return state().path("FinishedAt").asString("");
+	}
+
+	/** Returns what the latest health check wrote. */
+	public String healthOutput() {
+		JsonNode checks = state().path("Health").path("Log");
+		return checks.path(checks.size() - 1).path("Output").asString("");
 	}
 
 }

@@ -29,4 +29,38 @@ public record ContainerSummary(JsonNode json) implements ContainerView {
 		return this.json.path("ImageID").asString("");
 	}
 
+	/** Returns the seconds since 1970. */
+	public long created() {
+		return this.json.path("Created").asLong(0);
+	}
+
+	/** Returns the state in words, as in {@code Up 2 hours (healthy)}. */
+	public String statusText() {
+		return this.json.path("Status").asString("");
+	}
+
+	public List<Port> ports() {
+		return this.json.path("Ports").valueStream().map(Port::new).toList();
+	}
+
+	/**
+	 * A port of a listed container.
+	 */
+	public record Port(JsonNode json) {
+
+		public String ip() {
+			return this.json.path("IP").asString("");
+		}
+
+		/** Returns the port on the host, or 0 if it is not published. */
+		public int publicPort() {
+			return this.json.path("PublicPort").asInt(0);
+		}
+
+		public String type() {
+			return this.json.path("Type").asString("");
+		}
+
+	}
+
 }

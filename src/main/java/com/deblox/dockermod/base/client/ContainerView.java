@@ -39,4 +39,16 @@ public interface ContainerView extends DockerObject {
 		return mounts().filter(MountPoint::isVolume).map(MountPoint::name);
 	}
 
+	default HostConfig settings() {
+		return new HostConfig(hostConfig());
+	}
+
+	default EndpointSettings endpoint(String network) {
+		return new EndpointSettings(endpoints().path(network));
+	}
+
+	default Stream<EndpointSettings> allEndpoints() {
+		return endpoints().valueStream().map(EndpointSettings::new);
+	}
+
 }

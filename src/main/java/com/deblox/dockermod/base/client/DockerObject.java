@@ -39,4 +39,9 @@ public interface DockerObject {
 		return labels().has(name);
 	}
 
+	/** Returns the field as it is. The name of a network or a volume can have slashes. */
+	default String exactName() {
+		return json().path("Name").asString("");
+	}
+
 }

@@ -209,6 +209,11 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		return post(DockerPath.of("containers", "create").with("name", name), spec).path("Id").asString("");
 	}
 
+	/** Creates an exec in a container, and returns its id. */
+	public String createExec(String container, JsonNode spec) {
+		return post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
+	}
+
 	public void start(String id) {
 		post(DockerPath.of("containers", id, "start"), null);
 	}

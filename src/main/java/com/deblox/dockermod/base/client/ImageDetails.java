@@ -1,7 +1,10 @@
 package com.deblox.dockermod.base.client;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -33,6 +36,19 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 	public @Nullable String platform() {
 		String architecture = this.json.path("Architecture").asString("");
 		return architecture.isEmpty() ? null : this.json.path("Os").asString("") + "/" + architecture;
+	}
+
+	public List<String> tags() {
+		return DockerFormat.texts(this.json.path("RepoTags"));
+	}
+
+	/** Returns the digests of the unpacked layers. */
+	public JsonNode layers() {
+		return this.json.path("RootFS").path("Layers");
+	}
+
+	public Collection<String> volumePaths() {
+		return config().path("Volumes").propertyNames();
 	}
 
 }

@@ -37,6 +37,11 @@ public final class DockerFormat {
 		}
 	}
 
+	/** Reads a list of texts. A missing list is empty. */
+	public static List<String> texts(JsonNode list) {
+		return list.valueStream().map((one) -> one.asString("")).toList();
+	}
+
 	/**
 	 * Adds warnings to the response to a create or an update. Clients print them.
 	 * @param answer the JSON of the daemon

@@ -1,0 +1,39 @@
+package com.deblox.dockermod.base.client;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.DockerFormat;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A container's place in one network, as a request asks for it or a daemon shows it.
+ */
+public record EndpointSettings(JsonNode json) {
+
+	public String networkId() {
+		return this.json.path("NetworkID").asString("");
+	}
+
+	/** Whether the daemon has made the endpoint, which it does at the start. */
+	public boolean isAttached() {
+		return !this.json.path("EndpointID").asString("").isEmpty();
+	}
+
+	public String address() {
+		return this.json.path("IPAddress").asString("");
+	}
+
+	/** Returns the IPv4 address that the request asked for. */
+	public String fixedAddress() {
+		return this.json.path("IPAMConfig").path("IPv4Address").asString("");
+	}
+
+	public List<String> aliases() {
+		return DockerFormat.texts(this.json.path("Aliases"));
+	}
+
+	public int gatewayPriority() {
+		return this.json.path("GwPriority").asInt(0);
+	}
+
+}
