@@ -2,6 +2,7 @@ package com.deblox.dockermod.base.client;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.engine.DockerFormat;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,6 +28,16 @@ public record ContainerSummary(JsonNode json) implements ContainerView {
 	@Override
 	public String imageId() {
 		return this.json.path("ImageID").asString("");
+	}
+
+	/** Returns its name and those of the links to it, in the daemon's order. */
+	public List<String> names() {
+		return DockerFormat.texts(this.json.path("Names")).stream().map(DockerFormat::withoutSlash).toList();
+	}
+
+	/** Returns the first of its names, which can be that of a link. */
+	public String firstName() {
+		return names().stream().findFirst().orElse("");
 	}
 
 	/** Returns the seconds since 1970. */

@@ -48,7 +48,9 @@ public record CreateRequest(JsonNode json) implements DockerObject {
 		return endpoints().valueStream().map(EndpointSettings::new);
 	}
 
-	/** Returns a new set: the network mode, even if empty, and each endpoint's network. */
+	/**
+	 * Returns a new set: the network mode, even if empty, and each endpoint's network.
+	 */
 	public Set<String> networks() {
 		Set<String> names = new LinkedHashSet<>();
 		names.add(settings().networkMode());

@@ -14,6 +14,11 @@ public interface DockerObject {
 
 	JsonNode json();
 
+	/** Reads the id, the name and the labels of any answer or request that has them. */
+	static DockerObject of(JsonNode json) {
+		return () -> json;
+	}
+
 	default String id() {
 		return json().path("Id").asString("");
 	}

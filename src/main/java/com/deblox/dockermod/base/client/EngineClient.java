@@ -181,7 +181,7 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	 */
 	public VolumeDetails createVolume(JsonNode spec) {
 		post(DockerPath.of("volumes", "create"), spec);
-		return volume(spec.path("Name").asString(""));
+		return volume(new VolumeDetails(spec).exactName());
 	}
 
 	public NetworkDetails network(String reference) {
@@ -206,12 +206,12 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	 * Creates a container, and returns its id.
 	 */
 	public String create(String name, ObjectNode spec) {
-		return post(DockerPath.of("containers", "create").with("name", name), spec).path("Id").asString("");
+		return DockerObject.of(post(DockerPath.of("containers", "create").with("name", name), spec)).id();
 	}
 
 	/** Creates an exec in a container, and returns its id. */
 	public String createExec(String container, JsonNode spec) {
-		return post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
+		return DockerObject.of(post(DockerPath.of("containers", container, "exec"), spec)).id();
 	}
 
 	public void start(String id) {

@@ -39,7 +39,9 @@ public record NetworkDetails(JsonNode json) implements DockerObject {
 		return this.json.path("ConfigFrom").path("Network").asString("");
 	}
 
-	/** Returns the endpoints by the ids of their containers. A list does not show them. */
+	/**
+	 * Returns the endpoints by the ids of their containers. A list does not show them.
+	 */
 	public JsonNode containers() {
 		return this.json.path("Containers");
 	}

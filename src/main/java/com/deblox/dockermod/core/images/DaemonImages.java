@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.EventDetails;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -31,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Reads the images of one daemon, and the events that tag them. For one thread at a time.
@@ -92,9 +94,9 @@ final class DaemonImages {
 		Set<String> ids = new HashSet<>();
 		Iterator<JsonNode> images = read(DockerPath.of("images", "json"));
 		while (images.hasNext()) {
-			JsonNode image = images.next();
-			String id = image.path("Id").asString("");
-			boolean isForTests = image.path("Labels").path(FOR_TESTS).asString("").equals("true");
+			ImageSummary image = new ImageSummary(images.next());
+			String id = image.id();
+			boolean isForTests = image.label(FOR_TESTS).equals("true");
 			for (String name : names(image)) {
 				// nodes find the images of a user in the index
 				if (!isForTests || ImageReference.isPrivate(name)) {
@@ -107,21 +109,18 @@ final class DaemonImages {
 		return tagged;
 	}
 
-	private List<String> names(JsonNode image) {
-		JsonNode digests = this.isMixed.getAsBoolean() ? image.path("RepoDigests")
-				: JsonNodeFactory.instance.arrayNode();
-		return Stream.concat(image.path("RepoTags").valueStream(), digests.valueStream())
-			.map((name) -> name.asString(""))
+	private List<String> names(ImageSummary image) {
+		List<String> digests = this.isMixed.getAsBoolean() ? image.digests() : List.of();
+		return Stream.concat(image.tags().stream(), digests.stream())
 			.filter((name) -> !name.isEmpty() && !name.startsWith(NO_NAME))
 			.toList();
 	}
 
 	/** The digests of an image in the repository of a tag. */
-	private static List<String> digests(JsonNode image, String tag) {
+	private static List<String> digests(ImageSummary image, String tag) {
 		String repository = ImageReference.parse(tag).name() + "@";
-		return image.path("RepoDigests")
-			.valueStream()
-			.map((digest) -> digest.asString(""))
+		return image.digests()
+			.stream()
 			.filter((digest) -> digest.startsWith(repository))
 			.map((digest) -> digest.substring(repository.length()))
 			.toList();
@@ -182,11 +181,9 @@ final class DaemonImages {
 		for (JsonNode event : events) {
 			long time = event.path("timeNano").asLong(0);
 			if (time > this.seen) {
-				JsonNode actor = event.path("Actor");
-				String id = actor.path("ID").asString("");
-				String action = event.path("Action").asString("");
-				String name = action.equals("tag") ? actor.path("Attributes").path("name").asString("") : id;
-				given.add(new Given(String.valueOf(ImageReference.toTag(name)), id, action));
+				EventDetails details = new EventDetails(event);
+				String name = details.action().equals("tag") ? details.attribute("name") : details.actorId();
+				given.add(new Given(String.valueOf(ImageReference.toTag(name)), details.actorId(), details.action()));
 				last = Math.max(last, time);
 			}
 		}
@@ -258,8 +255,8 @@ final class DaemonImages {
 
 		static Content of(JsonNode image) {
 			boolean skips = image.path("GraphDriver").path("Name").asString("").equals(LAYERED_STORE);
-			return new Content(ImageContent.of(image), !skips ? List.of()
-					: image.path("RootFS").path("Layers").valueStream().map((layer) -> layer.asString("")).toList(),
+			return new Content(ImageContent.of(image),
+					!skips ? List.of() : DockerFormat.texts(new ImageDetails(image).layers()),
 					image.path("Identity")
 						.path("Pull")
 						.valueStream()

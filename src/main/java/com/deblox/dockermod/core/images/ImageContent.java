@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.images;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Sha256;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -31,16 +32,17 @@ public final class ImageContent {
 	 * @param image the response of a daemon to {@code GET /images/{name}/json}
 	 */
 	public static String of(JsonNode image) {
-		if (image.path("RootFS").path("Layers").isEmpty()) {
+		ImageDetails details = new ImageDetails(image);
+		if (details.layers().isEmpty()) {
 			// a daemon can have images that it cannot read
-			return image.path("Id").asString("");
+			return details.id();
 		}
 		ObjectNode content = JsonNodeFactory.instance.objectNode();
 		content.put("Created", image.path("Created").asString("").replace(NEVER, ""));
 		content.put("Platform", image.path("Os").asString("") + "/" + image.path("Architecture").asString(""));
-		content.set("Layers", image.path("RootFS").path("Layers"));
+		content.set("Layers", details.layers());
 		for (String field : CONFIG) {
-			JsonNode value = image.path("Config").path(field);
+			JsonNode value = details.config().path(field);
 			// one store omits what the other one shows as empty
 			if (value.isContainer() ? !value.isEmpty() : !value.asString("").isEmpty()) {
 				content.set(field, value);

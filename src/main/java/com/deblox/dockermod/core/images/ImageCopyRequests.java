@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -125,7 +126,8 @@ final class ImageCopyRequests {
 	private void removeUntagged(String id, EngineRequest request, Engine next) {
 		try (EngineResponse inspected = next.execute(
 				EngineRequest.of("GET", DockerPath.of("images", id, "json"), request.context(), request.deadline()))) {
-			if (!inspected.isError() && JsonMapper.shared().readTree(inspected.readBody()).path("RepoTags").isEmpty()) {
+			if (!inspected.isError()
+					&& new ImageDetails(JsonMapper.shared().readTree(inspected.readBody())).tags().isEmpty()) {
 				// the daemon refuses if a container uses it
 				remove(DockerPath.of("images", id), request, next);
 			}

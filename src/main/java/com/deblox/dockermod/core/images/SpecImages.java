@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.MountRequest;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -61,8 +63,8 @@ public final class SpecImages {
 
 	private static List<ObjectNode> mounts(JsonNode spec) {
 		List<ObjectNode> mounts = new ArrayList<>();
-		for (JsonNode mount : spec.path("HostConfig").path("Mounts")) {
-			if (mount instanceof ObjectNode object && object.path("Type").asString("").equals("image")) {
+		for (MountRequest mount : new CreateRequest(spec).settings().mounts()) {
+			if (mount.json() instanceof ObjectNode object && mount.type().equals("image")) {
 				mounts.add(object);
 			}
 		}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -114,11 +115,11 @@ final class DaemonNetworks {
 		List<Network> networks = new ArrayList<>();
 		try (EngineResponse response = this.daemon
 			.execute(EngineRequest.of("GET", DockerPath.of("networks"), request.context(), deadline))) {
-			for (JsonNode network : JsonMapper.shared().readTree(response.readBody())) {
-				String name = network.path("Name").asString("");
-				String label = network.path("Labels").path(Labels.NETWORK_ID).asString("");
-				networks.add(new Network(name, network.path("Id").asString(""),
-						DockerFormat.isId(label) ? label : idOfName(name)));
+			for (JsonNode row : JsonMapper.shared().readTree(response.readBody())) {
+				NetworkDetails network = new NetworkDetails(row);
+				String label = network.label(Labels.NETWORK_ID);
+				networks.add(new Network(network.exactName(), network.id(),
+						DockerFormat.isId(label) ? label : idOfName(network.exactName())));
 			}
 		}
 		catch (JacksonException ex) {

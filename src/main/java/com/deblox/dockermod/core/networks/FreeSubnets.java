@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.docker.DockerBridges;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -84,7 +85,8 @@ public record FreeSubnets(Engine daemon, List<Subnet> ranges, Path routes) {
 			return JsonMapper.shared()
 				.readTree(response.readBody())
 				.valueStream()
-				.filter((network) -> !without.contains(network.path("Labels").path(Labels.NETWORK_ID).asString("-")))
+				.filter((network) -> !without
+					.contains(new NetworkDetails(network).labels().path(Labels.NETWORK_ID).asString("-")))
 				.flatMap((network) -> Subnet.of(network).stream())
 				.toList();
 		}

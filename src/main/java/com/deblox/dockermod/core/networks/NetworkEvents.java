@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.networks;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.EventDetails;
 import com.deblox.dockermod.base.engine.BytePattern;
 import com.deblox.dockermod.base.engine.IdField;
 import tools.jackson.core.JacksonException;
@@ -50,12 +51,7 @@ final class NetworkEvents {
 
 	private static String name(byte[] bytes, int start, int length) {
 		try {
-			return JsonMapper.shared()
-				.readTree(bytes, start, length)
-				.path("Actor")
-				.path("Attributes")
-				.path("name")
-				.asString("");
+			return new EventDetails(JsonMapper.shared().readTree(bytes, start, length)).attribute("name");
 		}
 		catch (JacksonException ex) {
 			return "";

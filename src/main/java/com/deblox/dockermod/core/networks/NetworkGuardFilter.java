@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.web.util.matcher.IpAddressMatcher;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Refuses networks that would cut this host off from other nodes. A host routes a
@@ -68,13 +68,14 @@ public final class NetworkGuardFilter implements EngineFilter {
 		try (EngineResponse made = next.execute(request)) {
 			byte[] body = made.readBody(BODY_LIMIT);
 			refusal = made.isError() ? null
-					: removeIfHarmful(request, DockerFormat.readLeniently(body).path("Id").asString(""), next);
+					: removeIfHarmful(request, new NetworkDetails(DockerFormat.readLeniently(body)).id(), next);
 			return (refusal != null) ? refused(refusal)
 					: EngineResponse.of(made.node(), made.status(), made.headers(), body);
 		}
 		catch (EngineException ex) {
 			if (ex.errorCode().mayHaveHappened()) {
-				removeIfHarmful(request, DockerFormat.readLeniently(request.body()).path("Name").asString(""), next);
+				removeIfHarmful(request, new NetworkDetails(DockerFormat.readLeniently(request.body())).exactName(),
+						next);
 			}
 			throw ex;
 		}
@@ -107,12 +108,12 @@ public final class NetworkGuardFilter implements EngineFilter {
 
 	/** The reason to refuse a network's JSON, or {@code null} if it is harmless. */
 	private @Nullable String refusal(byte @Nullable [] network) {
-		JsonNode spec = DockerFormat.readLeniently(network);
-		if (HOST_NETWORK_DRIVERS.contains(spec.path("Driver").asString(""))) {
+		NetworkDetails spec = new NetworkDetails(DockerFormat.readLeniently(network));
+		if (HOST_NETWORK_DRIVERS.contains(spec.driver())) {
 			return null;
 		}
-		for (JsonNode config : spec.path("IPAM").path("Config")) {
-			String subnet = config.path("Subnet").asString("");
+		for (NetworkDetails.Range range : spec.ranges()) {
+			String subnet = range.subnet();
 			for (Node node : this.nodes.get()) {
 				String host = node.host();
 				if (contains(subnet, host)) {

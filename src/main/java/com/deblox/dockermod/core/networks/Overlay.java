@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +63,8 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	 * @return the overlay, or {@code null} if the network does not span hosts
 	 */
 	public static @Nullable Overlay of(JsonNode network) {
-		String id = network.path("Labels").path(Labels.NETWORK_ID).asString("");
-		String text = network.path("Labels").path(Labels.OVERLAY).asString("");
+		String id = new NetworkDetails(network).label(Labels.NETWORK_ID);
+		String text = new NetworkDetails(network).label(Labels.OVERLAY);
 		if (text.isEmpty() || !DockerFormat.isId(id)) {
 			return null;
 		}
@@ -174,9 +175,8 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	 */
 	public void writeSettings(ObjectNode spec) {
 		ObjectNode reserved = JsonNodeFactory.instance.objectNode();
-		for (JsonNode config : spec.path("IPAM").path("Config")) {
-			if (Subnet.parse(config.path("Subnet").asString("")) != null
-					&& config.path(AUXILIARY) instanceof ObjectNode addresses) {
+		for (NetworkDetails.Range part : new NetworkDetails(spec).ranges()) {
+			if (Subnet.parse(part.subnet()) != null && part.json().path(AUXILIARY) instanceof ObjectNode addresses) {
 				reserved.setAll(addresses).remove(RESERVED);
 			}
 		}
@@ -211,13 +211,13 @@ public record Overlay(String id, Subnet subnet, Subnet range, String subnet6, in
 	 * compares it with its file.
 	 */
 	public void showWhole(ObjectNode network) {
-		for (JsonNode item : network.path("IPAM").path("Config")) {
-			if (item instanceof ObjectNode config) {
+		for (NetworkDetails.Range part : new NetworkDetails(network).ranges()) {
+			if (part.json() instanceof ObjectNode config) {
 				config.remove(List.of("IPRange", "Gateway"));
 				if (config.path(AUXILIARY) instanceof ObjectNode reserved && reserved.without(RESERVED).isEmpty()) {
 					config.remove(AUXILIARY);
 				}
-				if (config.path("Subnet").asString("").equals(this.subnet.toString())) {
+				if (part.subnet().equals(this.subnet.toString())) {
 					config.put("Gateway", withSlice(0).gateway());
 					if (!this.range.equals(this.subnet)) {
 						config.put("IPRange", this.range.toString());

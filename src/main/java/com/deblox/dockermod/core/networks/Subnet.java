@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -72,10 +73,9 @@ public record Subnet(long first, int length) {
 
 	/** Reads the IPv4 subnets of a network. */
 	public static List<Subnet> of(JsonNode network) {
-		return network.path("IPAM")
-			.path("Config")
-			.valueStream()
-			.map((config) -> parse(config.path("Subnet").asString("")))
+		return new NetworkDetails(network).ranges()
+			.stream()
+			.map((range) -> parse(range.subnet()))
 			.filter(Objects::nonNull)
 			.toList();
 	}

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
@@ -68,7 +69,7 @@ public final class SubnetFilter implements EngineFilter {
 	/** Returns the spec, unless the client itself has chosen a subnet. */
 	private static @Nullable ObjectNode readSpec(byte @Nullable [] body) {
 		return (DockerFormat.readLeniently(body) instanceof ObjectNode spec
-				&& BRIDGE.contains(spec.path("Driver").asString("")) && ANY_SUBNET.contains(Subnet.of(spec))) ? spec
+				&& BRIDGE.contains(new NetworkDetails(spec).driver()) && ANY_SUBNET.contains(Subnet.of(spec))) ? spec
 						: null;
 	}
 
@@ -85,7 +86,7 @@ public final class SubnetFilter implements EngineFilter {
 				ObjectNode withSubnet = spec.deepCopy();
 				withSubnet.withObjectProperty("IPAM")
 					.withArrayProperty("Config")
-					.removeIf((config) -> Subnet.parse(config.path("Subnet").asString("")) != null)
+					.removeIf((config) -> Subnet.parse(new NetworkDetails.Range(config).subnet()) != null)
 					.addObject()
 					.put("Subnet", subnet.toString());
 				EngineResponse response = next

@@ -91,11 +91,7 @@ public record TakenPorts(Set<Integer> ofNode) implements EngineFilter, NodePorts
 		EngineClient client = EngineClient.of(next, request.context().privileged(), request::deadline);
 		try {
 			for (ContainerSummary container : ContainerSummary.allOf(client.get(DockerPath.of("containers", "json")))) {
-				boolean publishes = container.json()
-					.path("Ports")
-					.valueStream()
-					.anyMatch((published) -> published.path("PublicPort").asInt(0) == port);
-				if (publishes) {
+				if (container.ports().stream().anyMatch((published) -> published.publicPort() == port)) {
 					return "The container " + nameFor(request, container, next) + " has port " + port
 							+ ": stop it, or publish another port";
 				}

@@ -6,6 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -114,17 +117,16 @@ final class AffinityFilter implements PlacementFilter {
 			for (JsonNode item : JsonMapper.shared().readTree(list)) {
 				switch (affinity.key()) {
 					case CONTAINER -> {
-						values.add(item.path("Id").asString(""));
-						item.path("Names").forEach((name) -> values.add(name.asString("").replaceFirst("^/", "")));
+						ContainerSummary container = new ContainerSummary(item);
+						values.add(container.id());
+						values.addAll(container.names());
 					}
 					case IMAGE -> {
-						values.add(item.path("Id").asString(""));
-						item.path("RepoTags").forEach((tag) -> {
-							values.add(tag.asString(""));
-							values.add(ImageReference.parse(tag.asString("")).name());
-						});
+						ImageSummary image = new ImageSummary(item);
+						values.add(image.id());
+						image.tags().forEach((tag) -> values.addAll(List.of(tag, ImageReference.parse(tag).name())));
 					}
-					default -> values.add(item.path("Labels").path(affinity.key()).asString(""));
+					default -> values.add(DockerObject.of(item).label(affinity.key()));
 				}
 			}
 		}

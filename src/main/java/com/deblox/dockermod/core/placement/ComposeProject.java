@@ -2,6 +2,9 @@ package com.deblox.dockermod.core.placement;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -27,9 +30,8 @@ public final class ComposeProject {
 	 * empty string
 	 */
 	public static String of(JsonNode spec, Caller caller) {
-		JsonNode labels = spec.path("Labels");
-		return ContainerEntry.project(labels.path(Labels.PROJECT).asString(""),
-				caller.ownerOfNew(labels.path(Caller.OWNER).asString("")));
+		DockerObject object = DockerObject.of(spec);
+		return ContainerEntry.project(object.label(Labels.PROJECT), caller.ownerOfNew(object.label(Caller.OWNER)));
 	}
 
 	/** Returns the name of a project, for a message to its owner. */
@@ -42,10 +44,10 @@ public final class ComposeProject {
 	 * the new one first, and then stops the old one.
 	 */
 	static boolean replaces(JsonNode spec, JsonNode container) {
-		JsonNode labels = spec.path("Labels");
+		JsonNode labels = new CreateRequest(spec).labels();
 		return IDENTITY.stream()
 			.allMatch((label) -> labels.path(label).isString()
-					&& labels.path(label).equals(container.path("Labels").path(label)));
+					&& labels.path(label).equals(new ContainerSummary(container).labels().path(label)));
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -185,7 +186,7 @@ final class ComposeProjects {
 			return home;
 		}
 		boolean isByLoad = this.properties.newProjects() == PlacementProperties.NewProjects.LEAST_LOADED
-				|| spec.path("Labels").path(Labels.PLACEMENT).asString("").equals(LOAD);
+				|| DockerObject.of(spec).label(Labels.PLACEMENT).equals(LOAD);
 		return this.claims.claim(PlaceClaims.Kind.PROJECT, project,
 				(asked == null || isByLoad) ? leastLoaded.get() : asked, context);
 	}

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.HostConfig;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -59,21 +62,19 @@ public record CreateOrder(ObjectNode spec, @Nullable String name, @Nullable Inte
 	 * Returns the networks of the containers, without those that every daemon has.
 	 */
 	public Set<String> networks() {
-		Set<String> names = new LinkedHashSet<>();
-		names.add(this.spec.path("HostConfig").path("NetworkMode").asString(""));
-		names.addAll(this.spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames());
+		Set<String> names = request().networks();
 		names.removeIf((name) -> ContainerEntry.PREDEFINED_NETWORKS.contains(name) || name.contains(":"));
 		return names;
 	}
 
 	/** Returns the fixed address of the containers in a network, or an empty text. */
 	String addressIn(String network) {
-		return this.spec.path("NetworkingConfig")
-			.path("EndpointsConfig")
-			.path(network)
-			.path("IPAMConfig")
-			.path("IPv4Address")
-			.asString("");
+		return request().endpoint(network).fixedAddress();
+	}
+
+	/** Returns a view of the spec. */
+	public CreateRequest request() {
+		return new CreateRequest(this.spec);
 	}
 
 	/**
@@ -87,11 +88,12 @@ public record CreateOrder(ObjectNode spec, @Nullable String name, @Nullable Inte
 				volumes.add(bind);
 			}
 		}
-		for (JsonNode mount : this.spec.path("HostConfig").path("Mounts")) {
-			if (mount.path("Type").asString("").equals("volume")) {
-				volumes.add(mount.path("Source").asString(""));
-			}
-		}
+		request().settings()
+			.mounts()
+			.stream()
+			.filter(MountRequest::isVolume)
+			.map(MountRequest::source)
+			.forEach(volumes::add);
 		volumes.remove("");
 		return volumes;
 	}
@@ -102,15 +104,15 @@ public record CreateOrder(ObjectNode spec, @Nullable String name, @Nullable Inte
 	 */
 	Set<String> hostPaths() {
 		Set<String> paths = folders();
-		JsonNode hostConfig = this.spec.path("HostConfig");
-		for (JsonNode mount : hostConfig.path("Mounts")) {
-			JsonNode options = mount.path("VolumeOptions").path("DriverConfig").path("Options");
+		HostConfig settings = request().settings();
+		for (MountRequest mount : settings.mounts()) {
+			JsonNode options = mount.driverConfig().path("Options");
 			if (options.path("o").asString("").contains("bind")) {
 				paths.add(options.path("device").asString(""));
 			}
 		}
-		hostConfig.path("Devices").forEach((device) -> paths.add(device.path("PathOnHost").asString("")));
-		if (!hostConfig.path("DeviceRequests").isEmpty()) {
+		paths.addAll(settings.devices());
+		if (settings.requestsDevices()) {
 			paths.add(DEVICES);
 		}
 		paths.remove("");
@@ -121,11 +123,12 @@ public record CreateOrder(ObjectNode spec, @Nullable String name, @Nullable Inte
 	private Set<String> folders() {
 		Set<String> folders = new LinkedHashSet<>();
 		binds().stream().filter((bind) -> bind.startsWith("/")).forEach(folders::add);
-		for (JsonNode mount : this.spec.path("HostConfig").path("Mounts")) {
-			if (mount.path("Type").asString("").equals("bind")) {
-				folders.add(mount.path("Source").asString(""));
-			}
-		}
+		request().settings()
+			.mounts()
+			.stream()
+			.filter(MountRequest::isBind)
+			.map(MountRequest::source)
+			.forEach(folders::add);
 		return folders;
 	}
 
@@ -143,10 +146,9 @@ public record CreateOrder(ObjectNode spec, @Nullable String name, @Nullable Inte
 
 	/** Returns the sources of {@code source:destination[:options]}. */
 	private List<String> binds() {
-		return this.spec.path("HostConfig")
-			.path("Binds")
-			.valueStream()
-			.map((bind) -> bind.asString(""))
+		return request().settings()
+			.binds()
+			.stream()
 			.filter((bind) -> bind.indexOf(':') > 0)
 			.map((bind) -> bind.substring(0, bind.indexOf(':')))
 			.toList();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -135,7 +136,7 @@ record DaemonQueries(FanOut fanOut, OperationDeadlines deadlines, CreateOrder or
 		if (this.order.caller().isAdmin()) {
 			return true;
 		}
-		return this.index.byId(container.path("Id").asString(""))
+		return this.index.byId(new ContainerSummary(container).id())
 			.stream()
 			.anyMatch((entry) -> this.order.caller().owns(entry.owner()));
 	}

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Resolver;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps a container on the node of the containers that it depends on: those whose
@@ -22,7 +22,7 @@ final class DependencyFilter implements PlacementFilter {
 
 	private static final String CONTAINER = "container:";
 
-	private final JsonNode hostConfig;
+	private final HostConfig hostConfig;
 
 	private final Resolver resolver;
 
@@ -38,7 +38,7 @@ final class DependencyFilter implements PlacementFilter {
 	 */
 	DependencyFilter(CreateOrder order, Resolver resolver, DaemonQueries daemons, boolean spansHosts) {
 		this.spansHosts = spansHosts;
-		this.hostConfig = order.spec().path("HostConfig");
+		this.hostConfig = order.request().settings();
 		this.resolver = resolver;
 		this.daemons = daemons;
 	}
@@ -73,16 +73,16 @@ final class DependencyFilter implements PlacementFilter {
 	private Set<String> references() {
 		Set<String> references = new LinkedHashSet<>();
 		for (String field : new String[] { "NetworkMode", "IpcMode", "PidMode" }) {
-			String mode = this.hostConfig.path(field).asString("");
+			String mode = this.hostConfig.json().path(field).asString("");
 			if (mode.startsWith(CONTAINER)) {
 				references.add(mode.substring(CONTAINER.length()));
 			}
 		}
-		for (JsonNode source : this.hostConfig.path("VolumesFrom")) {
-			references.add(source.asString("").replaceFirst(":[^:]*$", ""));
+		for (String source : this.hostConfig.volumesFrom()) {
+			references.add(source.replaceFirst(":[^:]*$", ""));
 		}
-		for (JsonNode link : this.spansHosts ? List.<JsonNode>of() : this.hostConfig.path("Links")) {
-			references.add(link.asString("").replaceFirst("^/", "").replaceFirst(":[^:]*$", ""));
+		for (String link : this.spansHosts ? List.<String>of() : this.hostConfig.links()) {
+			references.add(link.replaceFirst("^/", "").replaceFirst(":[^:]*$", ""));
 		}
 		references.remove("");
 		return references;

@@ -21,7 +21,7 @@ final class HostLabelFilter implements PlacementFilter {
 	 * that is recreated
 	 */
 	HostLabelFilter(CreateOrder order, PlacementProperties properties, NodeName node) {
-		this.label = (order.node() != null) ? null : properties.findHostLabel(order.spec().path("Labels"));
+		this.label = (order.node() != null) ? null : properties.findHostLabel(order.request().labels());
 		this.node = node;
 	}
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -182,7 +183,7 @@ final class IndexedLocations implements Locations {
 
 	@Override
 	public NodeName placeVolume(JsonNode spec, NodeName asked, EngineRequest request) {
-		String name = spec.path("Name").asString("");
+		String name = new VolumeDetails(spec).exactName();
 		NodeName home = home(spec, asked, request);
 		NodeName holder = volume(name, asked, request.caller());
 		if (holder != null) {

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -81,11 +82,7 @@ final class LocalityFilter implements PlacementFilter {
 	private static boolean isOfProject(ResourceEntry entry, CreateOrder order) {
 		NetworkDefinition network = entry.network();
 		return (network == null) ? entry.project().equals(order.project())
-				: network.json()
-					.path("Labels")
-					.path(Labels.PROJECT)
-					.asString("")
-					.equals(ComposeProject.name(order.project()));
+				: new NetworkDetails(network.json()).label(Labels.PROJECT).equals(ComposeProject.name(order.project()));
 	}
 
 	/** Names the rule that decided, once there is one. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.Labels;
@@ -44,7 +45,7 @@ public interface Locations {
 	 * @param spec the create spec of a container, a network or a volume
 	 */
 	default void nameOwner(ObjectNode spec, Caller caller) {
-		JsonNode labels = spec.path("Labels");
+		JsonNode labels = DockerObject.of(spec).labels();
 		String owner = ownerOf(labels.path(Labels.PROJECT).asString(""), caller);
 		// the target host reports the error for labels of another type
 		if (owner != null && labels.path(Caller.OWNER).asString("").isEmpty()

@@ -3,9 +3,9 @@ package com.deblox.dockermod.core.placement;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * An amount of memory in bytes: reserved by a container, or available on a node. A limit
@@ -18,8 +18,8 @@ record MemoryReservation(long memory) {
 	private static final long MEBIBYTE = 1024 * 1024;
 
 	/** Reads the {@code HostConfig} of a container. */
-	static MemoryReservation of(JsonNode hostConfig) {
-		return new MemoryReservation(Math.max(0, hostConfig.path("MemoryReservation").asLong(0)));
+	static MemoryReservation of(HostConfig hostConfig) {
+		return new MemoryReservation(Math.max(0, hostConfig.json().path("MemoryReservation").asLong(0)));
 	}
 
 	/** Returns all memory of an engine. */

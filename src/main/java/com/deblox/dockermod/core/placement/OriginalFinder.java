@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -39,7 +40,7 @@ record OriginalFinder(ContainerIndex index) {
 	 * request.
 	 */
 	private @Nullable ContainerEntry findCopied(CreateOrder order, List<Node> nodes, DaemonQueries daemons) {
-		String request = order.spec().path("Labels").path(RequestId.LABEL).asString("");
+		String request = order.request().label(RequestId.LABEL);
 		if (request.isEmpty()) {
 			return null;
 		}
@@ -49,7 +50,7 @@ record OriginalFinder(ContainerIndex index) {
 			.stream()
 			.map(NodeResponse::json)
 			.flatMap((list) -> (list != null) ? list.valueStream() : Stream.<JsonNode>empty())
-			.flatMap((container) -> this.index.byId(container.path("Id").asString("")).stream())
+			.flatMap((container) -> this.index.byId(new ContainerSummary(container).id()).stream())
 			.distinct()
 			.toList();
 		if (found.stream().map(ContainerEntry::id).distinct().count() == 1 && found.size() > 1) {

@@ -148,7 +148,7 @@ public final class Placement implements MeterBinder {
 	/** Prefers the nodes that have the image, so that it need not be copied. */
 	private List<NodeName> withImage(Candidates candidates, CreateOrder order) {
 		List<NodeName> nodes = candidates.preferred().isEmpty() ? candidates.others() : candidates.preferred();
-		String image = order.spec().path("Image").asString("");
+		String image = order.request().image();
 		if (nodes.size() == 1 || image.isEmpty() || image.startsWith(".")) {
 			return nodes;
 		}

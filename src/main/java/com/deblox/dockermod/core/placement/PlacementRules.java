@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.engine.ClientPattern;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -99,7 +100,7 @@ public record PlacementRules(List<PlacementExpression> constraints, List<Placeme
 	}
 
 	private static List<String> inLabel(JsonNode spec, Kind kind) {
-		String label = spec.path("Labels").path(kind.label).asString("");
+		String label = new CreateRequest(spec).label(kind.label);
 		if (label.isEmpty()) {
 			return List.of();
 		}

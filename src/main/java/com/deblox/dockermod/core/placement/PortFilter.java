@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.settings.Ranges;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -97,9 +100,9 @@ public final class PortFilter implements PlacementFilter {
 	}
 
 	private static @Nullable HostPort conflict(Set<HostPort> ports, JsonNode container) {
-		for (JsonNode published : container.path("Ports")) {
-			HostPort other = new HostPort(published.path("IP").asString(""), published.path("PublicPort").asInt(0),
-					published.path("Type").asString("tcp"));
+		for (ContainerSummary.Port published : new ContainerSummary(container).ports()) {
+			HostPort other = new HostPort(published.ip(), published.publicPort(),
+					published.json().path("Type").asString("tcp"));
 			for (HostPort port : ports) {
 				if (port.conflictsWith(other)) {
 					return port;
@@ -110,8 +113,8 @@ public final class PortFilter implements PlacementFilter {
 	}
 
 	private static String nameOf(JsonNode container) {
-		String name = container.path("Names").path(0).asString("");
-		return name.isEmpty() ? container.path("Id").asString("") : name.replaceFirst("^/", "");
+		ContainerSummary row = new ContainerSummary(container);
+		return row.firstName().isEmpty() ? row.id() : row.firstName();
 	}
 
 	/**
@@ -128,18 +131,18 @@ public final class PortFilter implements PlacementFilter {
 		 */
 		static Set<HostPort> fixed(JsonNode spec) {
 			Set<HostPort> ports = new LinkedHashSet<>();
-			JsonNode hostConfig = spec.path("HostConfig");
-			String network = hostConfig.path("NetworkMode").asString("");
+			HostConfig hostConfig = new CreateRequest(spec).settings();
+			String network = hostConfig.networkMode();
 			if (network.equals("host") || network.equals("none") || network.startsWith("container:")) {
 				return ports;
 			}
-			for (Map.Entry<String, JsonNode> bindings : hostConfig.path("PortBindings").properties()) {
+			for (Map.Entry<String, JsonNode> bindings : hostConfig.portBindings().properties()) {
 				int slash = bindings.getKey().indexOf('/');
 				String protocol = (slash < 0) ? "tcp" : bindings.getKey().substring(slash + 1);
-				for (JsonNode binding : bindings.getValue()) {
-					String port = binding.path("HostPort").asString("");
-					if (port.matches("0*[1-9][0-9]{0,4}")) {
-						ports.add(new HostPort(binding.path("HostIp").asString(""), Integer.parseInt(port), protocol));
+				for (JsonNode item : bindings.getValue()) {
+					HostConfig.PortBinding binding = new HostConfig.PortBinding(item);
+					if (binding.hostPort().matches("0*[1-9][0-9]{0,4}")) {
+						ports.add(new HostPort(binding.hostIp(), Integer.parseInt(binding.hostPort()), protocol));
 					}
 				}
 			}

@@ -39,7 +39,7 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 	 */
 	static ProjectAffinity of(CreateOrder order, NodeName home, @Nullable ContainerEntry replaced, List<Node> chosen,
 			VolumeFilter volumes, PlacementProperties properties) {
-		String service = order.spec().path("Labels").path(Labels.SERVICE).asString("");
+		String service = order.request().label(Labels.SERVICE);
 		boolean needsHome = !order.hostPaths().stream().allMatch(properties::isShared)
 				|| !PortFilter.HostPort.fixed(order.spec()).isEmpty();
 		if (!needsHome && volumes.allowsAll()

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -39,7 +41,7 @@ final class ReservationFilter implements PlacementFilter {
 	private final Queue<NodeName> reserved = new ConcurrentLinkedQueue<>();
 
 	ReservationFilter(CreateOrder order, DaemonQueries daemons, InFlight inFlight) {
-		this.wanted = MemoryReservation.of(order.spec().path("HostConfig"));
+		this.wanted = MemoryReservation.of(order.request().settings());
 		this.daemons = daemons;
 		this.inFlight = inFlight;
 	}
@@ -112,7 +114,7 @@ final class ReservationFilter implements PlacementFilter {
 		this.daemons.runningContainers(nodes, null).forEach((node, containers) -> {
 			sums.put(node, MemoryReservation.NONE);
 			remaining.put(node, new ArrayDeque<>(
-					containers.stream().map((container) -> container.path("Id").asString("")).toList()));
+					containers.stream().map(ContainerSummary::new).map(ContainerSummary::id).toList()));
 		});
 		for (List<EngineRequest> next = next(remaining); !next.isEmpty(); next = next(remaining)) {
 			for (NodeResponse response : this.daemons.fanOut().askEach(next)) {
@@ -145,7 +147,7 @@ final class ReservationFilter implements PlacementFilter {
 	private static @Nullable MemoryReservation reservationIn(NodeResponse response) {
 		JsonNode container = response.json();
 		if (container != null) {
-			return MemoryReservation.of(container.path("HostConfig"));
+			return MemoryReservation.of(new ContainerDetails(container).settings());
 		}
 		// the container was removed since it was listed
 		return (response.status() == 404) ? MemoryReservation.NONE : null;

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.ExecDetails;
 import com.deblox.dockermod.base.client.UserWaits;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -60,13 +61,11 @@ public record Lifecycle(Hooks.Source hooks, Traffic traffic, Deploys deploys) {
 			ContainerDetails container = client.inspect(id);
 			EngineClient owner = (container.owner().isEmpty() || !client.context().caller().isAdmin()) ? client
 					: client.as(new RequestContext(Caller.ofOwner(container.owner()), client.context().id()));
-			String exec = owner.post(DockerPath.of("containers", id, "exec"), hook).path("Id").asString("");
+			String exec = owner.createExec(id, hook);
 			owner.post(DockerPath.of("exec", exec, "start"), JsonNodeFactory.instance.objectNode().put("Detach", true));
-			int code = await(() -> owner.get(DockerPath.of("exec", exec, "json")),
-					(state) -> !state.path("Running").asBoolean(false) && state.path("ExitCode").isNumber(), container,
-					client)
-				.path("ExitCode")
-				.asInt();
+			int code = await(() -> new ExecDetails(owner.get(DockerPath.of("exec", exec, "json"))),
+					ExecDetails::hasEnded, container, client)
+				.exitCode();
 			if (code != 0) {
 				throw new DaemonError(ErrorCode.CONFLICT.status(),
 						"its hook " + hook.path("Cmd").path(0).asString("") + " ended with exit code " + code);

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -29,17 +30,15 @@ public final class Sharing {
 
 	/** Whether a container uses anything of another one. */
 	public static boolean usesAnother(ContainerView container) {
-		JsonNode hostConfig = container.hostConfig();
-		return !hostConfig.path("Links").isEmpty() || !hostConfig.path(VOLUMES_FROM).isEmpty()
-				|| MODES.stream().anyMatch((mode) -> hostConfig.path(mode).asString("").startsWith(OF_CONTAINER));
+		HostConfig settings = container.settings();
+		return !settings.links().isEmpty() || !settings.volumesFrom().isEmpty()
+				|| MODES.stream().anyMatch((mode) -> settings.json().path(mode).asString("").startsWith(OF_CONTAINER));
 	}
 
 	/** Whether a container is tied to another one, or mounts its volumes. */
 	public static boolean uses(ContainerView container, ContainerView other) {
-		return isTied(container, other) || container.hostConfig()
-			.path(VOLUMES_FROM)
-			.valueStream()
-			.anyMatch((from) -> takesVolumes(from.asString(""), other));
+		return isTied(container, other)
+				|| container.settings().volumesFrom().stream().anyMatch((from) -> takesVolumes(from, other));
 	}
 
 	/**
@@ -49,9 +48,7 @@ public final class Sharing {
 	public static boolean isTied(ContainerView container, ContainerView other) {
 		JsonNode hostConfig = container.hostConfig();
 		return MODES.stream().anyMatch((mode) -> means(hostConfig.path(mode).asString(""), other))
-				|| hostConfig.path("Links")
-					.valueStream()
-					.anyMatch((link) -> link.asString("").startsWith("/" + other.name() + ":"));
+				|| container.settings().links().stream().anyMatch((link) -> link.startsWith("/" + other.name() + ":"));
 	}
 
 	/** Whether a value such as {@code container:db} names a container. */

@@ -64,7 +64,7 @@ public final class ImageSupply {
 	private final List<ImageSupply> mounted;
 
 	ImageSupply(CreateOrder order, Sources sources) {
-		this(order, order.spec().path("Image").asString(""), sources,
+		this(order, order.request().image(), sources,
 				SpecImages.mounted(order.spec())
 					.stream()
 					.map((image) -> new ImageSupply(order, image, sources, List.of()))

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -99,20 +100,20 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	 */
 	@Override
 	public @Nullable String call() {
-		JsonNode original;
+		ImageDetails original;
 		try (EngineResponse inspected = this.source
 			.execute(request("GET", DockerPath.of("images", this.image, "json")))) {
 			if (inspected.isError()) {
 				return message(inspected);
 			}
-			original = JsonMapper.shared().readTree(inspected.readBody());
+			original = new ImageDetails(JsonMapper.shared().readTree(inspected.readBody()));
 		}
-		String id = original.path("Id").asString("");
+		String id = original.id();
 		if (tagOf(id) == null && isOnTarget(id)) {
 			this.id = id;
 			return null;
 		}
-		List<String> present = present(original.path("RootFS").path("Layers"));
+		List<String> present = present(original.layers());
 		String failure = transfer(id, present);
 		// the target may have removed an image with these layers meanwhile
 		return (failure != null && !present.isEmpty() && !failure.contains(NO_SPACE)) ? transfer(id, List.of())

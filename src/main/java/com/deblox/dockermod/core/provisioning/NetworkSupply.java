@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -64,7 +65,7 @@ public record NetworkSupply(BiFunction<List<NodeName>, EngineRequest, List<NodeR
 		if (created.second() != null) {
 			try {
 				// the first host adds to the spec of a user, for example the owner
-				String name = spec.path("Name").asString("");
+				String name = new NetworkDetails(spec).exactName();
 				JsonNode inspected = askOne(node, inspect(name, context.privileged())).json();
 				if (inspected != null) {
 					create(name, created.second(), inspected, context.privileged());

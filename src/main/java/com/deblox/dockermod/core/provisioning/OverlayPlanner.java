@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -88,7 +89,7 @@ public final class OverlayPlanner {
 	 * @throws EngineException if the client asked for an overlay that cannot be one
 	 */
 	public Created create(ObjectNode spec, NodeName node, RequestContext context, Supplier<EngineResponse> create) {
-		String label = spec.path("Labels").path(Labels.PLACEMENT).asString("");
+		String label = new NetworkDetails(spec).label(Labels.PLACEMENT);
 		if (label.isEmpty() ? !this.isSpread.test(spec, context.caller()) : !label.equals(Labels.SPREAD)) {
 			return new Created(create.get(), null);
 		}
@@ -117,7 +118,7 @@ public final class OverlayPlanner {
 			}
 			return new Created(withWarning(create.get(), warning), null);
 		}
-		Overlay overlay = plan(spec, chosen, hosts.values());
+		Overlay overlay = plan(new NetworkDetails(spec), chosen, hosts.values());
 		overlay.writeLabels(spec);
 		EngineResponse response = create.get();
 		NodeName second = hosts.entrySet()
@@ -136,14 +137,14 @@ public final class OverlayPlanner {
 							((ObjectNode) JsonMapper.shared().readTree(response.readBody())).put("Warning", warning)));
 	}
 
-	private Overlay plan(JsonNode spec, OverlaySpec chosen, Collection<OverlayHost> hosts) {
+	private Overlay plan(NetworkDetails spec, OverlaySpec chosen, Collection<OverlayHost> hosts) {
 		// the index also has the networks of lost hosts
 		List<NetworkDefinition> networks = this.resources.networks()
 			.stream()
 			.map(ResourceEntry::network)
 			.filter(Objects::nonNull)
 			.toList();
-		String id = spec.path("Labels").path(Labels.NETWORK_ID).asString("");
+		String id = spec.label(Labels.NETWORK_ID);
 		Set<Integer> numbers = networks.stream()
 			.map(NetworkDefinition::id)
 			.filter(DockerFormat::isId)
@@ -160,8 +161,7 @@ public final class OverlayPlanner {
 			subnet = findSubnet(this.properties.ranges(),
 					(chosen.length() > 0) ? chosen.length() : OverlayProperties.LENGTH, taken, Overlay.number(id));
 		}
-		String subnet6 = (chosen.subnet6().isEmpty() && spec.path("EnableIPv6").asBoolean(false)) ? "::/64"
-				: chosen.subnet6();
+		String subnet6 = (chosen.subnet6().isEmpty() && spec.hasIpv6()) ? "::/64" : chosen.subnet6();
 		if (subnet6.startsWith("::/")) {
 			subnet6 = "fd" + id.substring(0, 2) + ":" + id.substring(2, 6) + ":" + id.substring(6, 10) + subnet6;
 		}
@@ -169,7 +169,7 @@ public final class OverlayPlanner {
 		int mtu = hosts.stream().mapToInt(OverlayHost::mtu).min().orElseThrow() - Overlay.VXLAN_BYTES
 				- (encrypted ? Overlay.WIREGUARD_BYTES : 0);
 		return new Overlay(id, subnet, Objects.requireNonNullElse(chosen.range(), subnet), subnet6, 0, encrypted,
-				spec.path("Options").has(Overlay.MTU) ? 0 : mtu);
+				spec.options().has(Overlay.MTU) ? 0 : mtu);
 	}
 
 	/**
@@ -194,7 +194,7 @@ public final class OverlayPlanner {
 	 * which a container has a fixed address.
 	 */
 	void chooseSlice(ObjectNode spec, Overlay overlay, NodeName node, RequestContext context) {
-		String name = spec.path("Name").asString("");
+		String name = new NetworkDetails(spec).exactName();
 		Map<NodeName, Overlay> copies = this.resources.overlays(name);
 		copies.entrySet().removeIf((copy) -> copy.getKey().equals(node) || !copy.getValue().id().equals(overlay.id()));
 		List<String> fixed = this.hosts.fixedAddresses(copies.keySet(), overlay, context);

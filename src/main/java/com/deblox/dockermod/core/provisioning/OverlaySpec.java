@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.provisioning;
 
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -28,32 +29,32 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, int length, 
 	 * @throws EngineException if such a network cannot span hosts
 	 */
 	static OverlaySpec of(JsonNode spec, int longestPrefix) {
-		check(Set.of("", "bridge").contains(spec.path("Driver").asString(""))
+		NetworkDetails network = new NetworkDetails(spec);
+		check(Set.of("", "bridge").contains(network.driver())
 				&& Set.of("", "default").contains(spec.path("IPAM").path("Driver").asString("")),
 				"only the driver bridge with Docker's own addresses can: remove the driver");
-		check(spec.path("EnableIPv4").asBoolean(true) && !spec.path("ConfigOnly").asBoolean(false)
-				&& spec.path("ConfigFrom").path("Network").asString("").isEmpty(),
+		check(spec.path("EnableIPv4").asBoolean(true) && !network.isConfigOnly() && network.configFrom().isEmpty(),
 				"it needs IPv4 addresses of its own: remove --ipv4=false, --config-only and --config-from");
-		JsonNode options = spec.path("Options");
+		JsonNode options = network.options();
 		check(!options.has("com.docker.network.bridge.name") && !options.has("com.docker.network.bridge.inhibit_ipv4")
 				&& !options.path("com.docker.network.bridge.gateway_mode_ipv4").asString("").equals("isolated"),
 				"it needs a bridge with Docker's own name and an address: remove the option that prevents this");
 		OverlaySpec chosen = new OverlaySpec(null, null, 0, "");
-		for (JsonNode config : spec.path("IPAM").path("Config")) {
+		for (NetworkDetails.Range config : network.ranges()) {
 			chosen = chosen.with(config, longestPrefix);
 		}
 		return chosen;
 	}
 
-	private OverlaySpec with(JsonNode config, int longestPrefix) {
-		String text = config.path("Subnet").asString("");
+	private OverlaySpec with(NetworkDetails.Range config, int longestPrefix) {
+		String text = config.subnet();
 		if (text.contains(":")) {
 			return with6(text);
 		}
 		if (text.isEmpty()) {
 			return this;
 		}
-		String part = config.path("IPRange").asString("");
+		String part = config.json().path("IPRange").asString("");
 		Subnet subnet = Subnet.parse(text);
 		Subnet range = part.isEmpty() ? subnet : Subnet.parse(part);
 		if (subnet == null || range == null || !subnet.contains(range) || this.subnet != null || this.length > 0) {
@@ -61,7 +62,7 @@ record OverlaySpec(@Nullable Subnet subnet, @Nullable Subnet range, int length, 
 		}
 		check(range.length() <= longestPrefix, "the hosts cannot divide " + range + ": use a /" + longestPrefix
 				+ " at least, or let the node choose the subnet");
-		String gateway = config.path("Gateway").asString("");
+		String gateway = config.gateway();
 		// as in Docker, 0.0.0.0/24 asks for any free subnet of this size
 		if (subnet.first() == 0) {
 			check(part.isEmpty() && gateway.isEmpty(),

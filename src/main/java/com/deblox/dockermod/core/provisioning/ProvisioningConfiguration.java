@@ -9,7 +9,6 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.networks.OverlayProperties;
 import com.deblox.dockermod.core.placement.Placement;
-import com.deblox.dockermod.core.routing.AccessCheck;
 import com.deblox.dockermod.core.routing.FanOut;
 import com.deblox.dockermod.core.routing.NameClaims;
 import com.deblox.dockermod.core.routing.NetworkUse;
@@ -23,7 +22,7 @@ import tools.jackson.databind.node.MissingNode;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(RegistryProperties.class)
-@Import({ ImageSupply.Sources.class, UserOrders.class })
+@Import({ ImageSupply.Sources.class, UserOrders.class, ContainerCreator.class })
 class ProvisioningConfiguration {
 
 	@Bean
@@ -62,12 +61,6 @@ class ProvisioningConfiguration {
 	NetworkSupply networkSupply(FanOut fanOut, NetworkUse networks, OperationDeadlines deadlines,
 			OverlayPlanner overlays) {
 		return new NetworkSupply(fanOut::askNames, networks, deadlines::quick, overlays);
-	}
-
-	@Bean
-	ContainerCreator containerCreator(AccessCheck accessCheck, Placement placement, OperationDeadlines deadlines,
-			ImageSupply.Sources images, NetworkSupply networks, SingleCreate single, UserOrders orders) {
-		return new ContainerCreator(accessCheck, placement, deadlines, images, networks, single, orders);
 	}
 
 	@Bean

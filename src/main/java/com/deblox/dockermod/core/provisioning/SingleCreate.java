@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -145,7 +146,7 @@ public final class SingleCreate {
 			String id = idOf(created);
 			CreateOrder order = shared.order();
 			this.index.add(new ContainerEntry(id, created.node(), (name != null) ? List.of(name) : List.of(),
-					order.spec().path("Image").asString(""), "created", null, null, 0, shared.labels(), 0,
+					order.request().image(), "created", null, null, 0, shared.labels(), 0,
 					List.copyOf(order.networks()), List.copyOf(order.files())));
 			if (claimed != null) {
 				this.names.confirm(claimed, created.node(), id);
@@ -158,7 +159,7 @@ public final class SingleCreate {
 
 	private static String idOf(NodeResponse.Answered created) {
 		try {
-			return JsonMapper.shared().readTree(created.body()).path("Id").asString("");
+			return DockerObject.of(JsonMapper.shared().readTree(created.body())).id();
 		}
 		catch (JacksonException ex) {
 			throw EngineException.brokeOff(created.node(), ex);
@@ -208,7 +209,7 @@ public final class SingleCreate {
 		 */
 		Map<String, String> labels() {
 			Map<String, String> labels = new LinkedHashMap<>();
-			for (Map.Entry<String, JsonNode> label : this.order.spec().path("Labels").properties()) {
+			for (Map.Entry<String, JsonNode> label : this.order.request().labels().properties()) {
 				if (ContainerEntry.LABELS.contains(label.getKey())) {
 					labels.put(label.getKey(), ContainerEntry.indexed(label.getValue().asString("")));
 				}

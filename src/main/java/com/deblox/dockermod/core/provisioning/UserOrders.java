@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -38,7 +40,7 @@ public record UserOrders(Locations locations, ComposeSubstitutes substitutes, Im
 		// also the mounted ones: they are copied with all rights before the host checks
 		// the spec
 		SpecImages.replace(spec, (name) -> this.names.resolve(name, order.caller()));
-		List<String> warnings = this.substitutes.apply(spec, () -> volumesOf(spec.path("Image").asString(""), order));
+		List<String> warnings = this.substitutes.apply(spec, () -> volumesOf(new CreateRequest(spec).image(), order));
 		return new Prepared(new CreateOrder(spec, order.name(), order.instances(), order.pull(), order.node(),
 				order.asked(), order.platform(), order.version(), order.registryAuth(), order.context()), warnings);
 	}
@@ -56,7 +58,7 @@ public record UserOrders(Locations locations, ComposeSubstitutes substitutes, Im
 			.map(NodeResponse::json)
 			.filter(Objects::nonNull)
 			.findFirst()
-			.map((found) -> found.path("Config").path("Volumes").propertyNames())
+			.map((found) -> new ImageDetails(found).volumePaths())
 			.orElse(List.of());
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -84,7 +85,7 @@ public record VolumeSupply(ResourceIndex resources, FanOut fanOut, OperationDead
 		switch (this.fanOut.askOne(node, create)) {
 			case NodeResponse.Failed failed -> throw failed.failure();
 			case NodeResponse.Answered refused when refused.isError() ->
-				throw new EngineException(ErrorCode.CONFLICT, node, "The volume " + spec.path("Name").asString("")
+				throw new EngineException(ErrorCode.CONFLICT, node, "The volume " + new VolumeDetails(spec).exactName()
 						+ " is not on " + node + ", and cannot be made there: " + refused.errorMessage());
 			case NodeResponse.Answered _ -> {
 			}

@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.DockerPath;
 import tools.jackson.databind.JsonNode;
@@ -46,18 +47,15 @@ final class Addresses {
 	static boolean isMacFixed(JsonNode endpoint, EngineClient client) {
 		String text = endpoint.path(CreateSpec.MAC_ADDRESS).asString("");
 		String mac = digits(text);
-		if (!MAC.matcher(text).matches() || mac.equals("0242" + digits(endpoint.path("IPAddress").asString("")))) {
+		EndpointSettings settings = new EndpointSettings(endpoint);
+		if (!MAC.matcher(text).matches() || mac.equals("0242" + digits(settings.address()))) {
 			return false;
 		}
 		// a daemon generates only locally administered addresses, and none before a start
 		boolean isLocal = (HexFormat.fromHexDigits(mac, 0, 2) & 2) != 0;
-		return !isLocal || endpoint.path("EndpointID").asString("").isEmpty()
+		return !isLocal || !settings.isAttached()
 				|| client.get(DockerPath.of("version")).path("Version").asString("").matches("(1\\d|2[0-7])\\..*")
-				|| client.network(endpoint.path("NetworkID").asString(""))
-					.json()
-					.path("Driver")
-					.asString("")
-					.equals("macvlan");
+				|| client.network(settings.networkId()).driver().equals("macvlan");
 	}
 
 }

@@ -21,7 +21,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The files in which a container differs from its image, outside its mounts.
@@ -58,12 +57,11 @@ public record ChangedFiles(NavigableMap<String, Integer> kinds, List<String> mou
 	 */
 	public static ChangedFiles of(ContainerDetails container, EngineClient client) {
 		String id = container.id();
-		JsonNode hostConfig = container.hostConfig();
 		ContainerFiles files = new ContainerFiles(client);
 		List<String> mounts = Stream
 			.of(container.mounts().map(MountPoint::destination),
-					hostConfig.path("Tmpfs").propertyNames().stream().map(UnixPaths::clean),
-					Stream.of(INIT).filter((path) -> hostConfig.path("Init").asBoolean(false)))
+					container.settings().tmpfsPaths().stream().map(UnixPaths::clean),
+					Stream.of(INIT).filter((path) -> container.hostConfig().path("Init").asBoolean(false)))
 			.flatMap(Function.identity())
 			// a mount in /var/run shows as a new file in /run
 			.map((mount) -> files.resolve(id, mount))

@@ -8,9 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -45,7 +48,7 @@ public record ContainerBuilder(EngineClient client) {
 		ObjectNode spec = CreateSpec.of(new TakenNames(container, this.client).removed(), record.spec());
 		keepOwner(container, spec);
 		keepSubpaths(container, spec, new HashSet<>());
-		return record.withSpec(spec).withImage(spec.path("Image").asString(""), record.doubts());
+		return record.withSpec(spec).withImage(new CreateRequest(spec).image(), record.doubts());
 	}
 
 	/**
@@ -54,26 +57,25 @@ public record ContainerBuilder(EngineClient client) {
 	 */
 	private void keepSubpaths(ContainerDetails container, ObjectNode spec, Set<String> seen) {
 		Set<String> declared = new HashSet<>();
-		container.hostConfig()
-			.path("Binds")
-			.forEach((bind) -> declared.add(UnixPaths.clean((bind.asString("") + ":").split(":", -1)[1])));
-		for (JsonNode mount : container.hostConfig().path("Mounts")) {
-			String target = UnixPaths.clean(mount.path("Target").asString(""));
-			String subpath = mount.path("VolumeOptions").path("Subpath").asString("");
+		container.settings().binds().forEach((bind) -> declared.add(UnixPaths.clean((bind + ":").split(":", -1)[1])));
+		for (MountRequest mount : container.settings().mounts()) {
+			String target = UnixPaths.clean(mount.target());
+			String subpath = mount.subpath();
 			if (!seen.contains(target) && !subpath.isEmpty()) {
-				spec.path("HostConfig")
-					.path("Mounts")
-					.valueStream()
-					.filter((own) -> own.path("Target").asString("").equals(target)
-							&& own.path("Source").equals(mount.path("Source")))
-					.forEach((own) -> ((ObjectNode) own).withObjectProperty("VolumeOptions").put("Subpath", subpath));
+				new CreateRequest(spec).settings()
+					.mounts()
+					.stream()
+					.filter((own) -> own.target().equals(target)
+							&& own.json().path("Source").equals(mount.json().path("Source")))
+					.forEach((own) -> ((ObjectNode) own.json()).withObjectProperty("VolumeOptions")
+						.put("Subpath", subpath));
 			}
 			declared.add(target);
 		}
 		seen.addAll(declared);
 		// the last container that has a path wins
-		for (JsonNode from : container.hostConfig().path("VolumesFrom").valueStream().toList().reversed()) {
-			ContainerDetails source = this.client.find(from.asString("").split(":", 2)[0]);
+		for (String from : container.settings().volumesFrom().reversed()) {
+			ContainerDetails source = this.client.find(from.split(":", 2)[0]);
 			if (source != null && seen.add(source.id())) {
 				keepSubpaths(source, spec, seen);
 			}
@@ -135,10 +137,8 @@ public record ContainerBuilder(EngineClient client) {
 	public String create(String name, CreateRecord record) {
 		ObjectNode spec = record.spec().deepCopy();
 		NetworkEndpoints endpoints = NetworkEndpoints.takeFrom(spec);
-		String id = this.client
-			.post(DockerPath.of("containers", "create").with("name", name).with("platform", record.platform()), spec)
-			.path("Id")
-			.asString("");
+		DockerPath path = DockerPath.of("containers", "create").with("name", name).with("platform", record.platform());
+		String id = DockerObject.of(this.client.post(path, spec)).id();
 		try {
 			endpoints.connectOthers(id, this.client);
 			return id;

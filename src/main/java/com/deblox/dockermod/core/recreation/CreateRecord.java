@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.recreation;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +24,7 @@ public record CreateRecord(ObjectNode spec, String image, @Nullable String platf
 		@Nullable CopiedFiles files, boolean uploaded) {
 
 	static CreateRecord of(ObjectNode spec, @Nullable String platform) {
-		return new CreateRecord(spec, spec.path("Image").asString(""),
+		return new CreateRecord(spec, new CreateRequest(spec).image(),
 				(platform == null || platform.isEmpty()) ? null : platform, JsonNodeFactory.instance.objectNode(),
 				CopiedFiles.NONE, false);
 	}
@@ -46,7 +47,7 @@ public record CreateRecord(ObjectNode spec, String image, @Nullable String platf
 
 	/** Tells whether the spec has the id of the image in place of its name. */
 	public boolean hasOtherImageName() {
-		return !this.image.equals(this.spec.path("Image").asString(""));
+		return !this.image.equals(new CreateRequest(this.spec).image());
 	}
 
 	/** Never shows the spec. */

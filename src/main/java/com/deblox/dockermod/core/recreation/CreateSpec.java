@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
 import com.deblox.dockermod.base.engine.TemporaryName;
@@ -100,7 +104,7 @@ public final class CreateSpec {
 	 * default driver that refuses them.
 	 */
 	private void writeLogDriver(ObjectNode hostConfig) {
-		String driver = this.container.hostConfig().path(LOG_CONFIG).path("Type").asString("");
+		String driver = this.container.settings().logDriver();
 		JsonNode options = ClientJson.get(hostConfig.path(LOG_CONFIG), "Config");
 		if (List.of("json-file", "local").contains(driver) && !ClientJson.isZero(options)) {
 			hostConfig.putObject(LOG_CONFIG).put("Type", driver).set("Config", options);
@@ -127,7 +131,7 @@ public final class CreateSpec {
 	public static void exposeBoundPorts(ObjectNode spec) {
 		ObjectNode exposed = (spec.get("ExposedPorts") instanceof ObjectNode object) ? object
 				: spec.putObject("ExposedPorts");
-		spec.path("HostConfig").path("PortBindings").propertyNames().forEach(exposed::putObject);
+		new CreateRequest(spec).settings().portBindings().propertyNames().forEach(exposed::putObject);
 	}
 
 	/**
@@ -139,7 +143,7 @@ public final class CreateSpec {
 		JsonNode networks = this.container.endpoints();
 		String name = mode.equals("default") ? "bridge" : mode;
 		if (isOfContainer(mode) || networks.isEmpty() || networks.has(name)
-				|| networks.valueStream().anyMatch((network) -> network.path("NetworkID").asString("").equals(mode))) {
+				|| this.container.allEndpoints().anyMatch((network) -> network.networkId().equals(mode))) {
 			return mode;
 		}
 		String other = networks.propertyNames().iterator().next();
@@ -168,7 +172,8 @@ public final class CreateSpec {
 	 */
 	private void writeMounts(ObjectNode hostConfig) {
 		Set<String> known = new HashSet<>();
-		hostConfig.path("Tmpfs").propertyNames().forEach((path) -> known.add(UnixPaths.clean(path)));
+		HostConfig settings = new HostConfig(hostConfig);
+		settings.tmpfsPaths().forEach((path) -> known.add(UnixPaths.clean(path)));
 		ArrayNode binds = JsonNodeFactory.instance.arrayNode();
 		for (JsonNode bind : hostConfig.path("Binds")) {
 			String[] parts = bind.asString("").split(":", -1);
@@ -180,15 +185,13 @@ public final class CreateSpec {
 		}
 		hostConfig.set("Binds", binds);
 		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
-		hostConfig.path("Mounts")
-			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.path("Target").asString("")), (ObjectNode) mount));
+		settings.mounts().forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
 		// this also keeps the volumes of VolumesFrom if the other container is gone
 		for (MountPoint mount : this.container.mounts().toList()) {
 			String target = mount.destination();
 			ObjectNode written = known.contains(target) ? null
 					: mounts.computeIfAbsent(target, (key) -> mountOf(mount));
-			if (written != null && written.path("Type").asString("").equals("volume")
-					&& written.path("Source").asString("").isEmpty()) {
+			if (written != null && new MountRequest(written).isAnonymousVolume()) {
 				written.put("Source", mount.name());
 			}
 		}
@@ -216,7 +219,7 @@ public final class CreateSpec {
 		ObjectNode endpoints = endpointsOf(this.container);
 		JsonNode sent = ClientJson.get(this.request, NETWORKING, ENDPOINTS);
 		this.container.endpoints().properties().forEach((network) -> {
-			String id = network.getValue().path("NetworkID").asString("");
+			String id = new EndpointSettings(network.getValue()).networkId();
 			String key = sent.has(network.getKey()) ? network.getKey()
 					: sent.propertyNames()
 						.stream()

@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.recreation;
 
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.DockerPath;
 import tools.jackson.databind.JsonNode;
@@ -19,8 +20,9 @@ record NetworkEndpoints(ObjectNode others) {
 	/** Leaves only the first network in a spec, and returns the others. */
 	static NetworkEndpoints takeFrom(ObjectNode spec) {
 		ObjectNode others = JsonNodeFactory.instance.objectNode();
-		if (spec.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints) {
-			String mode = spec.path("HostConfig").path("NetworkMode").asString("");
+		CreateRequest request = new CreateRequest(spec);
+		if (request.endpoints() instanceof ObjectNode endpoints) {
+			String mode = request.settings().networkMode();
 			String first = mode.equals("default") || mode.isEmpty() ? "bridge" : mode;
 			for (Map.Entry<String, JsonNode> endpoint : endpoints.deepCopy().properties()) {
 				boolean isFirst = endpoint.getKey().equals(first);

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -110,7 +111,7 @@ public final class RecordFilter implements EngineFilter {
 		// are not JSON
 		if (id != null && body != null && body.length <= LONGEST_SPEC
 				&& DockerFormat.readLeniently(body) instanceof ObjectNode spec && !spec.isEmpty()
-				&& !spec.path("HostConfig").path("AutoRemove").asBoolean(false)) {
+				&& !new CreateRequest(spec).settings().hasAutoRemove()) {
 			this.records.add(id, CreateRecord.of(spec, request.path().parameter("platform")));
 			this.flushSoon.accept(id);
 		}

@@ -174,8 +174,8 @@ public final class RecordInference {
 	/** Returns the platform of a container if it is not that of its daemon. */
 	static @Nullable String platform(ContainerDetails container, ImageDetails image, EngineClient client) {
 		// with the containerd store, an image can have several platforms
-		JsonNode source = container.json().path("ImageManifestDescriptor").has("platform")
-				? container.json().path("ImageManifestDescriptor").path("platform") : image.json();
+		JsonNode manifest = container.json().path("ImageManifestDescriptor");
+		JsonNode source = manifest.has("platform") ? manifest.path("platform") : image.json();
 		String architecture = ClientJson.get(source, "architecture").asString("");
 		if (architecture.isEmpty()
 				|| architecture.equals(client.privileged().get(DockerPath.of("version")).path("Arch").asString(""))) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.UnixPaths;
@@ -173,9 +174,9 @@ public final class SpecDiff {
 				.put("Source", mount.type().equals("image") ? "" : mount.sourceInSpec());
 			values.put(new SpecValue(MOUNTS, mount.destination()), value);
 		}
-		for (JsonNode mount : container.hostConfig().path(MOUNTS)) {
-			ObjectNode options = ((ObjectNode) mount).deepCopy().remove(List.of("Source", "Target"));
-			values.computeIfPresent(new SpecValue(MOUNTS, UnixPaths.clean(mount.path("Target").asString(""))),
+		for (MountRequest mount : container.settings().mounts()) {
+			ObjectNode options = ((ObjectNode) mount.json()).deepCopy().remove(List.of("Source", "Target"));
+			values.computeIfPresent(new SpecValue(MOUNTS, UnixPaths.clean(mount.target())),
 					(setting, value) -> ((ObjectNode) value).set("Options", options));
 		}
 		CreateSpec.endpointsOf(container)

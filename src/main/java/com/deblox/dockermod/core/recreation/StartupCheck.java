@@ -80,13 +80,8 @@ public final class StartupCheck {
 	public void connectAfterCrash(String id) {
 		for (int i = 0; i < MOST_RESTARTS; i++) {
 			this.client.pause(NETWORK);
-			boolean isConnected = this.client.inspect(id)
-				.endpoints()
-				.properties()
-				.stream()
-				.allMatch((network) -> network.getKey().equals("none")
-						|| !network.getValue().path("EndpointID").asString("").isEmpty());
-			if (isConnected) {
+			ContainerDetails container = this.client.inspect(id);
+			if (container.networks().allMatch((name) -> name.equals("none") || container.endpoint(name).isAttached())) {
 				return;
 			}
 			this.client.restart(id);
@@ -178,16 +173,15 @@ public final class StartupCheck {
 	}
 
 	private Failure failed(ContainerDetails container) {
-		JsonNode state = container.state();
 		String lines = lastLines(container);
 		if (failsCheck(container)) {
-			JsonNode checks = state.path("Health").path("Log");
-			String output = checks.path(checks.size() - 1).path("Output").asString("").strip();
+			String output = container.healthOutput().strip();
 			return new Failure(container, "its health check fails" + (output.isEmpty() ? "" : ": " + output), lines);
 		}
-		String error = state.path("Error").asString("");
-		return new Failure(container, "it ended with exit code " + state.path("ExitCode").asInt()
-				+ (error.isEmpty() ? "" : " (" + error + ")"), lines);
+		String error = container.error();
+		return new Failure(container,
+				"it ended with exit code " + container.exitCode(0) + (error.isEmpty() ? "" : " (" + error + ")"),
+				lines);
 	}
 
 	private static boolean failsCheck(ContainerDetails container) {

@@ -33,13 +33,10 @@ public record TakenNames(ContainerDetails container, EngineClient client) {
 
 	/** Returns the networks that the container names, and must not join. */
 	public List<String> networks() {
-		JsonNode endpoints = this.container.endpoints();
-		return endpoints.propertyNames()
-			.stream()
+		return this.container.networks()
 			// nobody can remove a network with an active endpoint
-			.filter((name) -> !PREDEFINED.contains(name)
-					&& endpoints.path(name).path("EndpointID").asString("").isEmpty())
-			.filter((name) -> isTaken(name, endpoints.path(name).path("NetworkID").asString("")))
+			.filter((name) -> !PREDEFINED.contains(name) && !this.container.endpoint(name).isAttached())
+			.filter((name) -> isTaken(name, this.container.endpoint(name).networkId()))
 			.toList();
 	}
 

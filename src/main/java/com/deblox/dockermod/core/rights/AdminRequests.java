@@ -3,6 +3,9 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -24,10 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 record AdminRequests(UserObjects objects, EngineRequest request) {
 
 	private static final String NETWORK_ID = "NetworkID";
-
-	private static final String NETWORKING = "NetworkingConfig";
-
-	private static final String ENDPOINTS = "EndpointsConfig";
 
 	EngineResponse create() {
 		if (!(body() instanceof ObjectNode spec)) {
@@ -65,15 +64,15 @@ record AdminRequests(UserObjects objects, EngineRequest request) {
 	 * send its verified owner, and all its labels, including those of its image.
 	 */
 	private String ownerOf(JsonNode spec) {
-		String named = spec.path("Labels").path(Caller.OWNER).asString("");
+		String named = new CreateRequest(spec).label(Caller.OWNER);
 		String verified = Provenance.ownerOf(spec);
 		return (named.isEmpty() || named.equals(verified) || imageNamesOwner(spec)) ? verified : named;
 	}
 
 	private boolean imageNamesOwner(JsonNode spec) {
-		String name = spec.path("Image").asString("");
+		String name = new CreateRequest(spec).image();
 		JsonNode image = name.isEmpty() ? null : this.objects.get(DockerPath.of("images", name, "json"), this.request);
-		JsonNode labels = (image != null) ? image.path("Config").path("Labels") : MissingNode.getInstance();
+		JsonNode labels = (image != null) ? new ImageDetails(image).labels() : MissingNode.getInstance();
 		SpecSizes.checkShown(labels);
 		return labels.has(Caller.OWNER);
 	}
@@ -85,7 +84,7 @@ record AdminRequests(UserObjects objects, EngineRequest request) {
 	private void checkNewImage(JsonNode spec) {
 		String name = Objects.requireNonNullElse(this.request.path().parameter("name"), "");
 		String replaced = TemporaryName.original(name);
-		String reference = spec.path("Image").asString("");
+		String reference = new CreateRequest(spec).image();
 		if (reference.isEmpty() || !name.equals(TemporaryName.NEW.of(replaced))) {
 			return;
 		}
@@ -97,8 +96,8 @@ record AdminRequests(UserObjects objects, EngineRequest request) {
 	}
 
 	private void addNetworkIds(ObjectNode spec) {
-		String mode = spec.path("HostConfig").path("NetworkMode").asString("");
-		if (spec.path(NETWORKING).path(ENDPOINTS) instanceof ObjectNode endpoints && !endpoints.isEmpty()) {
+		String mode = new CreateRequest(spec).settings().networkMode();
+		if (new CreateRequest(spec).endpoints() instanceof ObjectNode endpoints && !endpoints.isEmpty()) {
 			for (String network : endpoints.deepCopy().propertyNames()) {
 				addId(network, (endpoints.get(network) instanceof ObjectNode endpoint) ? endpoint
 						: endpoints.putObject(network));
@@ -123,7 +122,7 @@ record AdminRequests(UserObjects objects, EngineRequest request) {
 				return EngineResponse.error(this.objects.self(), ErrorCode.NOT_FOUND.status(),
 						"network " + network + " not found");
 			}
-			addId(found.path("Name").asString(""), body.withObjectProperty("EndpointConfig"));
+			addId(new NetworkDetails(found).exactName(), body.withObjectProperty("EndpointConfig"));
 			return this.objects.engine().execute(UserEngine.write(this.request, body));
 		}
 		return this.objects.engine().execute(this.request);

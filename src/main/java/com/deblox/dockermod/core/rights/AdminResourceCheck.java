@@ -4,6 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.HostConfig;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -24,42 +27,39 @@ record AdminResourceCheck(UserObjects objects, EngineRequest request) {
 	 * {@code null}.
 	 */
 	@Nullable String findOfUser(JsonNode spec) {
-		JsonNode labels = spec.path("Labels");
+		CreateRequest create = new CreateRequest(spec);
 		// the administrator knows of the owner, even if the label is empty
-		if (labels.has(Caller.OWNER)) {
+		if (create.hasLabel(Caller.OWNER)) {
 			return null;
 		}
 		// without compose, the administrator has named the network, which must exist
-		Set<String> networks = labels.path(Labels.PROJECT).asString("").isEmpty() ? Set.of() : networks(spec);
+		Set<String> networks = create.label(Labels.PROJECT).isEmpty() ? Set.of() : networks(create);
 		return Stream
-			.concat(volumes(spec.path("HostConfig")).stream().map((name) -> find("volume", name)),
+			.concat(volumes(create.settings()).stream().map((name) -> find("volume", name)),
 					networks.stream().map((name) -> find("network", name)))
 			.filter((error) -> !error.isEmpty())
 			.findFirst()
 			.orElse(null);
 	}
 
-	private static Set<String> volumes(JsonNode hostConfig) {
+	private static Set<String> volumes(HostConfig hostConfig) {
 		Set<String> names = new LinkedHashSet<>();
-		hostConfig.path("Binds").forEach((bind) -> names.add(bind.asString("").replaceFirst(":.*", "")));
-		hostConfig.path("Mounts")
-			.valueStream()
-			.filter((mount) -> mount.path("Type").asString("").equals("volume"))
-			.forEach((mount) -> names.add(mount.path("Source").asString("")));
+		hostConfig.binds().forEach((bind) -> names.add(bind.replaceFirst(":.*", "")));
+		hostConfig.mounts().stream().filter(MountRequest::isVolume).map(MountRequest::source).forEach(names::add);
 		names.removeIf((name) -> !UserObjects.isName(name));
 		return names;
 	}
 
-	private static Set<String> networks(JsonNode spec) {
-		Set<String> names = new LinkedHashSet<>(spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames());
-		names.add(spec.path("HostConfig").path("NetworkMode").asString(""));
+	private static Set<String> networks(CreateRequest create) {
+		Set<String> names = new LinkedHashSet<>(create.endpoints().propertyNames());
+		names.add(create.settings().networkMode());
 		names.removeIf((name) -> !UserObjects.isName(name) || UserObjects.COMMON_NETWORKS.contains(name));
 		return names;
 	}
 
 	private String find(String kind, String name) {
 		JsonNode found = this.objects.get(DockerPath.of(kind + "s", name), this.request);
-		String owner = (found != null) ? UserObjects.ownerIn(found.path("Labels")) : null;
+		String owner = (found != null) ? UserObjects.ownerIn(found) : null;
 		return (owner == null) ? ""
 				: "The " + kind + " " + name + " belongs to " + owner + ", and this container does not: choose another "
 						+ "name (with compose: another name for the project, by -p), or allow it with the label '"

@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.HostConfig;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.Labels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -46,27 +49,28 @@ public final class ComposeSubstitutes {
 	 */
 	public List<String> apply(ObjectNode spec, Supplier<Collection<String>> imageVolumes) {
 		List<String> warnings = new ArrayList<>();
-		JsonNode labels = spec.path("Labels");
-		if (!labels.path(WORKING_DIR).asString("").isEmpty() && spec.path("HostConfig") instanceof ObjectNode config) {
-			config.path("PortBindings").forEach((port) -> port.forEach((binding) -> replacePort(binding, warnings)));
+		CreateRequest create = new CreateRequest(spec);
+		JsonNode labels = create.labels();
+		if (!create.label(WORKING_DIR).isEmpty() && create.settings().json() instanceof ObjectNode config) {
+			create.settings().bindings().forEach((binding) -> replacePort(binding, warnings));
 			replaceFolders(config, labels, SingletonSupplier.of(imageVolumes), warnings);
 		}
 		// a port can be there for TCP and for UDP
 		return warnings.stream().distinct().toList();
 	}
 
-	private void replacePort(JsonNode binding, List<String> warnings) {
-		String text = binding.path("HostPort").asString("");
+	private void replacePort(HostConfig.PortBinding binding, List<String> warnings) {
+		String text = binding.hostPort();
 		int port = text.matches("[1-9]\\d{0,4}") ? Integer.parseInt(text) : 0;
 		String reason = (port > 0) ? this.ports.whyNot(port) : null;
-		if (reason != null && binding instanceof ObjectNode object) {
+		if (reason != null && binding.json() instanceof ObjectNode object) {
 			object.put("HostPort", String.valueOf(HostPorts.substitute(port)));
 			warnings.add("The port " + port + " of the host " + reason + ", so this container has the port "
 					+ HostPorts.substitute(port));
 		}
 		// a node never opens a port to more machines than the file does
-		if (port > 0 && List.of("127.0.0.1", "::1").contains(binding.path("HostIp").asString(""))) {
-			warnings.add("The port " + binding.path("HostPort").asString() + " is open only on the loopback address of "
+		if (port > 0 && List.of("127.0.0.1", "::1").contains(binding.hostIp())) {
+			warnings.add("The port " + binding.hostPort() + " is open only on the loopback address of "
 					+ "the cluster's host, not of your machine: to reach it, remove the address from 'ports:'");
 		}
 	}
@@ -81,7 +85,7 @@ public final class ComposeSubstitutes {
 			}
 			ObjectNode volume = volume(folder, target, labels.path(Labels.PROJECT).asString(""));
 			warnings.add("The folder ./" + folder + " is on your machine, so this container keeps " + target
-					+ " in the volume " + volume.path("Source").asString() + ", without the files of that folder");
+					+ " in the volume " + new MountRequest(volume).source() + ", without the files of that folder");
 			return volumes.add(volume);
 		};
 		if (config.path("Binds") instanceof ArrayNode binds) {

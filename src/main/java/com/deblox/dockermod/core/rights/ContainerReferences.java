@@ -5,6 +5,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -65,14 +69,14 @@ record ContainerReferences(UserObjects objects, EngineRequest request) {
 
 	/** Returns the mounts that a checked spec takes from other containers. */
 	List<JsonNode> inheritedMounts(JsonNode spec) {
-		return spec.path("HostConfig")
-			.path("VolumesFrom")
-			.valueStream()
-			.map((source) -> source.asString("").split(":", 2)[0])
+		return new CreateRequest(spec).settings()
+			.volumesFrom()
+			.stream()
+			.map((source) -> source.split(":", 2)[0])
 			.distinct()
 			.map((id) -> this.objects.get(DockerPath.of("containers", id, "json"), this.request))
 			.filter(Objects::nonNull)
-			.flatMap((container) -> container.path("Mounts").valueStream())
+			.flatMap((container) -> new ContainerDetails(container).mounts().map(MountPoint::json))
 			.toList();
 	}
 
@@ -113,7 +117,7 @@ record ContainerReferences(UserObjects objects, EngineRequest request) {
 
 	/** Adds the network of the container to its endpoints, with the id. */
 	void addNetwork(ObjectNode spec) {
-		String mode = spec.path("HostConfig").path("NetworkMode").asString("");
+		String mode = new CreateRequest(spec).settings().networkMode();
 		if (isOfUser(mode) && !spec.path(NETWORKING).path(ENDPOINTS).has(mode)) {
 			spec.withObjectProperty(NETWORKING)
 				.withObjectProperty(ENDPOINTS)
@@ -127,7 +131,7 @@ record ContainerReferences(UserObjects objects, EngineRequest request) {
 	 */
 	ObjectNode withId(String network, ObjectNode endpoint) {
 		return isOfUser(network)
-				? endpoint.put("NetworkID", this.objects.network(network, this.request).path("Id").asString(""))
+				? endpoint.put("NetworkID", new NetworkDetails(this.objects.network(network, this.request)).id())
 				: endpoint;
 	}
 

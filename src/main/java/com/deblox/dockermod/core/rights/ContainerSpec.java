@@ -107,7 +107,7 @@ final class ContainerSpec {
 	 * @param image its inspected image
 	 */
 	ObjectNode create(JsonNode sent, JsonNode image) {
-		String owner = OwnerLabel.of(sent.path("Labels"), this.request.caller());
+		String owner = OwnerLabel.of(sent, this.request.caller());
 		MountSpec mounts = new MountSpec(this.settings.folders(), owner);
 		AllowedFields fields = new AllowedFields()
 			.with(TEXT, "Hostname", "Domainname", "User", "Image", "WorkingDir", "StopSignal")

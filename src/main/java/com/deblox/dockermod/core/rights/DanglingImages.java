@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.EventListener;
@@ -65,7 +66,7 @@ final class DanglingImages implements EventListener, AutoCloseable {
 	}
 
 	private void sweep(JsonNode image) {
-		String id = image.path("Id").asString("");
+		String id = DockerObject.of(image).id();
 		List<String> tags = VisibleImages.names(image, VisibleImages.TAGS);
 		tags.stream().filter(UserImageNames::isPrivate).forEach((tag) -> this.built.put(id, tag));
 		// an image with a digest of a registry is shared by all users

@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.rights;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -29,9 +30,9 @@ final class OwnerLabel {
 	private OwnerLabel() {
 	}
 
-	/** Returns the owner that a user chose. */
-	static String of(JsonNode labels, Caller caller) {
-		String owner = labels.path(Caller.OWNER).asString("");
+	/** Returns the owner that a user chose in a create request. */
+	static String of(JsonNode sent, Caller caller) {
+		String owner = Provenance.ownerOfResource(sent);
 		if (owner.isEmpty()) {
 			return caller.defaultOwner();
 		}

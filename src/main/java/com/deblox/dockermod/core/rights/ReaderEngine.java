@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -32,6 +34,7 @@ record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
 					() -> this.objects.labelled(Labels.PROJECT, project(request), request)
 						.stream()
 						.filter((row) -> isShared(row, request))
+						.map(ContainerSummary::new)
 						.toList());
 			case "GET /containers/json" ->
 				new UserLists(this.objects).select(this.viewer.execute(DockerFilters.of(request)
@@ -49,8 +52,8 @@ record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
 	}
 
 	private boolean isShared(JsonNode row, EngineRequest request) {
-		return request.caller()
-			.sees(this.objects.owners().ownerOf(row.path("Id").asString("")), projectIn(row.path("Labels")));
+		ContainerSummary container = new ContainerSummary(row);
+		return request.caller().sees(this.objects.owners().ownerOf(container.id()), projectIn(container.labels()));
 	}
 
 	/** Compose also writes the project into the images that it builds, but no hash. */
@@ -61,10 +64,10 @@ record ReaderEngine(UserObjects objects, Engine viewer) implements Engine {
 	private String container(String reference, EngineRequest request) {
 		JsonNode inspected = this.objects.get(DockerPath.of("containers", reference, "json"), request);
 		if (inspected == null || !request.caller()
-			.sees(this.objects.owners().remember(inspected), projectIn(inspected.path("Config").path("Labels")))) {
+			.sees(this.objects.owners().remember(inspected), projectIn(new ContainerDetails(inspected).labels()))) {
 			throw UserRefusals.noContainer(reference);
 		}
-		return inspected.path("Id").asString("");
+		return new ContainerDetails(inspected).id();
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -179,7 +180,7 @@ final class UserEngine implements Engine {
 			this.objects.checkContainerName(name, request);
 		}
 		JsonNode sent = read(request);
-		String image = sent.path("Image").asString("");
+		String image = new CreateRequest(sent).image();
 		JsonNode inspected = MissingNode.getInstance();
 		if (!image.isEmpty() && sent instanceof ObjectNode spec) {
 			String resolved = this.images.resolve(image, request);

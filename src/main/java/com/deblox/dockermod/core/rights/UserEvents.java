@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.client.EventDetails;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -73,20 +75,20 @@ final class UserEvents {
 
 	private byte @Nullable [] select(byte @Nullable [] line, EngineRequest request) {
 		try {
-			JsonNode event = (line != null) ? JsonMapper.shared().readTree(line) : null;
-			if (event != null && event.path("Actor").path("Attributes") instanceof ObjectNode all) {
+			EventDetails event = (line != null) ? new EventDetails(JsonMapper.shared().readTree(line)) : null;
+			if (event != null && event.attributes() instanceof ObjectNode all) {
 				// the labels must not stay in memory while the daemon is asked
 				all.retain("name", "container", Labels.PROJECT);
 			}
 			if (event == null || !isVisible(event, request)) {
 				return null;
 			}
-			if (request.caller().role() == Caller.Role.VIEWER && event.path("Type").asString("").equals("image")
-					&& event.path("Actor").path("Attributes") instanceof ObjectNode attributes
+			if (request.caller().role() == Caller.Role.VIEWER && event.type().equals("image")
+					&& event.attributes() instanceof ObjectNode attributes
 					&& !isAbout(event, this.images.owners()::isCommon, request)) {
 				// the others are the labels of the image
 				attributes.retain("name");
-				return (event + "\n").getBytes(StandardCharsets.UTF_8);
+				return (event.json() + "\n").getBytes(StandardCharsets.UTF_8);
 			}
 			return line;
 		}
@@ -96,12 +98,12 @@ final class UserEvents {
 	}
 
 	/** Whether an event is about an image with one of some names. */
-	private boolean isAbout(JsonNode event, Predicate<String> isWanted, EngineRequest request) {
-		String id = event.path("Actor").path("ID").asString("");
+	private boolean isAbout(EventDetails event, Predicate<String> isWanted, EngineRequest request) {
+		String id = event.actorId();
 		// a pull and a push have the name as the id; in other events, "name" can be a
 		// label
-		String name = List.of("tag", "untag").contains(event.path("Action").asString(""))
-				? event.path("Actor").path("Attributes").path("name").asString(id) : id;
+		String name = List.of("tag", "untag").contains(event.action()) ? event.attributes().path("name").asString(id)
+				: id;
 		if (!name.startsWith("sha256:")) {
 			return isWanted.test(name) && !name.startsWith("moby-dangling@");
 		}
@@ -110,35 +112,33 @@ final class UserEvents {
 				isWanted);
 	}
 
-	private boolean isVisible(JsonNode event, EngineRequest request) {
-		JsonNode actor = event.path("Actor");
-		String id = actor.path("ID").asString("");
+	private boolean isVisible(EventDetails event, EngineRequest request) {
+		String id = event.actorId();
 		Caller caller = request.caller();
 		if (id.isEmpty()) {
 			// such as the summary of a prune
 			return false;
 		}
-		return switch (event.path("Type").asString("")) {
+		return switch (event.type()) {
 			// the action of an exec has its command
-			case "container" -> caller.sees(this.objects.owners().ownerOf(id),
-					actor.path("Attributes").path(Labels.PROJECT).asString(null))
-					&& (caller.owns(this.objects.owners().ownerOf(id))
-							|| !event.path("Action").asString("").startsWith("exec_"));
-			case "volume", "network" -> caller.sees(ownerOf(event, id, request)) && seesContainer(actor, caller);
+			case "container" ->
+				caller.sees(this.objects.owners().ownerOf(id), event.attributes().path(Labels.PROJECT).asString(null))
+						&& (caller.owns(this.objects.owners().ownerOf(id)) || !event.action().startsWith("exec_"));
+			case "volume", "network" -> caller.sees(ownerOf(event, id, request)) && seesContainer(event, caller);
 			case "image" -> seesImage(event, request);
 			default -> false;
 		};
 	}
 
-	private boolean seesImage(JsonNode event, EngineRequest request) {
+	private boolean seesImage(EventDetails event, EngineRequest request) {
 		Caller caller = request.caller();
 		return caller.role() == Caller.Role.VIEWER || (caller.role() == Caller.Role.USER
 				&& isAbout(event, (name) -> this.images.owners().mayRead(name, caller), request));
 	}
 
 	/** Volumes and networks have events about the containers that use them. */
-	private boolean seesContainer(JsonNode actor, Caller caller) {
-		String container = actor.path("Attributes").path("container").asString("");
+	private boolean seesContainer(EventDetails event, Caller caller) {
+		String container = event.attribute("container");
 		return container.isEmpty() || caller.sees(this.objects.owners().ownerOf(container));
 	}
 
@@ -146,16 +146,16 @@ final class UserEvents {
 	 * Another volume can get the name, so only the event of a removal uses the remembered
 	 * owner.
 	 */
-	private @Nullable String ownerOf(JsonNode event, String id, EngineRequest request) {
-		String type = event.path("Type").asString("");
+	private @Nullable String ownerOf(EventDetails event, String id, EngineRequest request) {
+		String type = event.type();
 		String key = type + "/" + id;
 		String owner;
-		if (List.of("destroy", "remove").contains(event.path("Action").asString(""))) {
+		if (List.of("destroy", "remove").contains(event.action())) {
 			owner = this.owners.getOrDefault(key, "");
 		}
 		else {
 			JsonNode found = this.objects.get(DockerPath.of(type + "s", id), request);
-			owner = (found != null) ? found.path("Labels").path(Caller.OWNER).asString("") : "";
+			owner = (found != null) ? Provenance.ownerOfResource(found) : "";
 			this.owners.put(key, owner);
 		}
 		return owner.isEmpty() ? null : owner;

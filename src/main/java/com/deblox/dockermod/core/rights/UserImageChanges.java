@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -111,8 +113,8 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		}
 		Set<String> ids = new HashSet<>();
 		list("images", request).filter((row) -> VisibleImages.names(row, VisibleImages.TAGS).contains(tag))
-			.forEach((row) -> ids.add(row.path("Id").asString("")));
-		if (list("containers", request).anyMatch((row) -> ids.contains(row.path("ImageID").asString(""))
+			.forEach((row) -> ids.add(new ImageSummary(row).id()));
+		if (list("containers", request).anyMatch((row) -> ids.contains(new ContainerSummary(row).imageId())
 				&& !this.objects.ownsContainer(row, request.caller()))) {
 			response.close();
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -142,19 +144,20 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		boolean isAll = !Collections.disjoint(filters.remove("dangling"), List.of("false", "0"));
 		PruneFilter filter = PruneFilter.of(filters.write(), Instant.now());
 		String owner = UserObjects.pruned(request);
-		Set<String> used = list("containers", request).map((row) -> row.path("ImageID").asString(""))
+		Set<String> used = list("containers", request).map((row) -> new ContainerSummary(row).imageId())
 			.collect(Collectors.toSet());
 		ObjectNode report = JsonNodeFactory.instance.objectNode();
 		ArrayNode removed = report.putArray("ImagesDeleted");
 		long space = 0;
-		for (JsonNode image : list("images", request).filter((row) -> !used.contains(row.path("Id").asString("")))
+		for (ImageSummary image : list("images", request).map(ImageSummary::new)
+			.filter((row) -> !used.contains(row.id()))
 			// a label that is not shown could protect the image
-			.filter((row) -> !row.path("Labels").has(Labels.OMITTED))
-			.filter((row) -> filter.accepts(row.path("Labels"), Instant.ofEpochSecond(row.path("Created").asLong(0))))
+			.filter((row) -> !row.hasLabel(Labels.OMITTED))
+			.filter((row) -> filter.accepts(row.labels(), Instant.ofEpochSecond(row.created())))
 			.toList()) {
-			for (String tag : VisibleImages.names(image, VisibleImages.TAGS)) {
+			for (String tag : VisibleImages.names(image.json(), VisibleImages.TAGS)) {
 				if (this.names.isOf(tag, owner) && (isAll || UserImageNames.isUntagged(tag))) {
-					space += prune(tag, removed, request) ? image.path("Size").asLong(0) : 0;
+					space += prune(tag, removed, request) ? image.size() : 0;
 				}
 			}
 		}

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.DiskUsage;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -48,7 +50,7 @@ record UserLists(UserObjects objects) {
 			// an image can have the label of an owner
 			this.objects.forEachRow(response, (row) -> {
 				if (this.objects.ownsContainer(row, request.caller())) {
-					own.add(Map.entry(row.path("Created").asLong(0), JsonMapper.shared().writeValueAsBytes(row)));
+					own.add(Map.entry(new ContainerSummary(row).created(), JsonMapper.shared().writeValueAsBytes(row)));
 				}
 			});
 		}
@@ -79,7 +81,7 @@ record UserLists(UserObjects objects) {
 
 	/** The other containers in a network that everybody may use are not shown. */
 	static JsonNode hideContainers(JsonNode network) {
-		if (network instanceof ObjectNode object && UserObjects.ownerIn(network.path("Labels")) == null) {
+		if (network instanceof ObjectNode object && UserObjects.ownerIn(network) == null) {
 			object.putObject("Containers");
 			object.remove("Status");
 		}
@@ -111,7 +113,7 @@ record UserLists(UserObjects objects) {
 			ArrayNode visible = images.select(answer.path("Images"), request.caller());
 			if (visible.size() < answer.path("Images").size()) {
 				answer.put("LayersSize", Math.min(answer.path("LayersSize").asLong(0),
-						visible.valueStream().mapToLong((image) -> image.path("Size").asLong(0)).sum()));
+						visible.valueStream().map(ImageSummary::new).mapToLong(ImageSummary::size).sum()));
 			}
 			answer.set("Images", visible);
 			answer.putArray("BuildCache");
@@ -122,9 +124,9 @@ record UserLists(UserObjects objects) {
 	}
 
 	/** Replaces the counts of containers in {@code GET /info}. */
-	EngineResponse info(EngineRequest request, Supplier<List<JsonNode>> containers) {
+	EngineResponse info(EngineRequest request, Supplier<List<ContainerSummary>> containers) {
 		return change(this.objects.engine().execute(request), (answer) -> {
-			List<String> states = containers.get().stream().map((row) -> row.path("State").asString("")).toList();
+			List<String> states = containers.get().stream().map(ContainerSummary::status).toList();
 			long running = states.stream().filter("running"::equals).count();
 			long paused = states.stream().filter("paused"::equals).count();
 			answer.put("Containers", states.size())

@@ -2,6 +2,7 @@ package com.deblox.dockermod.core.rights;
 
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -32,7 +33,7 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 						: UserLists.hideContainers(network));
 			}
 			case "POST /networks/{id}/connect" -> {
-				String network = find(request).path("Name").asString("");
+				String network = new NetworkDetails(find(request)).exactName();
 				ContainerReferences references = new ContainerReferences(this.objects, request);
 				ObjectNode body = new AllowedFields().with(container(request), "Container")
 					.with(references::endpoint, "EndpointConfig")
@@ -58,7 +59,7 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 
 	/** Somebody else of the group can have a container of their own in it. */
 	private JsonNode withOwnContainers(JsonNode network, EngineRequest request) {
-		if (network.path("Containers") instanceof ObjectNode containers) {
+		if (new NetworkDetails(network).containers() instanceof ObjectNode containers) {
 			containers.retain(containers.propertyNames()
 				.stream()
 				.filter((id) -> request.caller().owns(this.objects.owners().ownerOf(id)))
@@ -72,7 +73,7 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 	}
 
 	private static boolean isOwn(JsonNode network, EngineRequest request) {
-		return request.caller().owns(UserObjects.ownerIn(network.path("Labels")));
+		return request.caller().owns(UserObjects.ownerIn(network));
 	}
 
 	private AllowedFields.Rule container(EngineRequest request) {
@@ -81,7 +82,7 @@ record UserNetworks(UserObjects objects, UserLists lists) {
 
 	private EngineResponse create(EngineRequest request) {
 		JsonNode sent = UserEngine.read(request);
-		String owner = OwnerLabel.of(sent.path("Labels"), request.caller());
+		String owner = OwnerLabel.of(sent, request.caller());
 		ObjectNode spec = new AllowedFields()
 			.with(AllowedFields.text((name, path) -> UserObjects.checkName(name)), "Name")
 			.with(AllowedFields.oneOf("", "bridge"), "Driver")

@@ -9,8 +9,13 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -68,11 +73,11 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 		}
 		JsonNode inspected = get(DockerPath.of("containers", reference, "json"), request);
 		if (inspected != null && request.caller().owns(this.owners.remember(inspected))) {
-			return inspected.path("Id").asString("");
+			return new ContainerDetails(inspected).id();
 		}
 		// an id prefix can match containers of others, too
 		List<String> ids = HexFormat.isHexDigit(reference.charAt(0)) ? containers(request).stream()
-			.map((row) -> row.path("Id").asString(""))
+			.map(ContainerSummary::id)
 			.filter((id) -> id.startsWith(reference))
 			.toList() : List.of();
 		if (ids.size() != 1) {
@@ -81,18 +86,19 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 		return ids.getFirst();
 	}
 
-	/** Lists all containers of the user, in the form of a daemon's list. */
-	List<JsonNode> containers(EngineRequest request) {
+	/** Lists all containers of the user. */
+	List<ContainerSummary> containers(EngineRequest request) {
 		return request.caller()
 			.owners()
 			.stream()
 			.flatMap((owner) -> labelled(Caller.OWNER, owner, request).stream())
 			.filter((row) -> ownsContainer(row, request.caller()))
+			.map(ContainerSummary::new)
 			.toList();
 	}
 
 	boolean ownsContainer(JsonNode row, Caller caller) {
-		return caller.owns(this.owners.ownerOf(row.path("Id").asString("")));
+		return caller.owns(this.owners.ownerOf(new ContainerSummary(row).id()));
 	}
 
 	/**
@@ -147,8 +153,7 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	}
 
 	static boolean mayUse(JsonNode network, Caller caller) {
-		return COMMON_NETWORKS.contains(network.path("Name").asString(""))
-				|| caller.sees(ownerIn(network.path("Labels")));
+		return COMMON_NETWORKS.contains(new NetworkDetails(network).exactName()) || caller.sees(ownerIn(network));
 	}
 
 	/** Whether a volume exists and belongs to the user. */
@@ -158,8 +163,7 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	}
 
 	private boolean ownsVolume(JsonNode volume, EngineRequest request) {
-		return request.caller().owns(ownerIn(volume.path("Labels")))
-				|| owns(volume, request.caller(), mountedVolumes(request));
+		return request.caller().owns(ownerIn(volume)) || owns(volume, request.caller(), mountedVolumes(request));
 	}
 
 	/**
@@ -168,16 +172,16 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	 * @param mounted the volumes that the user's containers use
 	 */
 	static boolean owns(JsonNode volume, Caller caller, Set<String> mounted) {
-		String owner = ownerIn(volume.path("Labels"));
-		String name = volume.path("Name").asString("");
+		String owner = ownerIn(volume);
+		String name = new VolumeDetails(volume).exactName();
 		return caller.owns(owner) || (owner == null && DockerFormat.isId(name) && mounted.contains(name));
 	}
 
 	/** The names of the volumes that the user's containers use. */
 	Set<String> mountedVolumes(EngineRequest request) {
 		return containers(request).stream()
-			.flatMap((row) -> row.path("Mounts").valueStream())
-			.map((mount) -> mount.path("Name").asString(""))
+			.flatMap(ContainerSummary::mounts)
+			.map(MountPoint::name)
 			.collect(Collectors.toSet());
 	}
 
@@ -221,8 +225,8 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 	void checkContainerName(String name, EngineRequest request) {
 		String stem = stemOf(name);
 		if (stem.length() > LONGEST_NAME && containers(request).stream()
-			.flatMap((row) -> row.path("Names").valueStream())
-			.noneMatch((known) -> stemOf(DockerFormat.withoutSlash(known.asString(""))).equals(stem))) {
+			.flatMap((row) -> row.names().stream())
+			.noneMatch((known) -> stemOf(known).equals(stem))) {
 			checkLength(name);
 		}
 		checkSyntax(name);
@@ -253,8 +257,9 @@ record UserObjects(Engine engine, NodeName self, VerifiedOwners owners) {
 		return NAME.matcher(name).matches();
 	}
 
-	static @Nullable String ownerIn(JsonNode labels) {
-		String owner = labels.path(Caller.OWNER).asString("");
+	/** Returns the owner of a network or a volume, or {@code null} if it has none. */
+	static @Nullable String ownerIn(JsonNode resource) {
+		String owner = Provenance.ownerOfResource(resource);
 		return owner.isEmpty() ? null : owner;
 	}
 

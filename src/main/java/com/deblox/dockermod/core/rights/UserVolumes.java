@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.rights;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -31,7 +32,7 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 
 	private EngineResponse create(EngineRequest request) {
 		JsonNode sent = UserEngine.read(request);
-		String owner = OwnerLabel.of(sent.path("Labels"), request.caller());
+		String owner = OwnerLabel.of(sent, request.caller());
 		ObjectNode spec = new AllowedFields()
 			.with(AllowedFields.text((name, path) -> name.isEmpty() ? name : UserObjects.checkName(name)), "Name")
 			.with(AllowedFields.oneOf("", "local"), "Driver")
@@ -40,8 +41,8 @@ record UserVolumes(UserObjects objects, UserLists lists) {
 		spec.set("Labels", SpecSizes.checkLabels(OwnerLabel.write(spec.path("Labels"), owner)));
 		// the daemon answers with the volume that has the name already
 		return this.lists.change(this.objects.engine().execute(UserEngine.write(request, spec)), (volume) -> {
-			if (!request.caller().owns(UserObjects.ownerIn(volume.path("Labels")))) {
-				throw EngineException.nameTaken("volume", volume.path("Name").asString(""));
+			if (!request.caller().owns(UserObjects.ownerIn(volume))) {
+				throw EngineException.nameTaken("volume", new VolumeDetails(volume).exactName());
 			}
 		});
 	}

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.ContainerOwners;
@@ -89,7 +90,7 @@ final class VerifiedOwners implements ContainerOwners {
 	 */
 	String remember(JsonNode inspected) {
 		String owner = Provenance.ownerOf(inspected).intern();
-		this.known.put(inspected.path("Id").asString(""), owner);
+		this.known.put(new ContainerDetails(inspected).id(), owner);
 		return owner;
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -49,13 +50,11 @@ record VisibleImages(UserObjects objects, ImageOwners owners) {
 
 	boolean mayRead(JsonNode image, EngineRequest request) {
 		Caller caller = request.caller();
-		String id = image.path("Id").asString("");
+		String id = DockerObject.of(image).id();
 		// a host has no name for an image that it got by its id
 		return has(image, (name) -> this.owners.mayRead(name, caller))
 				|| this.owners.index().tagsOf(id).stream().anyMatch((tag) -> this.owners.mayRead(tag, caller))
-				|| this.objects.containers(request)
-					.stream()
-					.anyMatch((row) -> row.path("ImageID").asString("").equals(id));
+				|| this.objects.containers(request).stream().anyMatch((row) -> row.imageId().equals(id));
 	}
 
 	/** Whether an image has one of some names. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
@@ -130,7 +131,7 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 		String owner = Objects.requireNonNullElse(entry.owner(), "");
 		if (network != null) {
 			return new Subject(Subject.Kind.NETWORK, entry.name(), network.id(),
-					network.json().path("Labels").path(Labels.PROJECT).asString(""), "", "", owner, "");
+					new NetworkDetails(network.json()).label(Labels.PROJECT), "", "", owner, "");
 		}
 		return new Subject((entry.kind() == ResourceEntry.Kind.VOLUME) ? Subject.Kind.VOLUME : Subject.Kind.NETWORK,
 				entry.name(), "", entry.project().substring(entry.project().indexOf('/') + 1), "", "", owner,

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -49,7 +50,7 @@ record BaseImages(ImageResolver resolver, ImageIndex index, Supplier<Cluster> cl
 		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", tag, "json"),
 				new RequestContext(caller, RequestId.random()), Deadline.in(TIME));
 		JsonNode image = cluster.executeOn(List.of(node), inspect).getFirst().json();
-		return (image != null) ? new Found(image.path("Id").asString(""), node) : null;
+		return (image != null) ? new Found(new ImageDetails(image).id(), node) : null;
 	}
 
 	private boolean isOnlyInCluster(String tag) {

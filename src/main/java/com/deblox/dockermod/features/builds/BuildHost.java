@@ -54,7 +54,7 @@ record BuildHost(NodeName self, EngineClient client) {
 			.put("AttachStderr", true);
 		Stream.concat(BuilderContainer.SHELL.stream(), arguments.stream()).forEach(spec.putArray("Cmd")::add);
 		environment.forEach(spec.putArray("Env")::add);
-		String exec = this.client.post(DockerPath.of("containers", builder, "exec"), spec).path("Id").asString("");
+		String exec = this.client.createExec(builder, spec);
 		return hijack(DockerPath.of("exec", exec, "start"), JsonNodeFactory.instance.objectNode());
 	}
 

@@ -11,6 +11,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.NetworkDetails;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ImageReference;
@@ -21,6 +23,7 @@ import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -69,40 +72,41 @@ record BuilderContainer(BuildHost host, BuildersProperties settings) {
 	}
 
 	/** Returns the network of all builders, in which they cannot reach each other. */
-	JsonNode ensureNetwork() {
-		JsonNode network = findNetwork();
+	NetworkDetails ensureNetwork() {
+		NetworkDetails network = findNetwork();
 		if (network != null) {
 			return network;
 		}
-		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", "dockermod-builders-" + suffix());
+		String name = "dockermod-builders-" + suffix();
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", name);
 		spec.putObject("Options").put("com.docker.network.bridge.enable_icc", "false");
 		spec.putObject("Labels").put(Labels.BUILDER, "");
 		this.host.client().post(DockerPath.of("networks", "create"), spec);
-		return this.host.client().get(DockerPath.of("networks", spec.path("Name").asString()));
+		return this.host.client().network(name);
 	}
 
 	/**
 	 * Finds the network by its label, which users cannot set. A user could take a known
 	 * name first.
 	 */
-	private @Nullable JsonNode findNetwork() {
-		String name = this.host.client()
-			.get(DockerPath.of("networks").withFilter("label", List.of(Labels.BUILDER)))
-			.path(0)
-			.path("Name")
-			.asString("");
-		return name.isEmpty() ? null : this.host.client().tryGet(DockerPath.of("networks", name));
+	private @Nullable NetworkDetails findNetwork() {
+		JsonNode list = this.host.client().get(DockerPath.of("networks").withFilter("label", List.of(Labels.BUILDER)));
+		String name = new NetworkDetails(list.path(0)).exactName();
+		JsonNode network = name.isEmpty() ? null : this.host.client().tryGet(DockerPath.of("networks", name));
+		return (network != null) ? new NetworkDetails(network) : null;
 	}
 
 	/** Returns the address of this host in a network. */
-	static InetAddress gatewayOf(JsonNode network) {
-		JsonNode addresses = network.path("IPAM").path("Config").path(0);
-		String gateway = addresses.path("Gateway").asString("");
+	static InetAddress gatewayOf(NetworkDetails network) {
+		NetworkDetails.Range addresses = network.ranges()
+			.stream()
+			.findFirst()
+			.orElse(new NetworkDetails.Range(MissingNode.getInstance()));
+		String gateway = addresses.gateway();
 		if (!gateway.isEmpty()) {
 			return InetAddress.ofLiteral(gateway);
 		}
-		byte[] first = InetAddress.ofLiteral(addresses.path("Subnet").asString("").replaceFirst("/.*", ""))
-			.getAddress();
+		byte[] first = InetAddress.ofLiteral(addresses.subnet().replaceFirst("/.*", "")).getAddress();
 		first[first.length - 1]++;
 		try {
 			return InetAddress.getByAddress(first);
@@ -114,14 +118,14 @@ record BuilderContainer(BuildHost host, BuildersProperties settings) {
 
 	/** Removes the network. Returns {@code false} if a builder still uses it. */
 	boolean removeNetwork() {
-		JsonNode network = findNetwork();
+		NetworkDetails network = findNetwork();
 		if (network == null) {
 			return true;
 		}
-		if (!network.path("Containers").isEmpty()) {
+		if (!network.containers().isEmpty()) {
 			return false;
 		}
-		this.host.client().execute("DELETE", DockerPath.of("networks", network.path("Name").asString("")), null);
+		this.host.client().execute("DELETE", DockerPath.of("networks", network.exactName()), null);
 		return true;
 	}
 
@@ -142,7 +146,7 @@ record BuilderContainer(BuildHost host, BuildersProperties settings) {
 		spec.putArray("Cmd").add("serve");
 		environment.forEach(spec.putArray("Env")::add);
 		spec.putObject("Labels").put(Labels.BUILDER, user);
-		ObjectNode config = spec.putObject("HostConfig").put("NetworkMode", ensureNetwork().path("Name").asString(""));
+		ObjectNode config = spec.putObject("HostConfig").put("NetworkMode", ensureNetwork().exactName());
 		confine(config);
 		config.putArray("Mounts")
 			.addObject()
@@ -198,16 +202,16 @@ record BuilderContainer(BuildHost host, BuildersProperties settings) {
 
 	/** Finds the volume by its label, like the network. */
 	private String cacheOf(String user) {
-		String volume = this.host.client()
-			.get(DockerPath.of("volumes").withFilter("label", List.of(Labels.BUILDER + "=" + user)))
-			.path("Volumes")
-			.path(0)
-			.path("Name")
-			.asString("");
+		DockerPath own = DockerPath.of("volumes").withFilter("label", List.of(Labels.BUILDER + "=" + user));
+		String volume = VolumeDetails.allOf(this.host.client().get(own))
+			.stream()
+			.findFirst()
+			.map(VolumeDetails::exactName)
+			.orElse("");
 		if (volume.isEmpty()) {
 			ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", newName(user));
 			spec.putObject("Labels").put(Labels.BUILDER, user);
-			return this.host.client().post(DockerPath.of("volumes", "create"), spec).path("Name").asString("");
+			return new VolumeDetails(this.host.client().post(DockerPath.of("volumes", "create"), spec)).exactName();
 		}
 		// an earlier builder may still be stopping, and has a lock on the cache
 		DockerPath running = DockerPath.of("containers", "json").withFilter("volume", List.of(volume));

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ImageReference;
@@ -166,16 +168,13 @@ final class BuiltImages {
 		return Stream.concat(related, names.stream().limit(MOST_COMPARED))
 			.map((name) -> this.host.client().tryGet(DockerPath.of("images", name, "json")))
 			.filter(Objects::nonNull)
-			.mapToInt((other) -> other.has("Descriptor")
-					? Math.min(common(known.getOrDefault(other.path("Id").asString(""), List.of()), image.files()),
-							common(texts(other.path("RootFS").path("Layers")), image.contents()))
-					: common(texts(other.path("RootFS").path("Layers")), image.contents()))
+			.map(ImageDetails::new)
+			.mapToInt((other) -> other.json().has("Descriptor")
+					? Math.min(common(known.getOrDefault(other.id(), List.of()), image.files()),
+							common(DockerFormat.texts(other.layers()), image.contents()))
+					: common(DockerFormat.texts(other.layers()), image.contents()))
 			.max()
 			.orElse(0);
-	}
-
-	private static List<String> texts(JsonNode list) {
-		return list.valueStream().map((item) -> item.asString("")).toList();
 	}
 
 	/** Returns the length of the common prefix. */

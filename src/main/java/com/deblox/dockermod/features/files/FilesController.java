@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -120,7 +121,7 @@ class FilesController {
 					found.node(), found.errorMessage());
 		}
 		DockerPath path = (file.volume() != null) ? operation.with("volume", file.volume())
-				: operation.with("container", Objects.requireNonNull(found.json()).path("Id").asString(""));
+				: operation.with("container", new ContainerDetails(Objects.requireNonNull(found.json())).id());
 		return EngineRequest.of(method, path.with("path", file.path()), context, Deadline.in(TIME))
 			.withNode(found.node());
 	}

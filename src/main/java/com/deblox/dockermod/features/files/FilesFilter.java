@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -110,7 +111,7 @@ public final class FilesFilter implements EngineFilter {
 		// a user finds only the user's own volumes
 		JsonNode found = FileTree.json(next.execute(EngineRequest.of("GET", DockerPath.of("volumes", volume),
 				request.context(), Deadline.in(FileTree.TIME))));
-		return this.helpers.open(found.path("Name").asString(""), request.isRead(), request.context());
+		return this.helpers.open(new VolumeDetails(found).exactName(), request.isRead(), request.context());
 	}
 
 	private EngineResponse download(FileTree tree, FileTree.Stat stat) {

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonListener;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -21,7 +21,6 @@ import com.deblox.dockermod.base.engine.RunOnce;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -124,9 +123,9 @@ final class VolumeHelpers implements DaemonListener, AutoCloseable {
 	 */
 	void sweep() {
 		DockerPath list = DockerPath.of("containers", "json").with("all", 1).withFilter("label", List.of(Labels.FILES));
-		for (JsonNode row : this.daemon.get(list)) {
-			String name = DockerFormat.withoutSlash(row.path("Names").path(0).asString(""));
-			if (name.startsWith(NAME) && row.path("ImageID").asString("").isEmpty() && !this.inUse.contains(name)) {
+		for (ContainerSummary row : ContainerSummary.allOf(this.daemon.get(list))) {
+			String name = row.firstName();
+			if (name.startsWith(NAME) && row.imageId().isEmpty() && !this.inUse.contains(name)) {
 				remove(name);
 			}
 		}

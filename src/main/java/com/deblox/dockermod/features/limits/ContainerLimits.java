@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import tools.jackson.databind.JsonNode;
@@ -56,7 +57,7 @@ record ContainerLimits(Map<Limit, Long> limits) {
 			config.put(NANO_CPUS, get(Limit.CONTAINER_PROCESSORS));
 		}
 		if (this.limits.containsKey(Limit.LOG_SIZE)) {
-			String type = config.path("LogConfig").path("Type").asString("");
+			String type = new HostConfig(config).logDriver();
 			if (WITH_FILES.contains(type.isEmpty() ? logDriver.get() : type)) {
 				limitLog(config.withObjectProperty("LogConfig").withObjectProperty("Config"), warnings);
 			}

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.client.Refusal;
@@ -81,7 +82,7 @@ final class DaemonUsageReader {
 
 	private void add(Limit kind, JsonNode rows, List<ResourceUse> uses) {
 		for (JsonNode row : rows) {
-			String name = row.path("Name").asString("");
+			String name = DockerObject.of(row).exactName();
 			uses.add(new ResourceUse(Provenance.ownerOfResource(row), kind, name, name, this.self, null));
 		}
 	}

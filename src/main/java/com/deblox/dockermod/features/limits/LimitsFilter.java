@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.ContainerOwners;
@@ -107,7 +108,7 @@ public final class LimitsFilter implements EngineFilter {
 		if (kind == Limit.CONTAINERS) {
 			return create(request, spec, next);
 		}
-		String name = spec.path("Name").asString("");
+		String name = DockerObject.of(spec).exactName();
 		String known = name.isEmpty() ? unnamed() : name;
 		return admit(new ResourceUse(owner, kind, known, known, this.self, null), () -> next.execute(request));
 	}
@@ -214,7 +215,7 @@ public final class LimitsFilter implements EngineFilter {
 
 	private ResourceUse useOf(String owner, ContainerDetails container, boolean runs) {
 		return new ResourceUse(owner, Limit.CONTAINERS, container.id(),
-				DockerFormat.withoutSlash(container.json().path("Name").asString("")), this.self,
+				DockerFormat.withoutSlash(container.exactName()), this.self,
 				runs ? ResourceUse.Size.of(container) : null);
 	}
 

@@ -80,7 +80,7 @@ record ResourceUse(String owner, Limit kind, String id, String name, NodeName no
 
 		static Size of(ContainerDetails container) {
 			JsonNode config = container.hostConfig();
-			JsonNode bindings = config.path("PortBindings");
+			JsonNode bindings = container.settings().portBindings();
 			long ports = bindings.valueStream().mapToLong((port) -> Math.max(1, port.size())).sum();
 			if (config.path("PublishAllPorts").asBoolean(false)) {
 				ports += container.config()

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.ExecDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -96,8 +97,9 @@ record ExecCalls(EngineClient client) {
 			if (exec == null || (untilStart && exec.path("Pid").asInt(0) > 0)) {
 				return null;
 			}
-			if (exec.path("ExitCode").isNumber() && !exec.path("Running").asBoolean()) {
-				return exec.path("ExitCode").asInt();
+			ExecDetails details = new ExecDetails(exec);
+			if (details.hasEnded()) {
+				return details.exitCode();
 			}
 			Thread.sleep(MILLIS_BETWEEN_LOOKS);
 		}

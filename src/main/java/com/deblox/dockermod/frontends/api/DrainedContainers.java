@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.UserWaits;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -71,9 +71,8 @@ final class DrainedContainers {
 					"The running containers of " + node + " cannot be listed: " + response.errorMessage());
 		}
 		List<Running> running = new ArrayList<>();
-		for (JsonNode container : list) {
-			running.add(new Running(container.path("Id").asString(""), name(container),
-					container.path("Created").asLong(0)));
+		for (ContainerSummary container : ContainerSummary.allOf(list)) {
+			running.add(new Running(container.id(), container.firstName(), container.created()));
 		}
 		running.removeIf((container) -> runsNode(node, container.id()));
 		// the daemon lists the newest first, also those of the same second
@@ -129,10 +128,6 @@ final class DrainedContainers {
 
 	private NodeResponse execute(NodeName node, String method, DockerPath path, RequestContext context, Duration own) {
 		return this.execute.apply(node, EngineRequest.of(method, path, context, this.deadlines.quickAnd(own)));
-	}
-
-	private static String name(JsonNode container) {
-		return DockerFormat.withoutSlash(container.path("Names").path(0).asString(""));
 	}
 
 	/**

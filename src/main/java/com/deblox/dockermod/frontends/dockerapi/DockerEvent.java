@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
+import com.deblox.dockermod.base.client.EventDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EventLines;
 import com.deblox.dockermod.base.engine.Labels;
@@ -52,8 +53,8 @@ record DockerEvent(NodeName node, long time, String id, String home,
 		byte[] json = DaemonJson.write(event);
 		byte[] written = Arrays.copyOf(json, json.length + 1);
 		written[json.length] = '\n';
-		String home = event.path("Actor").path("Attributes").path(Labels.HOME).asString("");
-		return new DockerEvent(node, time, event.path("Actor").path("ID").asString(""), home, written);
+		EventDetails details = new EventDetails(event);
+		return new DockerEvent(node, time, details.actorId(), details.attribute(Labels.HOME), written);
 	}
 
 	/**

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -140,15 +142,16 @@ final class DockerSubjects {
 			addPruned(kind(request.path()), answer, subjects);
 		}
 		else if (operation.equals(CREATE)) {
-			subjects.add(Subject.Kind.CONTAINER, answer.path("Id").asString(""));
+			subjects.add(Subject.Kind.CONTAINER, DockerObject.of(answer).id());
 		}
 		else if (isCreate(request)) {
 			// a volume has no id, and the index has no anonymous volumes
-			subjects.add(kind(request.path()), answer.path("Name").asString(body(request).path("Name").asString("")));
+			subjects.add(kind(request.path()),
+					answer.path("Name").asString(DockerObject.of(body(request)).exactName()));
 		}
 		else {
 			String container = request.path().containerReference();
-			this.execs.put(answer.path("Id").asString(""),
+			this.execs.put(DockerObject.of(answer).id(),
 					whole.node() + "/" + container.substring(container.lastIndexOf('/') + 1));
 		}
 		return whole;
@@ -170,11 +173,11 @@ final class DockerSubjects {
 	}
 
 	private static Subject described(EngineRequest request) {
-		JsonNode spec = body(request);
+		CreateRequest spec = new CreateRequest(body(request));
 		String name = request.operation().name().equals(CREATE)
-				? DockerFormat.withoutSlash(parameter(request.path(), "name")) : spec.path("Name").asString("");
-		return new Subject(kind(request.path()), name, "", spec.path("Labels").path(Labels.PROJECT).asString(""),
-				spec.path("Labels").path(Labels.SERVICE).asString(""), spec.path("Image").asString(""), "", "");
+				? DockerFormat.withoutSlash(parameter(request.path(), "name")) : spec.exactName();
+		return new Subject(kind(request.path()), name, "", spec.label(Labels.PROJECT), spec.label(Labels.SERVICE),
+				spec.image(), "", "");
 	}
 
 	private static Subject.Kind kind(DockerPath path) {

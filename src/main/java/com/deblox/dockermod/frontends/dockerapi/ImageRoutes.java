@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -225,7 +226,7 @@ final class ImageRoutes {
 			for (JsonNode item : part.content()) {
 				if (item instanceof ObjectNode row) {
 					separateOutdatedTags(row, part.node(), caller);
-					ObjectNode first = rows.putIfAbsent(row.path("Id").asString(""), row);
+					ObjectNode first = rows.putIfAbsent(new ImageSummary(row).id(), row);
 					if (first == null) {
 						row.putArray("Nodes").add(part.node().value());
 					}
@@ -236,7 +237,7 @@ final class ImageRoutes {
 			}
 		}
 		List<ObjectNode> newestFirst = new ArrayList<>(rows.values());
-		newestFirst.sort(Comparator.comparingLong((ObjectNode row) -> row.path("Created").asLong(0)).reversed());
+		newestFirst.sort(Comparator.comparingLong((ObjectNode row) -> new ImageSummary(row).created()).reversed());
 		return JsonNodeFactory.instance.arrayNode().addAll(newestFirst);
 	}
 

@@ -75,7 +75,7 @@ record NetworkConnect(ClusterRequests requests, NetworkNames names, NetworkUse u
 	private void checkReach(NetworkNames.Network network, String container, NodeName node, EngineRequest request) {
 		List<String> hosts = this.use.users(network.name()).stream().map(NodeName::value).sorted().toList();
 		if (hosts.isEmpty() || hosts.contains(node.value()) || Overlay.of(network.inspected()) != null
-				|| !network.inspected().path("Driver").asString("").equals("bridge")
+				|| !new NetworkDetails(network.inspected()).driver().equals("bridge")
 				|| hasOwn(node, network, request)) {
 			return;
 		}

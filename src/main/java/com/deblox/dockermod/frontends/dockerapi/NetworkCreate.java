@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -84,7 +85,7 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 
 	/** Another node takes the place of this one if its daemon is down. */
 	private NodeName place(ObjectNode spec, NodeName self) {
-		String config = spec.path("ConfigFrom").path("Network").asString("");
+		String config = new NetworkDetails(spec).configFrom();
 		if (!config.isEmpty()) {
 			// the daemon needs the config-only network that this one takes its settings
 			// from
@@ -95,7 +96,7 @@ record NetworkCreate(ClusterRequests requests, NetworkSupply supply, Locations l
 	}
 
 	private EngineResponse createAlone(ObjectNode spec, NodeName node, EngineRequest request) {
-		String name = spec.path("Name").asString("");
+		String name = new NetworkDetails(spec).exactName();
 		return this.supply.use().createLocked(name, () -> {
 			checkFree(name, node, request);
 			EngineResponse response = create(spec, request.withNode(node));

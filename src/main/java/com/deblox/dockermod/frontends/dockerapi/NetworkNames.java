@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -25,14 +26,15 @@ record NetworkNames(ClusterRequests requests, NetworkUse use) {
 	void inSpec(ObjectNode spec, EngineRequest request) {
 		// clients name the same network as mode and as endpoint
 		Map<String, String> names = new HashMap<>();
-		if (spec.path("HostConfig") instanceof ObjectNode host) {
-			String mode = host.path("NetworkMode").asString("");
+		CreateRequest create = new CreateRequest(spec);
+		if (create.settings().json() instanceof ObjectNode host) {
+			String mode = create.settings().networkMode();
 			String name = names.computeIfAbsent(mode, (reference) -> nameOf(reference, request));
 			if (!name.equals(mode)) {
 				host.put("NetworkMode", name);
 			}
 		}
-		if (spec.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints) {
+		if (create.endpoints() instanceof ObjectNode endpoints) {
 			for (Map.Entry<String, JsonNode> endpoint : List.copyOf(endpoints.properties())) {
 				String name = names.computeIfAbsent(endpoint.getKey(), (reference) -> nameOf(reference, request));
 				if (!name.equals(endpoint.getKey())) {

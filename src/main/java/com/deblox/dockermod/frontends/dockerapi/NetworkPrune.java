@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -48,8 +50,9 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 		for (NodeResponse response : responses) {
 			JsonNode list = response.json();
 			if (list != null && response.node() != null) {
-				list.forEach((row) -> networks.merge(row.path("Id").asString(""), Network.of(row, response.node()),
-						Network::merge));
+				list.valueStream()
+					.map(NetworkDetails::new)
+					.forEach((row) -> networks.merge(row.id(), Network.of(row, response.node()), Network::merge));
 			}
 		}
 		List<Network> unused = new ArrayList<>(networks.values());
@@ -78,8 +81,7 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 			JsonNode containers = response.json();
 			if (containers != null && response.node() != null) {
 				answered.add(response.node());
-				containers.forEach(
-						(container) -> used.addAll(container.path("NetworkSettings").path("Networks").propertyNames()));
+				ContainerSummary.allOf(containers).forEach((container) -> container.networks().forEach(used::add));
 			}
 		}
 		for (Network network : networks) {
@@ -123,12 +125,11 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 	private record Network(String id, String name, JsonNode labels, Instant created, boolean mayGo,
 			List<NodeName> nodes) {
 
-		static Network of(JsonNode row, NodeName node) {
-			String name = row.path("Name").asString("");
-			boolean mayGo = !ContainerEntry.PREDEFINED_NETWORKS.contains(name)
-					&& !row.path("ConfigOnly").asBoolean(false) && !row.path("Ingress").asBoolean(false);
-			return new Network(row.path("Id").asString(""), name, row.path("Labels"), created(row), mayGo,
-					List.of(node));
+		static Network of(NetworkDetails row, NodeName node) {
+			String name = row.exactName();
+			boolean mayGo = !ContainerEntry.PREDEFINED_NETWORKS.contains(name) && !row.isConfigOnly()
+					&& !row.json().path("Ingress").asBoolean(false);
+			return new Network(row.id(), name, row.labels(), created(row.json()), mayGo, List.of(node));
 		}
 
 		private static Instant created(JsonNode row) {

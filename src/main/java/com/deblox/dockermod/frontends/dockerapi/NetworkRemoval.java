@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
@@ -100,7 +101,7 @@ record NetworkRemoval(NetworkNames names, Locations locations, PendingNetworkRem
 	 * containers of others count, too, although a user cannot see them.
 	 */
 	private void checkUnused(NetworkNames.Network network, Set<NodeName> others, EngineRequest request) {
-		if (!network.inspected().path("Containers").isEmpty()) {
+		if (!new NetworkDetails(network.inspected()).containers().isEmpty()) {
 			throw inUse(network.name(), network.node().value());
 		}
 		checkPresent(network.name(), others);
@@ -116,7 +117,7 @@ record NetworkRemoval(NetworkNames names, Locations locations, PendingNetworkRem
 				throw failed.failure();
 			}
 			JsonNode inspected = response.json();
-			if (inspected != null && !inspected.path("Containers").isEmpty()) {
+			if (inspected != null && !new NetworkDetails(inspected).containers().isEmpty()) {
 				throw inUse(network.name(), String.valueOf(response.node()));
 			}
 		}
@@ -153,7 +154,7 @@ record NetworkRemoval(NetworkNames names, Locations locations, PendingNetworkRem
 
 	/** Only such a network has an id that no later network gets. */
 	private static boolean isOfCluster(NetworkNames.Network network) {
-		return network.inspected().path("Labels").has(Labels.NETWORK_ID);
+		return new NetworkDetails(network.inspected()).hasLabel(Labels.NETWORK_ID);
 	}
 
 	private List<NodeName> missing(List<NodeResponse> responses) {

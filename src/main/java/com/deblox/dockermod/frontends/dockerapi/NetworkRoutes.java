@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -94,7 +95,7 @@ final class NetworkRoutes {
 		for (ResponseMerger.Part<JsonNode> part : parts) {
 			for (JsonNode item : part.content()) {
 				if (item instanceof ObjectNode row) {
-					String id = row.path("Id").asString("");
+					String id = new NetworkDetails(row).id();
 					ObjectNode first = rows.putIfAbsent(id, row);
 					if (first == null) {
 						hideInternals(row);
@@ -113,7 +114,7 @@ final class NetworkRoutes {
 		}
 		List<ObjectNode> usedFirst = new ArrayList<>(rows.values());
 		Set<String> names = new HashSet<>();
-		if (!usedFirst.stream().allMatch((row) -> names.add(row.path("Name").asString("")))) {
+		if (!usedFirst.stream().allMatch((row) -> names.add(new NetworkDetails(row).exactName()))) {
 			usedFirst.sort(Comparator.comparing(this::isUnused));
 		}
 		return JsonNodeFactory.instance.arrayNode().addAll(usedFirst);
@@ -125,7 +126,7 @@ final class NetworkRoutes {
 	 * the old one.
 	 */
 	private boolean isUnused(ObjectNode row) {
-		Set<NodeName> users = this.use.users(row.path("Name").asString(""));
+		Set<NodeName> users = this.use.users(new NetworkDetails(row).exactName());
 		return row.path(NODES).valueStream().noneMatch((node) -> users.contains(new NodeName(node.asString(""))));
 	}
 
@@ -179,10 +180,10 @@ final class NetworkRoutes {
 	 * @return the errors of these nodes
 	 */
 	private List<NodeResponse> addContainers(ObjectNode network, NodeName node, EngineRequest request) {
-		String name = network.path("Name").asString("");
+		String name = new NetworkDetails(network).exactName();
 		boolean isOnEachDaemon = ContainerEntry.PREDEFINED_NETWORKS.contains(name);
 		Set<NodeName> users = this.use.users(name);
-		if (!isOnEachDaemon && !network.path("Labels").has(Labels.NETWORK_ID)) {
+		if (!isOnEachDaemon && !new NetworkDetails(network).hasLabel(Labels.NETWORK_ID)) {
 			// it was created directly at the daemon: other hosts have their own
 			return List.of();
 		}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -64,8 +65,8 @@ final class VolumeRoutes {
 		Map<String, List<ObjectNode>> rows = new LinkedHashMap<>();
 		ArrayNode warnings = JsonNodeFactory.instance.arrayNode();
 		for (ResponseMerger.Part<JsonNode> part : parts) {
-			for (JsonNode item : part.content().path("Volumes")) {
-				if (item instanceof ObjectNode volume) {
+			for (VolumeDetails item : VolumeDetails.allOf(part.content())) {
+if (item.json() instanceof ObjectNode volume) {
 					volume.putArray(NODES).add(part.node().value());
 					rows.computeIfAbsent(name(volume), (name) -> new ArrayList<>()).add(volume);
 				}
@@ -89,7 +90,7 @@ final class VolumeRoutes {
 	}
 
 	private static String name(JsonNode volume) {
-		return volume.path("Name").asString("");
+		return new VolumeDetails(volume).exactName();
 	}
 
 	/** Adds the {@code Nodes}, as the list does. */
