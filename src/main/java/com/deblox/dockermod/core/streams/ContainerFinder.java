@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -90,8 +89,7 @@ public record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDe
 			throw new EngineException((answer.status() == 404) ? ErrorCode.NOT_FOUND : ErrorCode.ENGINE_BROKE_OFF,
 					answer.node(), answer.errorMessage());
 		}
-		return new StreamedContainer(answer.node(),
-				DockerFormat.withoutSlash(new ContainerDetails(container).exactName()),
+		return new StreamedContainer(answer.node(), DockerFormat.withoutSlash(container.path("Name").asString("")),
 				container.path("Id").asString(reference));
 	}
 

@@ -9,7 +9,7 @@
  */
 @ApplicationModule(id = "audit",
 		allowedDependencies = { "index", "routing", "discovery", "membership", "observability", "rest", "security",
-				"web", "engine" })
+				"web", "client", "engine" })
 @NullMarked
 package com.deblox.dockermod.features.audit;
 

@@ -50,9 +50,9 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 		for (NodeResponse response : responses) {
 			JsonNode list = response.json();
 			if (list != null && response.node() != null) {
-				list.valueStream()
-					.map(NetworkDetails::new)
-					.forEach((row) -> networks.merge(row.id(), Network.of(row, response.node()), Network::merge));
+				for (NetworkDetails row : list.valueStream().map(NetworkDetails::new).toList()) {
+					networks.merge(row.id(), Network.of(row, response.node()), Network::merge);
+				}
 			}
 		}
 		List<Network> unused = new ArrayList<>(networks.values());

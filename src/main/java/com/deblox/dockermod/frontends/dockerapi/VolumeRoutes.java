@@ -66,7 +66,7 @@ final class VolumeRoutes {
 		ArrayNode warnings = JsonNodeFactory.instance.arrayNode();
 		for (ResponseMerger.Part<JsonNode> part : parts) {
 			for (VolumeDetails item : VolumeDetails.allOf(part.content())) {
-if (item.json() instanceof ObjectNode volume) {
+				if (item.json() instanceof ObjectNode volume) {
 					volume.putArray(NODES).add(part.node().value());
 					rows.computeIfAbsent(name(volume), (name) -> new ArrayList<>()).add(volume);
 				}
