@@ -20,7 +20,8 @@
  * nobody else sees.
  */
 @ApplicationModule(id = "placement",
-		allowedDependencies = { "tasks", "index", "networks", "routing", "membership", "docker", "client", "engine", "settings" })
+		allowedDependencies = { "tasks", "index", "networks", "routing", "membership", "docker", "client", "engine",
+				"settings" })
 @NullMarked
 package com.deblox.dockermod.core.placement;
 
