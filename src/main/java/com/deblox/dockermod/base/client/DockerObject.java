@@ -14,6 +14,11 @@ public interface DockerObject {
 
 	JsonNode json();
 
+	/** Reads the id, the name and the labels of any answer or request that has them. */
+	static DockerObject of(JsonNode json) {
+		return () -> json;
+	}
+
 	default String id() {
 		return json().path("Id").asString("");
 	}
@@ -37,6 +42,11 @@ public interface DockerObject {
 
 	default boolean hasLabel(String name) {
 		return labels().has(name);
+	}
+
+	/** Returns the field as it is. The name of a network or a volume can have slashes. */
+	default String exactName() {
+		return json().path("Name").asString("");
 	}
 
 }
