@@ -34,14 +34,14 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class BackupFilter implements EngineFilter {
 
-	/** Released nodes ask for plans below the path of moves. */
+	/** Includes the path of moves, because released nodes ask for plans there. */
 	private static final Set<String> OWN = Set.of("POST /host/move/{id}", "POST /host/backup", "POST /host/restore");
 
 	private final NodeName self;
 
 	private final RoleRights rights;
 
-	/** Resolved lazily: the services use the cluster, which uses this filter. */
+	/** The filter gets these lazily, because they need the cluster, which needs it. */
 	private final Supplier<Services> services;
 
 	BackupFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
@@ -105,9 +105,7 @@ public final class BackupFilter implements EngineFilter {
 		return BackupMode.of(request.flag("live"), request.flag("stop"));
 	}
 
-	/**
-	 * The collaborators of the filter, which it resolves lazily.
-	 */
+	/** The services that the filter needs. */
 	record Services(MoveHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images) {
 

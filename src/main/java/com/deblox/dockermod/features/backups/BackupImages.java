@@ -19,15 +19,15 @@ import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.features.moves.MoveHost;
 
 /**
- * Describes the images of the containers in a backup, and provides them again, because a
- * newer version may not read their data. It moves no tag of the cluster, which other
- * projects can use.
+ * Records the images of a backup's containers, and fetches the same images for a restore,
+ * because a newer version may not read the data. It never moves an existing tag, because
+ * other projects may use it.
  */
 record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 
 	/**
-	 * Asks all hosts for the digests of each image, because a copy from another host has
-	 * none, or one that no registry knows.
+	 * Describes containers for the manifest. It asks all hosts for the digests, because
+	 * an image that was copied between hosts has none that a registry knows.
 	 */
 	List<SavedContainer> describe(List<ContainerDetails> containers) {
 		Map<String, List<String>> digests = new HashMap<>();
@@ -40,7 +40,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 
 	/**
 	 * Provides the image of a container for this host.
-	 * @param fail gets a message if its name would lead to another image
+	 * @param fail gets a message if no registry has the saved image
 	 * @return its name, or its digest if the name means another image now
 	 */
 	String provide(SavedContainer container, MoveHost self, Consumer<String> fail) {

@@ -8,7 +8,7 @@ import com.deblox.dockermod.server.web.BadRequests;
  */
 enum BackupMode {
 
-	/** The backup is refused while they run. */
+	/** The node refuses the backup while they run. */
 	IDLE,
 
 	/** They keep running, and the copy can be inconsistent. */

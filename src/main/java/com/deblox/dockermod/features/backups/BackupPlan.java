@@ -37,10 +37,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The data that one host adds to a backup.
  * <p>
- * A folder that the containers only read comes from one of their hosts. For a symbolic
- * link in a folder, the archive has the link and its mounted target.
+ * If the containers only read a folder, the backup takes it from just one host. If they
+ * mount a symbolic link inside a folder, it takes both the link and its target.
  *
- * @param choice has chosen the folders
+ * @param choice the selector that has chosen the folders
  * @param survey the disk state of the folders
  * @param errors the data that the backup cannot have
  * @param reports each mount of each container
@@ -54,9 +54,9 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	static final String WRITTEN = "writtenFolders";
 
 	/**
-	 * The suffix for the name of a volume whose data is stored elsewhere. A restore
-	 * creates plain volumes, and compose would take one with the real name for the
-	 * network share.
+	 * The archive appends this to the name of a volume on other storage. A restore
+	 * creates a plain volume, which compose would mistake for the network share if it had
+	 * the real name.
 	 */
 	private static final String COPY = ".copy";
 
@@ -79,7 +79,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return volumes(this.selection);
 	}
 
-	/** Leaves out a tmpfs, and a volume that stands for a folder. */
+	/** Returns the volumes to save, without those that stand for a tmpfs or a folder. */
 	private static Stream<VolumeDetails> volumes(MoveSelection selection) {
 		return selection.volumes()
 			.stream()
@@ -165,8 +165,8 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	/**
 	 * The plan as another node needs it. Its JSON is the format between nodes.
 	 *
-	 * @param sources the names of the volumes and the paths of the folders, each with a
-	 * string that is equal on two hosts if one copy stands for both
+	 * @param sources a key for each volume name and folder path. If two hosts report the
+	 * same key, the backup needs only one of their copies
 	 * @param hasContainers whether the host has containers of the subject
 	 * @param stops whether the backup stops containers
 	 * @param errors the data that the backup cannot have
@@ -186,8 +186,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			@Nullable SavedProject project) {
 
 		/**
-		 * The value in {@code sources} for a folder that the containers only read: the
-		 * copy of any host will do.
+		 * The key of a folder that the containers only read, so any host's copy will do.
 		 */
 		static final String READ_ONLY = "read-only";
 

@@ -81,8 +81,8 @@ class BackupsController {
 	}
 
 	/**
-	 * The request was audited when its stream started, so a failure gets a second audit
-	 * record.
+	 * Writes a second audit record for a failure, because the node wrote the first one
+	 * when the stream started.
 	 */
 	private void audit(MoveOrder order, EngineException failure, RequestContext context, String from) {
 		try (LogContext _ = LogContext.of(context.id());
@@ -94,9 +94,7 @@ class BackupsController {
 		}
 	}
 
-	/**
-	 * The web server limits only the pauses of an upload, and not its size or its time.
-	 */
+	/** Restores an upload of any size. The web server limits only its pauses. */
 	@PostMapping("/cluster/backups/restore")
 	void restore(@RequestParam(required = false) @Nullable String node,
 			@RequestParam(defaultValue = "false") boolean folders, @RequestParam(defaultValue = "false") boolean start,
@@ -105,7 +103,7 @@ class BackupsController {
 		if (node != null) {
 			ObservedRequests.describe(request, "node=" + node);
 		}
-		// after a refusal, another thread may still read from this connection
+		// Do not reuse the connection: after a refusal, a thread may still read from it.
 		response.setHeader("Connection", "close");
 		try {
 			JsonNode result = this.restores.restore(node, request.getInputStream(),
@@ -124,7 +122,7 @@ class BackupsController {
 			if (!response.isCommitted()) {
 				throw ex;
 			}
-			// Tomcat has closed the response, because the client aborted the upload
+			// Only audit the failure: the client aborted, and Tomcat closed the response.
 			ObservedRequests.failed(request, ex);
 		}
 	}

@@ -42,8 +42,8 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 	}
 
 	/**
-	 * Returns the running containers that a backup must stop. One that uses a namespace
-	 * of a writer would lose it for good.
+	 * Returns the running containers that a backup must stop: the writers, and those that
+	 * use a writer's namespace, because they would lose it for good.
 	 */
 	List<ContainerDetails> toStop(BackupMode mode) {
 		List<ContainerDetails> running = new ArrayList<>(
@@ -55,7 +55,7 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 			throw MoveHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
 					+ "stop it first, let the node stop and start it (--stop), or accept that (--live)");
 		}
-		// a list shows no link, and no namespace but the network
+		// Inspect them, because Docker's list shows no links and only the network mode.
 		List<ContainerDetails> others = inspect(this.host.listContainers("status", "running"));
 		for (int i = 0; i < running.size(); i++) {
 			for (ContainerDetails other : others) {

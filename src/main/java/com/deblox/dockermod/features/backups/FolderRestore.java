@@ -24,7 +24,7 @@ import com.deblox.dockermod.server.web.BadRequests;
  * @param unpacked the helper that has the backup
  * @param volume the volume of that helper
  * @param work the id of the restore
- * @param existing those of the folders that have files already
+ * @param existing the folders that have files on this host already
  */
 record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work, List<MovedFolder> folders,
 		List<MovedFolder> existing) {
@@ -32,7 +32,8 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	/**
 	 * Checks the paths, and changes nothing.
 	 * @param paths the folders of the manifest
-	 * @param isOwn whether a path is the project's own, also among those of the system
+	 * @param isOwn whether a path holds the project, and is restored even in a system
+	 * folder
 	 * @param skipped gets each system path that is not restored, and whether it is a
 	 * folder
 	 */
@@ -68,7 +69,8 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	}
 
 	/**
-	 * In a foreign archive, a folder can be a link through which another one would lead.
+	 * Refuses unsafe paths. These include nested folders, because in a forged archive the
+	 * outer one could be a link that leads the inner one anywhere.
 	 */
 	private static void check(String path, List<String> all) {
 		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || HostPaths.isOfHost(path)
@@ -123,8 +125,9 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	}
 
 	/**
-	 * Starts a helper that has compared some folders with the backup. It mounts the
-	 * folder of the volume, because the volume itself must go with the first helper.
+	 * Starts a helper, and refuses if existing files differ from the backup. The helper
+	 * mounts the volume's folder and not the volume, so that Docker can still remove the
+	 * volume together with the first helper.
 	 */
 	private HelperContainer compare(String role, List<MovedFolder> folders, List<String> leave) {
 		MoveHost host = this.unpacked.host();

@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The tar archive with this host's part of a backup. After an error, it ends with a
- * {@linkplain BackupTrailer#note note}, and breaks off unless the archive is sound.
+ * The tar archive with this host's part of a backup. After an error, the stream ends with
+ * a {@linkplain BackupTrailer#note note}. It then also throws, unless the archive is
+ * still usable.
  */
 final class HostBackup extends ProducedStream {
 
@@ -50,11 +51,11 @@ final class HostBackup extends ProducedStream {
 
 	private HostBackup(String subject, Supplier<Copy> begin, Supplier<List<String>> end) {
 		this.subject = subject;
-		// a stop can take long, and must not overtake the start that follows a client's
-		// disconnect
+		// Stop the containers in the background, because that can take long. close()
+		// waits for it, so that a late stop cannot undo the restart.
 		this.copy = CompletableFuture.supplyAsync(begin, Thread::startVirtualThread);
 		this.end = SingletonSupplier.of(end);
-		// a client that stops reading must not keep the containers stopped for ever
+		// Start the containers again if the client stops reading.
 		this.copy.thenAccept((copy) -> copy.tar().onAbort(this::release));
 	}
 
@@ -150,13 +151,13 @@ final class HostBackup extends ProducedStream {
 
 	private byte[] fail(Throwable cause) {
 		String reason = String.valueOf(cause.getMessage());
-		// the reason can contain file names
+		// File names in the reason could forge lines of the log.
 		logger.warn("The backup of {} failed: {}", this.subject, DockerFormat.oneLine(reason));
 		this.failure = new IOException(reason, cause);
 		return BackupTrailer.note(reason);
 	}
 
-	/** Does not block. */
+	/** Ends the backup on another thread, so that the caller does not block. */
 	@Override
 	public void close() {
 		Thread.ofVirtual().name("backup-end").start(() -> {

@@ -61,7 +61,7 @@ record HostRestore(BackupFilter.Services services) {
 			this.services.toolContainers().end(work);
 		}
 		boolean isStarted = project.finish(choice.starts(), data.volumes(), context, warnings::add, errors::add);
-		// released clients know only the warnings
+		// Repeat the errors as warnings, because released clients read only those.
 		warnings.addAll(0, errors);
 		return JsonMapper.shared()
 			.valueToTree(new Result(self.name().value(), data.volumes(), data.folders(), warnings, errors.isEmpty(),
@@ -78,7 +78,7 @@ record HostRestore(BackupFilter.Services services) {
 			.valueStream()
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
-			// the start fills that volume from the files of the project
+			// Skip the volume of the project's files, because the start fills it.
 			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.json().path("CopyOf").asString(""))))
 			.toList();
 		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
@@ -147,7 +147,9 @@ record HostRestore(BackupFilter.Services services) {
 		}
 	}
 
-	/** Keeps only name and labels: options in a foreign archive could mount anything. */
+	/**
+	 * Returns a volume's name and labels only, as forged options could mount anything.
+	 */
 	private VolumeDetails check(VolumeDetails volume) {
 		String name = volume.json().path("Name").asString("");
 		if (!VOLUME.matcher(name).matches()) {
@@ -202,7 +204,7 @@ record HostRestore(BackupFilter.Services services) {
 		return warnings;
 	}
 
-	/** An older archive does not tell them. */
+	/** Names the containers that mounted a volume. An older archive lists none. */
 	private static String usersOf(VolumeDetails volume, JsonNode manifest) {
 		return manifest.path("mounts")
 			.valueStream()
@@ -219,7 +221,7 @@ record HostRestore(BackupFilter.Services services) {
 	/**
 	 * The response to a restore.
 	 *
-	 * @param complete whether no warning is about missing data, or a failed start
+	 * @param complete whether no data is missing, and no start has failed
 	 */
 	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings,
 			boolean complete, boolean started) {

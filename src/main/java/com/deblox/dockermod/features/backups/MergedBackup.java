@@ -23,9 +23,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Merges the archives of several hosts into one, one after the other, and adds the
- * checksums. It holds their manifests back, and writes one for all after the last host
- * has succeeded. So an archive with a manifest is complete.
+ * Joins the archives of several hosts, and adds the checksums. It holds their manifests
+ * back, and writes a merged one after the last host has succeeded. So an archive with a
+ * manifest is complete.
  */
 final class MergedBackup extends ProducedStream {
 
@@ -57,7 +57,7 @@ final class MergedBackup extends ProducedStream {
 	 * Opens the archive of the first host.
 	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
-	 * @param onFailure learns of a failure in the middle
+	 * @param onFailure gets a failure that occurs after the stream has started
 	 */
 	MergedBackup(List<Supplier<EngineResponse>> hosts, ObjectNode accounts, List<String> errors,
 			Consumer<EngineException> onFailure) {
@@ -167,8 +167,8 @@ final class MergedBackup extends ProducedStream {
 	}
 
 	/**
-	 * A host plans again before it packs, and can have lost a volume or a folder
-	 * meanwhile.
+	 * Reports the mounts whose data the archive lacks. Each host plans again before it
+	 * packs, and may have lost a volume or a folder since the first plan.
 	 */
 	private void checkMounts(ObjectNode manifest) {
 		List<String> trees = new ArrayList<>();

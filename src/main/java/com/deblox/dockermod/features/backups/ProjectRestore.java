@@ -23,11 +23,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Brings the compose project of a backup back, after its data.
+ * Restores the compose project of a backup, once its data is restored.
  * <p>
- * A compose file cannot name an anonymous volume, but compose passes it on when it
- * replaces a container. So each container that had one first returns as a placeholder,
- * which has no image and never runs.
+ * A compose file cannot name an anonymous volume, but compose passes one on when it
+ * replaces a container. So the restore first creates a placeholder that mounts the
+ * volume. The placeholder has no image, and never runs.
  *
  * @param project the compose files, or {@code null} if the archive has none
  * @param containers the containers of the services
@@ -54,7 +54,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 					services);
 		}
 		catch (JacksonException ex) {
-			// the message of a parser can show secrets
+			// Hide the parser's message, because it could quote secrets.
 			throw BadRequests
 				.badRequest("The manifest.json describes its project in an unknown form: send a backup of DockerMod");
 		}
@@ -145,8 +145,8 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	}
 
 	/**
-	 * The files do not have the profiles and the replicas that somebody chose on the
-	 * command line.
+	 * Reports the containers and volumes that the start has missed. The compose files
+	 * lack the profiles and replicas that somebody chose on the command line.
 	 */
 	private void checkResult(SavedProject project, List<String> volumes, List<String> placeholders,
 			Consumer<String> fail) {

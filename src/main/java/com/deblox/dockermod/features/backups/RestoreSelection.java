@@ -14,7 +14,6 @@ import com.deblox.dockermod.base.engine.UnixPaths;
  */
 record RestoreSelection(boolean folders, List<String> leave, boolean starts) {
 
-	/** All volumes, and no folder. */
 	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of(), false);
 
 	/** The field by which a node tells that it can start a project. */

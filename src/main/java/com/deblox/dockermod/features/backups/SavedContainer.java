@@ -14,7 +14,8 @@ import com.deblox.dockermod.core.projects.Project;
 /**
  * A container in the manifest of a backup. Its JSON is a stored format.
  *
- * @param service its compose service, or an empty string, also for a one-off command
+ * @param service its compose service, or an empty string for a standalone container or a
+ * one-off command
  * @param number its number among the replicas of the service
  * @param image the name of its image
  * @param digests the names by which registries have exactly this image
@@ -32,7 +33,7 @@ record SavedContainer(String name, String service, String number, boolean runnin
 					.collect(Collectors.toMap(MountPoint::destination, MountPoint::name)));
 	}
 
-	/** The ids of one image differ between Docker's image stores. */
+	/** Whether it ran an image. Digests count too, as ids differ between image stores. */
 	boolean hadImage(ImageDetails other) {
 		return other.id().equals(this.imageId) || other.digests().anyMatch(this.digests::contains);
 	}

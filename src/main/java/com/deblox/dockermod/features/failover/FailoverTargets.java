@@ -35,8 +35,8 @@ record FailoverTargets(Placement placement) {
 	}
 
 	/**
-	 * Reserves capacity for a container. Affinities are dropped if no host meets it,
-	 * because it can name a container of the lost host.
+	 * Reserves capacity for a container. If no host meets its affinities, this method
+	 * drops them, because they can name a container of the lost host.
 	 * @throws EngineException if no host can take it
 	 */
 	Reservation reserve(CopyRecord copy) {

@@ -14,8 +14,8 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 
 /**
- * The networks of one host that do not span hosts. Containers with a reschedule policy
- * stay together if they share one.
+ * The networks of one host that do not span hosts. A move keeps containers with a
+ * reschedule policy together if they share such a network.
  *
  * @param ids the ids of the networks by their names, without those that every daemon has
  * @param overlays the names of the other networks
@@ -47,7 +47,10 @@ record BridgeNetworks(Map<String, String> ids, Set<String> overlays) {
 		return !container.label(Labels.FAILOVER).isEmpty();
 	}
 
-	/** A stopped container still names a removed network, whose name anybody can take. */
+	/**
+	 * Returns a container's bridge networks. It compares their ids, because a stopped
+	 * container still names a removed network, and anybody can reuse that name.
+	 */
 	Stream<String> joinedBy(ContainerView container) {
 		return container.networks().filter(this.ids::containsKey).filter((name) -> {
 			String id = container.endpoints().path(name).path("NetworkID").asString("");
@@ -59,10 +62,7 @@ record BridgeNetworks(Map<String, String> ids, Set<String> overlays) {
 		return joinedBy(container).anyMatch((name) -> joinedBy(other).anyMatch(name::equals));
 	}
 
-	/**
-	 * Whether a container takes another one, outside any compose project, along when it
-	 * moves.
-	 */
+	/** Whether the move of a container takes a standalone container along. */
 	boolean ties(ContainerView container, ContainerView other) {
 		return hasPolicy(container) && hasPolicy(other) && other.label(Labels.PROJECT).isEmpty()
 				&& connect(container, other);

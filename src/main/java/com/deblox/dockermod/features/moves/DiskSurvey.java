@@ -30,7 +30,9 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 
 	private static final Pattern MISSING = Pattern.compile("does not exist: (/.*)", Pattern.DOTALL);
 
-	/** The volumes can have a disk of their own. */
+	/**
+	 * The helper measures free space in a new volume, as volumes can have their own disk.
+	 */
 	private static final HelperContainer.Mount NEW_VOLUME = new HelperContainer.Mount("", "", true);
 
 	private static final int KIB = 1024;
@@ -77,7 +79,8 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	}
 
 	/**
-	 * Finds the paths that the nearest folder above them reaches through a symbolic link.
+	 * Resolves each path that has a symbolic link between it and its nearest parent among
+	 * the sources.
 	 */
 	private static Map<String, String> findLinks(HelperContainer helper, List<String> sources) {
 		Map<String, String> parents = new LinkedHashMap<>();
@@ -115,7 +118,7 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	 * The volumes and paths to inspect.
 	 *
 	 * @param sources the names of volumes that exist, and paths
-	 * @param seconds the time limit for adding up sizes; a larger tree counts in part
+	 * @param seconds the time limit for adding up sizes, after which a size is too small
 	 */
 	public record Question(List<String> sources, int seconds) {
 	}
@@ -124,12 +127,12 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	 * A volume, a folder or a file.
 	 *
 	 * @param type its type as {@code find} prints it, or an empty string if it is missing
-	 * @param identity equal only for the same file
+	 * @param identity a string that two entries share only if they are the same file
 	 * @param hasContent whether it is anything but an empty folder
 	 * @param bytes its size on the disk
 	 * @param recentBytes the size of the files that changed in the last minutes
-	 * @param link the path to which this one resolves if a symbolic link lies between it
-	 * and the nearest folder above it in the survey, or {@code null}
+	 * @param link the resolved path if a symbolic link lies between this entry and its
+	 * nearest parent in the survey, or {@code null}
 	 */
 	public record Entry(String type, String identity, boolean hasContent, long bytes, long recentBytes,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String link) {

@@ -31,8 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Empties a draining node: moves its projects, then its standalone containers, and then
- * its named volumes, one after the other. A project that has containers on other hosts
- * leaves first, part by part. One that cannot move does not stop the others.
+ * its named volumes, one at a time. The containers of projects that span hosts go first,
+ * each in its own move. A failed move does not stop the others.
  */
 public final class Evacuation {
 
@@ -89,7 +89,9 @@ public final class Evacuation {
 		lines.write(end);
 	}
 
-	/** A move takes other containers along, so each choice reads the host again. */
+	/**
+	 * Lists the host again for each order, because a move takes other containers along.
+	 */
 	private @Nullable MoveOrder next(MoveHost host, Set<MoveOrder> tried) {
 		return orders(host).filter((order) -> !tried.contains(order)).findFirst().orElse(null);
 	}
@@ -201,16 +203,14 @@ public final class Evacuation {
 		 */
 		void write(JsonNode line) throws IOException;
 
-		/**
-		 * Returns lines that the client may miss, so that the work goes on without it.
-		 */
+		/** Returns a receiver that ignores a disconnect, so that the moves go on. */
 		default Lines detached() {
 			return (line) -> {
 				try {
 					write(line);
 				}
 				catch (IOException ex) {
-					// the audit still learns of each move
+					// The client has left, but the audit log still gets each move.
 				}
 			};
 		}

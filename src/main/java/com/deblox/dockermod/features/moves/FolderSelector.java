@@ -21,7 +21,7 @@ import com.deblox.dockermod.features.compose.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of the {@link UsedPaths} are copied, and which ones stay on the source.
+ * Decides which of the {@link UsedPaths} a move or a backup copies, and which ones stay.
  */
 public final class FolderSelector {
 
@@ -37,21 +37,19 @@ public final class FolderSelector {
 	/** The place in the copy for each path that has one. */
 	private final Map<String, String> copies = new HashMap<>();
 
-	/**
-	 * The names of the other projects that have data in this one's folder, by its paths.
-	 */
+	/** The paths in this project's folder that other projects own, with their names. */
 	private final Map<String, String> foreign;
 
 	private final List<String> leave;
 
-	/** The places to which mounted links lead the paths of {@link #leave}. */
+	/** The real paths of the entries of {@link #leave} that lie behind a mounted link. */
 	private final List<String> linked = new ArrayList<>();
 
 	private final Predicate<String> isShared;
 
 	/**
 	 * Classifies the paths of a selection.
-	 * @param applied the location at which somebody last applied the project, if any
+	 * @param applied the layout with which somebody last applied the project, if any
 	 */
 	FolderSelector(MoveSelection selection, @Nullable ProjectLayout applied, Predicate<String> isShared) {
 		this.leave = selection.order().leave();
@@ -61,14 +59,15 @@ public final class FolderSelector {
 		paths().forEach(this::classify);
 	}
 
-	/** A backup also takes the folders that hosts share. */
+	/** Creates the selector for a backup, which also copies the shared folders. */
 	public static FolderSelector ofBackup(MoveSelection selection, @Nullable ProjectLayout applied) {
 		return new FolderSelector(selection, applied, (path) -> false);
 	}
 
 	/**
-	 * Keeps the folders to which another project writes, but in which this one has files.
-	 * @param files returns their paths. It reads the disk, so it runs only if it matters
+	 * Includes a folder of another project in the copy if this project has files in it.
+	 * @param files returns the paths of this project's files. It reads the disk, so this
+	 * method calls it only if there is such a folder
 	 */
 	public void keep(Supplier<List<String>> files) {
 		List<String> own = this.foreign.isEmpty() ? List.of() : files.get();
@@ -94,10 +93,10 @@ public final class FolderSelector {
 		return paths;
 	}
 
-	/** Inspects some volumes of the source, and at the paths that may be copied. */
+	/** Inspects some volumes of the source, and the paths that may be copied. */
 	public DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
 		Set<String> paths = paths();
-		// only the disk tells a socket from data
+		// Inspect the mounts in /run and the like, to tell sockets from data.
 		this.used.mounted()
 			.keySet()
 			.stream()
@@ -118,7 +117,8 @@ public final class FolderSelector {
 		}
 		List<String> copied = folders.stream().map(MovedFolder::path).toList();
 		this.used.mounted().keySet().forEach((path) -> account(path, copied, source, node == null));
-		// a link can lead into the data of another project
+		// Copy another project's data after all if one of this project's links leads
+		// there.
 		this.foreign.keySet().removeIf((path) -> this.used.overlaps(path) || !UnixPaths.isIn(path, copied));
 		this.foreign.forEach((path, project) -> this.staying.put(path, "it belongs to the project " + project));
 		this.leave.stream()
@@ -136,7 +136,7 @@ public final class FolderSelector {
 				.filter((left) -> left.startsWith(path + "/"))
 				.forEach((left) -> this.linked.add(real + left.substring(path.length())));
 		}
-		// the target of a link can stay
+		// A link stays for the same reason as its target.
 		Optional.ofNullable(this.staying.get(real)).ifPresent((reason) -> this.staying.putIfAbsent(path, reason));
 		if (UnixPaths.isIn(path, this.leave) || UnixPaths.isIn(real, this.leave)) {
 			this.staying.put(path, LEFT);
@@ -168,8 +168,8 @@ public final class FolderSelector {
 	}
 
 	/**
-	 * Returns the values of {@code --leave} that name no volume of the selection, no path
-	 * that it uses, and nothing in such a path.
+	 * Returns the values of {@code --leave} that match none of the selection's volumes
+	 * and paths, and no file inside those paths.
 	 */
 	public List<String> unmatched(MoveHost source, MoveSelection selection) {
 		Set<String> all = this.used.all();
@@ -190,7 +190,7 @@ public final class FolderSelector {
 				: (reason != null) ? MountReport.Fate.stays(reason) : MountReport.Fate.UNKNOWN;
 	}
 
-	/** Returns whether links lead to more paths. */
+	/** Adds the targets of the folders' links, and returns whether any is new. */
 	private boolean followLinks(List<MovedFolder> folders, DiskSurvey source) {
 		List<String> added = this.used.followLinks(paths(), folders, source, this.missing::add);
 		added.forEach(this::classify);
@@ -272,7 +272,7 @@ public final class FolderSelector {
 		return uses(row, folder, List.of());
 	}
 
-	/** As above, without the parts that a copy leaves out. */
+	/** Whether a container uses a folder, apart from the paths that stay behind. */
 	static boolean uses(ContainerSummary row, MovedFolder folder, List<String> left) {
 		return MovedFolder.bindsOf(row).anyMatch((bind) -> {
 			String path = MovedFolder.pathOf(bind);

@@ -10,7 +10,7 @@ import com.deblox.dockermod.base.engine.UnixPaths;
  */
 public final class HostPaths {
 
-	/** These have no files on a disk. */
+	/** The kernel generates these trees, so they have no files on a disk. */
 	private static final List<String> OF_KERNEL = List.of("/proc", "/sys", "/dev");
 
 	/** The places for sockets, and for other files that describe a running host. */
@@ -21,7 +21,7 @@ public final class HostPaths {
 	/** With userns-remap, the daemon has a folder for its range of ids. */
 	private static final String DATA_ROOT = "/var/lib/docker(/[0-9]+\\.[0-9]+)?";
 
-	/** People keep folders of their own beside those of the daemon. */
+	/** Lists the daemon's folders by name, because people keep their own beside them. */
 	private static final Pattern OF_DAEMON = Pattern
 		.compile(DATA_ROOT + "(/(btrfs|buildkit|containerd|containers|engine-id|"
 				+ "fuse-overlayfs|image|network|overlay2|plugins|rootfs|runtimes|swarm|tmp|vfs|volumes|zfs)(/.*)?)?",
@@ -52,7 +52,7 @@ public final class HostPaths {
 		return VOLUMES.matcher(path).lookingAt();
 	}
 
-	/** For a container that only reads such a path, that of any host will do. */
+	/** Whether a path belongs to the system, so that a reader can use any host's copy. */
 	public static boolean isOfSystem(String path) {
 		return UnixPaths.isIn(path, OF_SYSTEM);
 	}

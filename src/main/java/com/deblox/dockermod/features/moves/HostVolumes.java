@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates and renames the volumes of one host. Docker cannot rename a volume, so this
- * class moves its folder to a volume with the other name. A copy thus gets its real name
- * only when it is complete, and no name means two volumes for long.
+ * class moves the data to a volume with the new name. A move can thus give a copy its
+ * real name only when the copy is complete.
  *
  * @param work the id of the move, or of the restore
  */
@@ -62,7 +62,7 @@ public record HostVolumes(MoveHost host, String work) {
 
 	/** Whether the volumes of two hosts with one name stand for the same storage. */
 	static boolean isSame(VolumeDetails one, VolumeDetails other) {
-		// only the daemon that has created a global volume knows its options and labels
+		// Skip the options and labels of a global volume: only its creator knows them.
 		boolean isGlobal = one.json().path("Scope").asString("").equals("global");
 		return !hasOwnData(one) && one.json().path("Driver").equals(other.json().path("Driver"))
 				&& (isGlobal || (one.json().path("Options").equals(other.json().path("Options"))
@@ -91,7 +91,7 @@ public record HostVolumes(MoveHost host, String work) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", name);
 		further.forEach(spec.putObject("Labels").put(label, value)::put);
 		VolumeDetails volume = this.host.client().createVolume(spec);
-		// a daemon answers with an older volume of the name, which can be a user's
+		// If the name is taken, Docker returns that volume, which may be a user's.
 		if (!volume.label(label).equals(value)) {
 			throw exists(name, this.host.name());
 		}
@@ -99,7 +99,7 @@ public record HostVolumes(MoveHost host, String work) {
 	}
 
 	/**
-	 * Creates a volume like one of another host. An older one of the name is an error.
+	 * Creates a volume like one of another host, and refuses if the name is taken.
 	 * @param home the home that its project keeps, or an empty string if this host
 	 * becomes the home
 	 */
@@ -112,7 +112,7 @@ public record HostVolumes(MoveHost host, String work) {
 			spec.withObjectProperty("Labels").put(Labels.HOME, home);
 		}
 		VolumeDetails created = this.host.client().createVolume(spec);
-		// a user can give a volume the label of any request
+		// Check the owner too, because a user can forge the label of a request.
 		if (hasOwnData(volume)
 				&& !(created.label(RequestId.LABEL).equals(request) && created.owner().equals(volume.owner()))) {
 			throw exists(volume.name(), this.host.name());
@@ -130,7 +130,8 @@ public record HostVolumes(MoveHost host, String work) {
 	}
 
 	/**
-	 * Starts the helper that {@link #moveDataInto} needs, beside any volume of this host.
+	 * Starts the helper that {@link #moveDataInto} needs. The given volume only shows
+	 * where the daemon keeps its volumes.
 	 */
 	public HelperContainer openFolders(VolumeDetails volume) {
 		String path = volume.json().path("Mountpoint").asString("");
@@ -162,15 +163,15 @@ public record HostVolumes(MoveHost host, String work) {
 	 * Moves the data of volumes to volumes with their {@link #oldName}, and leaves the
 	 * volumes empty. It can be repeated after a crash.
 	 * @param volumes inspected volumes that no running container uses
-	 * @param subject names the volumes for those who clean them up
+	 * @param subject what has moved. Its name and owner label the old volumes, so that a
+	 * client can delete them later
 	 */
 	void retire(List<VolumeDetails> volumes, MoveJournal.Subject subject) {
 		if (volumes.isEmpty()) {
 			return;
 		}
 		List<String> names = volumes.stream().map(DockerObject::name).toList();
-		// an anonymous volume has no owner, and the name of a user's project starts with
-		// one
+		// Prefer the owner in the project's name, because anonymous volumes have none.
 		String owner = subject.project().endsWith("/" + subject.name()) ? subject.project().split("/", 2)[0]
 				: volumes.stream().map(MoveHost::owner).max(Comparator.naturalOrder()).orElse("");
 		names.forEach((name) -> create(oldName(name), Labels.MOVED, subject.name(), Map.of(Labels.MOVED_OWNER, owner)));
@@ -182,7 +183,7 @@ public record HostVolumes(MoveHost host, String work) {
 		}
 	}
 
-	/** Returns those of some volumes whose data {@link #retire} has kept. */
+	/** Returns the names of the old volumes that {@link #retire} has created. */
 	List<String> retired(List<String> volumes) {
 		return volumes.stream().map(this::oldName).filter((old) -> this.host.client().findVolume(old) != null).toList();
 	}

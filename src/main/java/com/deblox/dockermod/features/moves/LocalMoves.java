@@ -77,7 +77,7 @@ final class LocalMoves implements AutoCloseable {
 				journal.target(), journal.request());
 		CompletableFuture<Void> written = new CompletableFuture<>();
 		this.threads.execute(() -> settle(move, !copy(move, plan, written)));
-		// wait for the journal: from then on, the move outlasts this process
+		// Answer only after the journal exists, so that the move survives a crash.
 		written.join();
 		return move.status().toJson();
 	}
@@ -113,7 +113,7 @@ final class LocalMoves implements AutoCloseable {
 			}
 		}
 		catch (InterruptedException ex) {
-			// the next process resumes the move from its journal
+			// After a restart, the node resumes the move from its journal.
 			Thread.currentThread().interrupt();
 		}
 	}
@@ -157,9 +157,7 @@ final class LocalMoves implements AutoCloseable {
 		this.moves.put(move.status().id(), move);
 	}
 
-	/**
-	 * Resumes the moves whose journals the daemon has, and this process does not know.
-	 */
+	/** Resumes each move that has a journal in the daemon, but no thread here. */
 	void resume(MoveHost self) {
 		MoveJournal.readAll(self).forEach((id, entry) -> {
 			Move move = new Move(entry.journal(), this.parts);

@@ -27,15 +27,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param source the name of the volume, or the path on the host
  * @param copy the place of the data in the copy, as {@code volumes/NAME} or
  * {@code folders/PATH}, or {@code null} if it has none
- * @param reason why it has none
+ * @param reason why the copy lacks the data
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MountReport(String dockerInstance, String container, String service, String path, String type,
 		String source, @Nullable String copy, @Nullable String reason) {
 
 	/**
-	 * Lists each mount of each container. The list starts from the containers, so a mount
-	 * that no rule of the selection knows is still in it.
+	 * Lists each mount of each container. It starts from the containers, so that it also
+	 * reports a mount that no rule of the selection covers.
 	 * @param volumes the place in the copy for each volume that has one, by its name
 	 * @param folders a selector that has chosen its folders
 	 * @param missing gets a message for each mount whose data is absent without a reason
@@ -63,7 +63,7 @@ public record MountReport(String dockerInstance, String container, String servic
 		return reports;
 	}
 
-	/** A daemon does not list those of {@code --tmpfs} among the mounts. */
+	/** Adds the mounts of {@code --tmpfs}, which Docker does not list with the others. */
 	private static List<MountPoint> mountsOf(ContainerDetails container) {
 		Map<String, MountPoint> mounts = new TreeMap<>();
 		container.hostConfig()

@@ -43,7 +43,7 @@ public final class MoveFilter implements EngineFilter {
 
 	private final RoleRights rights;
 
-	/** Resolved lazily: the services use the cluster, which uses this filter. */
+	/** The filter gets these lazily, because they need the cluster, which needs it. */
 	private final Supplier<Services> services;
 
 	MoveFilter(NodeName self, RoleRights rights, Supplier<Services> services) {
@@ -91,8 +91,8 @@ public final class MoveFilter implements EngineFilter {
 	}
 
 	/**
-	 * Whether a prune could remove a container of a move. A daemon selects a user's
-	 * containers by their label, so here the label counts.
+	 * Whether a prune could remove a container of a move. It trusts the owner label,
+	 * because the daemon selects a user's containers by that label.
 	 */
 	private static boolean couldPrune(EngineRequest prune, MoveJournal journal, Engine next) {
 		return prune.caller().isAdmin() || new EngineClient(next, prune.context().privileged()).list()
@@ -121,9 +121,7 @@ public final class MoveFilter implements EngineFilter {
 			.answer(request);
 	}
 
-	/**
-	 * The collaborators of the filter, which it resolves lazily.
-	 */
+	/** The services that the filter needs. */
 	record Services(LocalMoves moves, ToolContainers toolContainers, MoveRecovery recovery) {
 	}
 

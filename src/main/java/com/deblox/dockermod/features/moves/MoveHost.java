@@ -34,7 +34,7 @@ public record MoveHost(NodeName name, EngineClient client, Runnable check) {
 		return this.client.get(DockerPath.of(path));
 	}
 
-	/** An object that is gone already is no error. */
+	/** Deletes an object, unless it is gone already. */
 	public void delete(String... path) {
 		this.client.executeIfFound("DELETE", DockerPath.of(path));
 	}
@@ -54,8 +54,8 @@ public record MoveHost(NodeName name, EngineClient client, Runnable check) {
 	}
 
 	/**
-	 * Corrects the owner label of each container that claims to be a user's, or the
-	 * node's own.
+	 * Verifies the owner of each container that has an owner label or a reserved name,
+	 * and writes the result into its label.
 	 */
 	private List<ContainerSummary> withVerifiedOwners(List<ContainerSummary> rows) {
 		List<ContainerSummary> verified = new ArrayList<>();
@@ -88,8 +88,8 @@ public record MoveHost(NodeName name, EngineClient client, Runnable check) {
 	}
 
 	/**
-	 * Returns the owner of a volume, a network, or an inspected container, or of one that
-	 * this class has listed. An empty string stands for the administrators.
+	 * Returns the owner of an object, or an empty string for the administrators. A listed
+	 * container must come from this class, which has verified its owner label.
 	 */
 	static String owner(DockerObject object) {
 		return (object instanceof ContainerDetails container) ? container.owner() : object.label(Caller.OWNER);

@@ -31,13 +31,13 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Everything that a node needs to finish or roll back a move after a crash. The daemon of
- * the source keeps it, as JSON in the label {@link Labels#MOVE} of a small container.
- * That container runs, so that no prune removes it. Its name ends with the {@link Phase},
- * which a rename changes in one step, and only from the phase that the node expects.
+ * Everything that a node needs to finish or roll back a move after a crash. The source's
+ * daemon keeps it as JSON in the label {@link Labels#MOVE} of a small container, which
+ * runs so that no prune removes it. The container's name ends with the {@link Phase}. The
+ * node advances the phase by a rename, which is atomic and fails in another phase.
  *
  * @param request the id of all requests of the move, which also labels what they create
- * @param subject the subject, and who moves it
+ * @param subject what moves, and who has ordered the move
  * @param members the containers, in their start order
  * @param volumes the volumes whose files are copied
  * @param places the volumes and networks that have no files of their own
@@ -49,9 +49,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 
 	private static final Pattern NAME = Pattern.compile(PREFIX + "([0-9a-f]{12})\\.([a-z]+)");
 
-	/**
-	 * Makes an incomplete journal unreadable, so that it breaks no work on the others.
-	 */
+	/** Rejects an incomplete journal, which would break the work on other moves later. */
 	MoveJournal {
 		Objects.requireNonNull(subject);
 		Objects.requireNonNull(target);
@@ -133,7 +131,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 		return PREFIX + id() + "." + phase.name().toLowerCase(Locale.ROOT);
 	}
 
-	/** Reads the journals of a host. Of two for one move, the later phase counts. */
+	/** Reads the journals of a host. If a move has two, the later phase counts. */
 	static Map<String, Entry> readAll(MoveHost host) {
 		return host.listContainers("label", Labels.MOVE)
 			.stream()
@@ -143,7 +141,10 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 					BinaryOperator.maxBy(Comparator.comparing(Entry::phase))));
 	}
 
-	/** A user's image can have the label, but each container of a user has an owner. */
+	/**
+	 * Reads the journal of a container, or returns {@code null} if it has none. It
+	 * ignores a user's container, whose image could forge the label.
+	 */
 	static @Nullable Entry read(ContainerSummary row) {
 		Matcher name = NAME.matcher(row.name());
 		if (!name.matches() || !HelperContainer.isOfNode(row)) {
@@ -156,12 +157,14 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 							Phase.valueOf(name.group(2).toUpperCase(Locale.ROOT)));
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
-			// no node of this version has created it
+			// Ignore a journal that this version cannot read.
 			return null;
 		}
 	}
 
-	/** The phases of a move. Each one names the host that has the valid copy. */
+	/**
+	 * The phases of a move. Each one tells the recovery which host has the valid copy.
+	 */
 	enum Phase {
 
 		/** The source runs, and the target gets copies. */
@@ -196,14 +199,15 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 			return this == UNDOING || this == RETIRING;
 		}
 
-		/** Whether nobody else may start or change the containers of the source. */
+		/**
+		 * Whether the node keeps clients from starting or changing the old containers.
+		 */
 		boolean freezes() {
 			return this != COPYING && !cleansUp();
 		}
 
 	}
 
-	/** A journal in its phase. */
 	record Entry(MoveJournal journal, Phase phase) {
 	}
 
@@ -221,7 +225,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 	/**
 	 * A container of the source.
 	 *
-	 * @param level it starts after all members with a lower level
+	 * @param level its rank in the start order: members with a lower level start first
 	 * @param runs whether it ran before the move
 	 * @param well whether it ran without a problem, so that its copy must do so, too
 	 * @param awaited whether another member starts only when this one is healthy

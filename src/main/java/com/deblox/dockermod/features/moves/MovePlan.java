@@ -29,12 +29,12 @@ record MovePlan(MoveJournal journal, MoveSelection selection, String home, boole
 		List<NetworkDetails> networks, DiskSurvey survey, Map<String, String> staying, List<String> left,
 		List<MountReport> mounts, List<String> warnings, boolean isComplete) {
 
-	/** A gigabit link with some other traffic. */
+	/** The estimate assumes a gigabit link with some other traffic. */
 	private static final long BYTES_A_SECOND = 80_000_000;
 
 	private static final long SECONDS_OF_SWITCH = 2;
 
-	/** A volume has no slash in its name, and a folder has one. */
+	/** Returns the survey's keys: the names of volumes, and the paths of folders. */
 	private Stream<String> sources() {
 		return Stream.concat(this.journal.volumes().stream(), this.journal.folders().stream().map(MovedFolder::path));
 	}
@@ -43,7 +43,10 @@ record MovePlan(MoveJournal journal, MoveSelection selection, String home, boole
 		return sources().mapToLong((source) -> this.survey.get(source).bytes()).sum();
 	}
 
-	/** Files that changed a short time ago will change again during the copy. */
+	/**
+	 * Estimates the downtime. It assumes that recently changed files change again, so
+	 * that the move must copy them after the stop.
+	 */
 	private long downtimeSeconds() {
 		if (this.startsFirst || this.journal.members().stream().noneMatch(MoveJournal.Member::runs)) {
 			return 0;

@@ -49,7 +49,7 @@ final class MoveRecovery implements DaemonListener, AutoCloseable {
 		this.resumed.countDown();
 	}
 
-	/** Waits a moment if this process is just reading the journals for the first time. */
+	/** Waits a few seconds at most until this process has read the journals once. */
 	boolean awaitResumed() {
 		try {
 			return this.resumed.await(this.resuming.remaining().toNanos(), TimeUnit.NANOSECONDS);

@@ -29,9 +29,9 @@ import com.deblox.dockermod.core.projects.Sharing;
 
 /**
  * The objects of the source that move together: those that the client named, and the
- * standalone containers that share a volume or a namespace with them, or one of the
- * {@link BridgeNetworks}. In a project that spans hosts, a container moves with those to
- * which it is tied in the same ways, or by a folder.
+ * standalone containers that share a volume, a namespace or one of the
+ * {@link BridgeNetworks} with them. If a project spans hosts, a container also takes
+ * along the project's containers that share one of these, or a folder, with it.
  *
  * @param order the order, with the kind that the subject has
  * @param others the containers that stay
@@ -39,7 +39,7 @@ import com.deblox.dockermod.core.projects.Sharing;
 public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, List<VolumeDetails> volumes,
 		List<ContainerSummary> others) {
 
-	/** The journal of a move lists them all in one label. */
+	/** The most containers of one move, because its journal must fit into one label. */
 	private static final int MOST = 200;
 
 	static MoveSelection of(MoveHost source, MoveOrder order) {
@@ -47,8 +47,8 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	}
 
 	/**
-	 * A backup needs no containers that only share a network with its subject, and none
-	 * of other projects.
+	 * Selects the objects of a backup. Unlike a move, it leaves out other projects, and
+	 * the containers that only share a network with the subject.
 	 */
 	public static MoveSelection ofBackup(MoveHost source, MoveOrder order) {
 		return of(source, order, new BridgeNetworks(Map.of()), true);
@@ -180,7 +180,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		return !isProject() && projectNames().findAny().isPresent();
 	}
 
-	/** Without a network that spans hosts, a part would lose the rest of its project. */
+	/** Refuses to move a part of a project that would lose contact with the rest. */
 	private void checkSeparable(BridgeNetworks bridges) {
 		if (isPart() && this.containers.stream()
 			.filter((one) -> one.hasLabel(Labels.PROJECT))
@@ -191,7 +191,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		}
 	}
 
-	/** The parts of a project can have several owners, and still need each other. */
+	/** Refuses a project with several owners, because their parts may need each other. */
 	private void checkOwner() {
 		Stream
 			.<DockerObject>concat(this.containers.stream(),
@@ -209,8 +209,8 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	}
 
 	/**
-	 * Returns the warning for a project without containers: only they show its folders
-	 * and external volumes.
+	 * Returns the warning for a project without containers. The node finds a project's
+	 * folders and external volumes only through its containers.
 	 */
 	public static String withoutContainers(String project) {
 		return "The project " + project

@@ -26,7 +26,7 @@ final class MoveStatus {
 
 	private final Set<String> warnings = new LinkedHashSet<>();
 
-	/** The warnings of the plan, which mean nothing if the move is rolled back. */
+	/** The warnings of the plan, which the status omits after a rollback. */
 	private List<String> consequences = List.of();
 
 	private List<String> oldVolumes = List.of();
@@ -90,9 +90,7 @@ final class MoveStatus {
 		this.passBegan = System.nanoTime();
 	}
 
-	/**
-	 * Adds to the progress, up to the total: an archive has more bytes than its files.
-	 */
+	/** Adds to the progress, and caps it, because an archive is larger than its files. */
 	synchronized void sent(long bytes) {
 		this.bytes = Math.min(this.totalBytes, this.bytes + bytes);
 	}
@@ -117,7 +115,6 @@ final class MoveStatus {
 		this.warnings.add(warning);
 	}
 
-	/** Warns, and marks the move as incomplete. */
 	synchronized void warnOfLoss(String warning) {
 		warn(warning);
 		this.isComplete = false;
@@ -134,7 +131,7 @@ final class MoveStatus {
 		return isNew;
 	}
 
-	/** The first reason counts, and only if the move is rolled back. */
+	/** Records the first failure, which clients see only if the move is rolled back. */
 	synchronized void fail(String reason) {
 		this.error = Objects.requireNonNullElse(this.error, reason);
 	}
@@ -155,7 +152,7 @@ final class MoveStatus {
 		}
 	}
 
-	/** Lets nobody cancel the move from now on, and throws if somebody has. */
+	/** Refuses all later cancels, and throws if somebody has cancelled already. */
 	synchronized void refuseCancel() {
 		checkWanted();
 		refuseCancelQuietly();

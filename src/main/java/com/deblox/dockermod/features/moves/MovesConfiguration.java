@@ -59,8 +59,8 @@ class MovesConfiguration {
 	}
 
 	/**
-	 * Depends on the recovery, because this bean starts containers, and a start waits for
-	 * the recovery.
+	 * Creates this bean after the recovery, because it starts containers, and each start
+	 * waits for the recovery.
 	 */
 	@Bean
 	@DependsOn("moveRecovery")

@@ -141,7 +141,7 @@ public class MovesController {
 		ObservedRequests.about(request, (subjects) -> name(subjects, kind, name));
 	}
 
-	/** An order can leave open whether its name is that of a project or a container. */
+	/** Adds an order's subject to the audit record, even if its kind is still open. */
 	public static void name(RequestSubjects subjects, String kind, String name) {
 		switch (kind) {
 			case "project" -> subjects.add(Subject.Kind.PROJECT, name);
@@ -151,7 +151,7 @@ public class MovesController {
 		}
 	}
 
-	/** The status also has the nodes that the cluster chose. */
+	/** Answers with the status, and audits the nodes that the cluster has chosen. */
 	private static void accept(JsonNode status, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		ObservedRequests.describe(request, status.path("kind").asString("name") + "=" + status.path("name").asString("")

@@ -11,8 +11,9 @@ import com.deblox.dockermod.base.engine.Labels;
 /**
  * Selects the volumes that moves have left, and that a client wants to delete.
  *
- * @param reference the name of what has moved, or {@code OWNER/NAME}. An older node finds
- * nothing for the second form, while it would ignore a parameter for the owner
+ * @param reference the name of what has moved, or {@code OWNER/NAME}. The owner is no
+ * separate parameter, because an older node would ignore it and delete the volumes of all
+ * owners
  */
 record OldVolumes(String reference) {
 
@@ -38,7 +39,7 @@ record OldVolumes(String reference) {
 		}
 	}
 
-	/** Older nodes do not write it. */
+	/** Whether a volume has the owner label, which older nodes do not write. */
 	private static boolean hasOwner(VolumeDetails volume) {
 		return volume.hasLabel(Labels.MOVED_OWNER);
 	}

@@ -8,9 +8,9 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 
 /**
- * Kills container processes that their daemon does not know. A daemon that is killed
- * during a start shows the container as not running, although its process runs. No stop
- * or removal kills this process, and each further start leaves another one.
+ * Kills the container processes that their daemon has lost. If a daemon is killed during
+ * a start, it later shows the container as not running, although the process runs.
+ * Docker's stop and removal miss that process, and each further start adds another one.
  */
 final class OrphanProcesses {
 
@@ -21,9 +21,10 @@ final class OrphanProcesses {
 	}
 
 	/**
-	 * Starts a container once more if it seems to have exited since its start. A start
-	 * removes the task that a crash has left, and the daemon takes this for the exit of
-	 * the new process. A restart policy repeats that for ever (moby/moby#48912).
+	 * Starts a container again if the daemon believes that it has exited. After a crash,
+	 * a start removes the leftover task, and the daemon mistakes this for the exit of the
+	 * new process. With a restart policy, the daemon repeats that for ever
+	 * (moby/moby#48912).
 	 */
 	static void restartIfLost(MoveHost host, MoveJournal journal, String reference) {
 		ContainerDetails container = host.client().inspect(reference);
@@ -55,7 +56,7 @@ final class OrphanProcesses {
 			return isFound;
 		}
 		catch (DaemonError ex) {
-			// a daemon that forbids such a helper must not keep the project down
+			// Go on if the daemon forbids this helper, or the project would stay down.
 			return false;
 		}
 	}

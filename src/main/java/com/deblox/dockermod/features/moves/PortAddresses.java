@@ -22,9 +22,9 @@ final class PortAddresses {
 	}
 
 	/**
-	 * Asks the target.
-	 * @param ofSource the address of the source, which is all that an older target cannot
-	 * have for certain
+	 * Asks the target whether it has the address of each published port.
+	 * @param ofSource the address of the source. If an older target cannot answer, the
+	 * check refuses only this address
 	 */
 	static void check(List<ContainerDetails> containers, MoveHost target, String ofSource) {
 		for (ContainerDetails container : containers) {
@@ -52,7 +52,7 @@ final class PortAddresses {
 		}
 	}
 
-	/** Returns those of some addresses at which no program of this host can listen. */
+	/** Returns the given addresses at which this host cannot listen. */
 	static List<String> findMissing(JsonNode addresses) {
 		return addresses.valueStream().map(JsonNode::asString).filter((address) -> {
 			try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {

@@ -16,12 +16,12 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the name of a project can mean. A project is an owner and a name,
- * because each user can give a container or a volume the label of any project.
+ * Everything that the name of a project can mean. Only owner and name together identify a
+ * project, because any user can put any project's label on a container or a volume.
  *
  * @param containers the containers with the label of the project
  * @param volumes the volumes with this label
- * @param namesakes the containers that have the name themselves
+ * @param namesakes the containers whose own name is that name
  */
 record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes) {
 
@@ -52,8 +52,8 @@ record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volu
 
 	/**
 	 * Checks that an order has one meaning.
-	 * @return the order, without its owner if that is the only one: older nodes refuse
-	 * the field
+	 * @return the order. It omits the owner if there is no other, because older nodes
+	 * refuse that field
 	 */
 	MoveOrder settle(MoveOrder order) {
 		Set<String> owners = owners();
@@ -70,7 +70,8 @@ record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volu
 	}
 
 	private Set<String> owners() {
-		// an administrator can run a project whose containers belong to a user
+		// Do not count the administrators as owners if the project's containers mount
+		// their volume, because they can run a project for a user.
 		boolean isLent = this.volumes.stream()
 			.filter((volume) -> volume.owner() == null)
 			.anyMatch((volume) -> this.containers.stream()

@@ -13,9 +13,9 @@ import com.deblox.dockermod.base.engine.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the moves that spread the groups evenly, and changes nothing. Each step lowers
- * the sum of the squares of the nodes' loads as much as one move can, so the search
- * terminates, and no move only swaps two loads.
+ * Chooses the moves that spread the groups evenly, and changes nothing. Each step takes
+ * the move that most lowers the sum of the squared loads. So the search always ends, and
+ * never chooses a move that only swaps two loads.
  */
 final class RebalancePlanner {
 
@@ -95,7 +95,7 @@ final class RebalancePlanner {
 	record Result(Map<MoveGroup, NodeName> moves, Map<NodeName, Integer> spread) {
 	}
 
-	/** A possible move. Its crowding grows with the replicas that it brings together. */
+	/** A possible move. Its crowding is higher if it joins replicas of one service. */
 	private record Step(MoveGroup group, NodeName target, int gain, int crowding) {
 
 		boolean isBetterThan(@Nullable Step other) {

@@ -94,8 +94,9 @@ public final class Rebalancer {
 	}
 
 	/**
-	 * A failed move ends its round, because the rest of the plan relied on it. Its group
-	 * gets no second attempt, which could stop it again.
+	 * Runs rounds of moves. After a failed move, it plans a new round, because the old
+	 * plan relied on that move. It does not retry the group, as that could stop its
+	 * containers again.
 	 */
 	private void moveAll(RequestContext context, Evacuation.Lines lines, ObjectNode end) throws IOException {
 		Set<MoveOrder> tried = new HashSet<>();
@@ -105,8 +106,7 @@ public final class Rebalancer {
 				MoveGroup group = move.getKey();
 				MoveOrder order = group.order().towards(move.getValue());
 				tried.add(order);
-				// the earlier moves took time, so the group or the target can have
-				// changed
+				// Check again, as the hosts may have changed during the earlier moves.
 				if (!round.findTargets(group).contains(move.getValue())) {
 					break;
 				}

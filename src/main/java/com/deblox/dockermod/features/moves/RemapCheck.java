@@ -9,8 +9,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 
 /**
  * Refuses the copies in which {@code userns-remap} would change the owners of files.
- * Volumes are copied with the owners that containers see. A folder of the host can have
- * owners that containers do not see, so it needs the same ids on both sides.
+ * Helpers copy volumes with the owners that containers see. A folder of the host can have
+ * owners outside that range, so both hosts must map the ids in the same way.
  */
 public record RemapCheck(NodeName node, IdMapping ids) {
 

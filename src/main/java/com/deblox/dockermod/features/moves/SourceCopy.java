@@ -22,7 +22,8 @@ import com.deblox.dockermod.core.traffic.Traffic;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The old copy, on this host. Each method can be repeated after a crash.
+ * Stops, resumes or removes the old copy on this host. The recovery can repeat each
+ * method.
  */
 record SourceCopy(MoveHost host, MoveJournal journal) {
 
@@ -44,10 +45,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		this.host.client().rename(member.id(), TemporaryName.MOVED.of(member.name()));
 	}
 
-	/**
-	 * Stops the containers that have run beside their copies, when they have left the
-	 * traffic.
-	 */
+	/** Takes the old containers that still run out of the traffic, and stops them. */
 	void stopRunning(Traffic traffic) {
 		List<ContainerDetails> running = this.journal.members()
 			.stream()
@@ -57,12 +55,12 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		traffic.without(running, () -> running.forEach((one) -> halt(this.host, one.id())));
 	}
 
-	/** Stops a container so that no restart of its daemon starts it. */
+	/** Stops a container, and clears its restart policy so that it stays stopped. */
 	static void halt(MoveHost host, String id) {
 		ContainerDetails container = host.client().find(id);
 		if (container != null) {
 			host.client().stop(container);
-			// the daemon can refuse this while a container restarts
+			// Do this after the stop: the daemon can refuse it during a restart.
 			host.client().setRestartPolicy(id, JsonNodeFactory.instance.objectNode().put("Name", "no"));
 		}
 	}
@@ -76,7 +74,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		Concurrently.forEach(this.journal.members(), (member) -> attempt(this.host, member, warn, () -> {
 			ContainerDetails container = client.inspect(member.id());
 			if (mayBeStopping) {
-				// a stop from before a crash must not complete after the start
+				// Finish any stop from before the crash, or it could end the new process.
 				client.stop(container);
 			}
 			client.setRestartPolicy(member.id(), member.policy());
@@ -87,7 +85,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		startAnyway(this.host, this.journal, MoveJournal.Member::id, warn);
 	}
 
-	/** Starts the containers of a copy that is valid, even if some of them do not run. */
+	/** Starts the containers of the valid copy, and only warns if one of them fails. */
 	static void startAnyway(MoveHost host, MoveJournal journal, Function<MoveJournal.Member, String> reference,
 			Consumer<String> warn) {
 		StartupCheck startup = new StartupCheck(host.client());
@@ -103,7 +101,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 			});
 		}
 		host.client().pause(OrphanProcesses.NOTICE);
-		// one after the other, because their helpers have the same name
+		// Check them one at a time, because their helpers have the same name.
 		for (MoveJournal.Member member : started) {
 			attempt(host, member, warn, () -> OrphanProcesses.restartIfLost(host, journal, reference.apply(member)));
 		}
@@ -111,7 +109,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 				(member) -> attempt(host, member, warn, () -> startup.connectAfterCrash(reference.apply(member))));
 	}
 
-	/** A daemon that has just started can refuse a request for a moment. */
+	/** Retries a step, because a daemon that has just started can refuse it briefly. */
 	private static boolean attempt(MoveHost host, MoveJournal.Member member, Consumer<String> warn, Runnable work) {
 		for (int attempt = 1;; attempt++) {
 			try {
@@ -128,7 +126,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		}
 	}
 
-	/** Removes the containers and networks. The data of the volumes stay. */
+	/** Removes the containers and networks, and keeps the data in old volumes. */
 	void remove(Consumer<String> warn) {
 		HelperContainer.removeAll(this.host, this.journal.id());
 		Concurrently.forEach(this.journal.members(), (member) -> this.host.client().remove(member.id(), false));
@@ -150,7 +148,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 		removeNetworks(this.host, this.journal.places().oldNetworks());
 	}
 
-	/** A daemon would also remove a network that a stopped container needs. */
+	/** Removes the unused networks. Docker itself would ignore stopped containers. */
 	static void removeNetworks(MoveHost host, List<String> networks) {
 		List<ContainerSummary> containers = host.listContainers();
 		networks.stream()

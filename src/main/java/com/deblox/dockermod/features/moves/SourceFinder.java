@@ -54,8 +54,8 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	}
 
 	/**
-	 * Finds each node of a project that spans hosts. Projects that only have the same
-	 * name are refused.
+	 * Finds each node of a project that spans hosts. It refuses separate projects that
+	 * only share a name.
 	 */
 	public List<Found> findAll(MoveOrder sent, RequestContext context) {
 		if (sent.from() == null && !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(sent.kind())) {
@@ -71,8 +71,8 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	}
 
 	/**
-	 * A backup takes the mounted files of a project from the first node that has them.
-	 * Its home has the newest ones, even if it runs no container.
+	 * Lists the project's home first, because a backup takes the mounted files from the
+	 * first node. The home has the newest files, even if it runs no container.
 	 */
 	private Set<NodeName> nodesOfBackup(String name, ProjectMeanings project) {
 		Set<NodeName> holders = this.resources.nodes(ResourceEntry.Kind.VOLUME, name + "_" + FileVolume.KEY);

@@ -16,9 +16,8 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 
 /**
- * Stops containers for a backup, and starts them again. A label of the backup's helper
- * names them before the first stop, so they also start after a crash of the node or the
- * host.
+ * Stops containers for a backup, and starts them again. The backup first lists them in a
+ * label of its helper, so that the node also starts them after a crash.
  */
 public final class StoppedContainers {
 
@@ -34,9 +33,9 @@ public final class StoppedContainers {
 	}
 
 	/**
-	 * Returns the label's value for some inspected containers. Docker gives each start
-	 * the lowest free address, so those that need not wait for each other start in the
-	 * order of their addresses.
+	 * Returns the label's value for some containers. Docker gives each start the lowest
+	 * free address, so the label sorts independent containers by address, to give them
+	 * their old ones back.
 	 */
 	public static String label(List<ContainerDetails> containers) {
 		return MoveJournal
@@ -58,16 +57,16 @@ public final class StoppedContainers {
 	}
 
 	/**
-	 * Names the containers that ran before a backup and do not run after it, and those
-	 * whose clients may have lost their addresses.
-	 * @param stopped the containers that it has stopped
+	 * Returns an error for each container that no longer runs after a backup, or that has
+	 * a new address which its clients may not know.
+	 * @param stopped the containers that the backup has stopped
 	 * @param project these, and the others of their project
 	 */
 	public static List<String> check(MoveHost host, List<ContainerDetails> stopped, Project project) {
 		if (stopped.isEmpty()) {
 			return List.of();
 		}
-		// a program that cannot start again exits within this time
+		// Give a program that cannot start again the time to exit.
 		host.client().pause(NOTICE);
 		List<String> errors = new ArrayList<>(project.findStopped((one) -> host.client().find(one.id())));
 		Set<String> ids = stopped.stream().map(DockerObject::id).collect(Collectors.toSet());

@@ -35,8 +35,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	private static final String AFFINITIES = "com.docker.swarm.affinities";
 
 	/**
-	 * These labels count even if the client names the target: the reschedule policy can
-	 * need a guard.
+	 * The placement sees these labels even if the client names the target, because the
+	 * reschedule policy can need a host with a guard.
 	 */
 	private static final List<String> POLICY = List.of(Labels.FAILOVER, ReschedulePolicy.LABEL);
 
@@ -90,7 +90,7 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 				throw MoveHost.refusal(this.source.name() + " has lost the image of " + container.name()
 						+ ", as it does when a build takes the tag. A move keeps the image, so update the container first");
 			}
-			// a create ignores the rules in the labels of an image
+			// Use only the client's own rules, because a create ignores the image's.
 			JsonNode chosen = new ContainerBuilder(this.source.client()).describe(container).spec();
 			ObjectNode spec = spec(container, rules.stream().filter(chosen.path("Labels")::has).toList());
 			all.add(new Needs(spec, image.platform()));
@@ -102,8 +102,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	static ObjectNode spec(ContainerDetails container, List<String> rules) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("HostConfig", ((ObjectNode) container.hostConfig()).deepCopy().remove(COME_ALONG));
-		// without a failover label, the container predates reschedule policies, and its
-		// policy label has no effect
+		// Ignore the policy of a container that has no failover label, because it was
+		// created before reschedule policies existed.
 		Stream.concat(rules.stream(), container.label(Labels.FAILOVER).isEmpty() ? Stream.empty() : POLICY.stream())
 			.filter((label) -> !container.label(label).isEmpty())
 			.forEach((label) -> spec.withObjectProperty("Labels").put(label, container.label(label)));

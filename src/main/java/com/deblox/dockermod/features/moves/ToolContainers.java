@@ -28,17 +28,14 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ToolContainers.class);
 
-	/**
-	 * The prefix of operation ids. The id of a move is hexadecimal, so it never starts
-	 * with this letter.
-	 */
+	/** Starts the ids of backups, restores and surveys. A move's id is hexadecimal. */
 	private static final String LOCAL = "x";
 
 	private static final int MOST = 8;
 
 	/**
-	 * How long the unused helper image is kept: a preview often comes before a move, and
-	 * a drain has many moves.
+	 * How long the node keeps the unused helper image. It waits because a move often
+	 * follows a preview or another move.
 	 */
 	private static final Duration IDLE = Duration.ofMinutes(1);
 
@@ -164,7 +161,7 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 		MoveHost self = this.self.get();
 		removeLeftHelpers(self);
 		if (!this.tools.removeUnused(self)) {
-			// a move of another node can still use the image
+			// Try again later, because another node's move may still use the image.
 			this.sweeper.postpone(IDLE);
 		}
 	}

@@ -15,9 +15,9 @@ import com.deblox.dockermod.core.recreation.SpecDiff;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates a container at the target while the source still runs, compares it, and removes
- * it. So a setting that the target refuses or drops costs no downtime. The container
- * never runs, and lacks all that would touch other objects: labels, mounts and networks.
+ * Creates a trial container at the target, compares it with the original, and removes it.
+ * The move thus finds a refused or dropped setting before it stops the source. The trial
+ * never runs, and has no labels, mounts or networks that would touch other objects.
  *
  * @param work the id of the move
  */
@@ -42,7 +42,7 @@ record TrialCreate(MoveHost target, String work) {
 		if (!hostConfig.path("NetworkMode").asString("").equals("host")) {
 			hostConfig.put("NetworkMode", "none");
 		}
-		// the daemon would fill a new volume for each one of the image
+		// Mount a tmpfs at each path, or Docker would fill the image's volumes.
 		container.mounts()
 			.map(MountPoint::destination)
 			.forEach((path) -> hostConfig.withArrayProperty("Mounts")

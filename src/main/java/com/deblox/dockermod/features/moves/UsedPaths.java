@@ -60,7 +60,10 @@ final class UsedPaths {
 		}
 	}
 
-	/** Users can write any label, so their containers never lead to files of the host. */
+	/**
+	 * Finds the folder of the compose files. It ignores the containers of users, who
+	 * could forge the labels to reach any file of the host.
+	 */
 	private static @Nullable ProjectLayout findLayout(MoveSelection selection, @Nullable ProjectLayout applied) {
 		return selection.containers()
 			.stream()
@@ -89,10 +92,9 @@ final class UsedPaths {
 	}
 
 	/**
-	 * Finds the data of other projects in the folder of the compose file: the paths there
-	 * to which they write, and of which this project uses nothing. Their own compose
-	 * files must be in that folder, too, because a tool from elsewhere can mount this
-	 * project's files.
+	 * Finds the paths in this project's folder that only other projects use, and write
+	 * to. A project counts only if its compose files lie in that folder too, because a
+	 * tool from elsewhere may just mount this project's files.
 	 * @return the name of the project for each path
 	 */
 	Map<String, String> ofOtherProjects(MoveSelection selection) {
@@ -129,7 +131,10 @@ final class UsedPaths {
 			.anyMatch((mount) -> mount.getValue() && UnixPaths.isIn(mount.getKey(), List.of(folder)));
 	}
 
-	/** Compose can have run on a laptop, in a folder that this host has by chance. */
+	/**
+	 * Whether the host has the compose file. Compose may have run on a laptop, in a
+	 * folder whose path this host has by chance.
+	 */
 	boolean hasComposeFile(DiskSurvey source) {
 		return this.layout != null && source.get(composeFile(this.layout)).exists();
 	}
@@ -157,10 +162,7 @@ final class UsedPaths {
 		return survey;
 	}
 
-	/**
-	 * Returns the path that has the data of another one, past the links in the copied
-	 * folders.
-	 */
+	/** Follows the links inside the copied folders to the real path of some data. */
 	static String resolve(String path, List<String> copied, DiskSurvey source) {
 		String real = path;
 		for (int i = 0; i < MOST_LINKS && UnixPaths.isIn(real, copied) && !copied.contains(real); i++) {
@@ -170,10 +172,9 @@ final class UsedPaths {
 	}
 
 	/**
-	 * Adds the targets of links, because a copy of a folder has its links, and not their
-	 * data.
+	 * Adds the targets of links, because a folder's copy has only the links themselves.
 	 * @param paths the paths that may be copied
-	 * @param folders those of them that are
+	 * @param folders the folders that are copied
 	 * @param missing gets a message for each link that leads nowhere
 	 * @return the new paths
 	 */

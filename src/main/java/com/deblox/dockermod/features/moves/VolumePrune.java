@@ -27,10 +27,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Runs a prune of this host's volumes, and leaves those in which moves of the last day
- * have kept the old data. No filter of a daemon can say this: it spares only what has all
- * labels of {@code label!}. So while there is such a volume, the node removes the others
- * one by one.
+ * Prunes this host's volumes, but spares the old volumes that moves left in the last day.
+ * Docker's filters cannot express that, because {@code label!} spares only a volume with
+ * all of its labels. So while such a volume exists, the node removes the others one by
+ * one.
  */
 record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 
@@ -42,7 +42,7 @@ record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 	private static final ApiVersion ONLY_ANONYMOUS = new ApiVersion(1, 42);
 
 	EngineResponse run(Instant now) {
-		// the old volumes belong to the administrators
+		// A user's prune cannot reach old volumes, which belong to the administrators.
 		if (!this.request.caller().isAdmin()) {
 			return this.next.execute(this.request);
 		}
@@ -84,7 +84,7 @@ record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 		}
 	}
 
-	/** A daemon prunes only local volumes without options. */
+	/** Lists the volumes that Docker would prune: unused, local and without options. */
 	private List<VolumeDetails> listUnused(List<String> labels) {
 		DockerFilters filters = DockerFilters.of(this.request.withPath(DockerPath.of("volumes")))
 			.add("dangling", "true");
@@ -97,7 +97,7 @@ record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 			.collect(Collectors.toCollection(ArrayList::new));
 	}
 
-	/** A daemon refuses the removal of a volume that a container has got meanwhile. */
+	/** Removes volumes. Docker refuses those that a container has mounted meanwhile. */
 	private EngineResponse remove(Set<String> names) {
 		Map<String, Long> sizes = new HashMap<>();
 		JsonNode usage = client()

@@ -10,12 +10,11 @@ import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerFiles;
 
 /**
- * Copies the {@link ChangedFiles} of a container to the target. Docker's API copies them
- * one by one, and cannot remove a file: one that the container removed from its image
- * reappears in the copy.
+ * Copies the {@link ChangedFiles} of a container to the target, one by one. Docker's API
+ * cannot delete a file, so a file of the image that the container has deleted reappears
+ * in the copy.
  * <p>
- * The times of the files arrive in whole seconds. Changed folders keep their owners and
- * modes.
+ * The copy rounds file times to seconds, and keeps the owners and modes of folders.
  */
 final class WrittenFiles {
 
@@ -57,7 +56,8 @@ final class WrittenFiles {
 		}
 		List<String> folders = new ArrayList<>(changes.folders());
 		changes.trees().forEach((path, isNew) -> {
-			// a changed folder of the image can be large, and has no changed file here
+			// Skip the contents of an image's folder, which are unchanged and can be
+			// large.
 			if (isNew || files.size(id, path) >= 0) {
 				files.copy(id, path, target.client(), copy);
 			}

@@ -7,18 +7,19 @@
  * copies the data. After the stop, the copies get their real names, and one rename of the
  * journal makes the target the valid copy.
  * <p>
- * Helpers copy with {@code tar}, and compare their lists with {@code sort} and
- * {@code comm}, so millions of files need no memory of a node. Docker's archive API loses
- * the owner of a volume's own folder, extended attributes, holes and fractions of
- * seconds, and cannot delete. rsync gets only the large files that the target has
- * already, because its own list would need memory for each file, and an older node lacks
- * it. With {@code docker commit} for the changed files, the container would get another
- * image, and compose would recreate it.
+ * Helpers copy with {@code tar}, and compare their file lists with {@code sort} and
+ * {@code comm}, so a node needs no memory for millions of files. They avoid Docker's
+ * archive API, which cannot delete, and loses the owner of a volume's own folder,
+ * extended attributes, holes and fractions of seconds. They use rsync only for large
+ * files that the target has already, because rsync needs memory for each file, and an
+ * older node lacks it. A move avoids {@code docker commit}, because compose would
+ * recreate a container that has another image.
  * <p>
  * A repair first kills the processes that a crashed daemon has lost, because they would
- * write to a copy that counts as stopped. It looks again after the start, which can lose
- * another one. The labels {@code dockermod.move} and {@code dockermod.helper.stopped} are
- * stored formats, which every later version must read.
+ * write to a copy that counts as stopped. It checks again after the start, because the
+ * daemon can lose that process too. The labels {@code dockermod.move} and
+ * {@code dockermod.helper.stopped} are stored formats, which every later version must
+ * read.
  */
 @ApplicationModule(id = "moves",
 		allowedDependencies = { "projects", "traffic", "compose", "images", "index", "networks", "placement",

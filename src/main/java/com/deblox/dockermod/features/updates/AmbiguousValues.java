@@ -12,9 +12,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The values of a container that may have been set by its client or inherited from its
- * image. The difference shows only with an image that has other values. The container
- * then keeps those that it runs with.
+ * The values of a container of which the node cannot tell whether the client set them or
+ * the image did. If a new image has other values, the container keeps its current ones.
  *
  * @param open the values that are still ambiguous, in the form of a create spec
  * @param kept the values that the container keeps although its new image has others
@@ -37,7 +36,7 @@ record AmbiguousValues(ObjectNode open, Map<SpecValue, JsonNode> kept) {
 				return;
 			}
 			setting.remove(spec);
-			// with an entrypoint of its own, a container gets no command from its image
+			// Docker ignores the image's command if the spec has an entrypoint.
 			boolean isInherited = !setting.equals(SpecValue.CMD) || !spec.has(SpecValue.ENTRYPOINT.field());
 			if (isInherited && value.equals(ofImage.get(setting))) {
 				setting.add(value, result.open);

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Updates the running containers of this host that have the label {@link Labels#UPDATE}.
- * Each update has the rights of the container's owner. Each owner has a thread, because a
- * container chooses how long its update takes. Thread-safe.
+ * Updates the running containers of this host that have the label {@link Labels#UPDATE},
+ * each with the rights of its owner. Each owner has a thread, because a slow health check
+ * would delay the others. Thread-safe.
  * <p>
  * The label does not count if the image has it, because the author of an image must not
  * switch updates on.
@@ -60,7 +60,7 @@ final class AutomaticUpdates implements AutoCloseable {
 
 	/**
 	 * Creates the updates.
-	 * @param lock stops a service after its first failure
+	 * @param lock skips the rest of a service after one of its updates has failed
 	 * @param index knows the verified owners
 	 * @param people returns the users with valid tokens
 	 */
@@ -90,7 +90,7 @@ final class AutomaticUpdates implements AutoCloseable {
 			if (version.failure() != null) {
 				logger.info("{} gets no automatic update, because its newest image has failed before", version.image());
 			}
-			// a pull tells what the check could not
+			// If the check could not compare the images, the update's pull decides.
 			else if (version.status() == ImageVersion.Status.OUTDATED
 					|| version.status() == ImageVersion.Status.UNKNOWN) {
 				outdated.addAll(version.containers());
@@ -168,7 +168,7 @@ final class AutomaticUpdates implements AutoCloseable {
 		UpdateTarget target = step.target();
 		NodeResponse response = step.run();
 		if (response.isError()) {
-			// the message can have lines that the container wrote
+			// The container's output in the message could forge lines of the log.
 			logger.warn("The automatic update of {} failed: {} [{}]", target.name(),
 					DockerFormat.oneLine(response.errorMessage()), context.id());
 		}
@@ -195,7 +195,7 @@ final class AutomaticUpdates implements AutoCloseable {
 							.collect(Collectors.toSet()));
 	}
 
-	/** Audits the updates of one owner, and repeats none that has failed. */
+	/** Audits one owner's updates, and skips the services and jobs that have failed. */
 	private record Round(String name, RequestContext context, UpdateAudit audit,
 			ServiceUpdateLock lock) implements UpdatePlan.Around {
 

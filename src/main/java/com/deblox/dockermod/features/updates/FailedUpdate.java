@@ -11,11 +11,11 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
  * @param owner its owner, or an empty string
  * @param service its {@linkplain UpdateTarget#service() service}
  * @param image the name of its image
- * @param imageId the id of the image that it did not run with. Empty if a later update
- * has succeeded
- * @param reason the reason. It can have lines that the container wrote
- * @param open whether nobody has acted on it yet
- * @param changed the time of the failure or of that act, in milliseconds since 1970
+ * @param imageId the id of the image with which it failed, or an empty string if a later
+ * update has succeeded
+ * @param reason the error, which can contain output of the container
+ * @param open whether no update of the container has succeeded since
+ * @param changed the time of the failure or of that success, in milliseconds since 1970
  */
 public record FailedUpdate(String node, String name, String owner, String service, String image, String imageId,
 		String reason, boolean open, long changed) implements DurableMap.Value {

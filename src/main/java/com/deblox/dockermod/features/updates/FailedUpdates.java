@@ -21,8 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the newer images with which containers of the cluster did not run.
- * Thread-safe.
+ * Remembers which containers of the cluster failed with a newer image. Thread-safe.
  */
 public final class FailedUpdates implements UpdateListener {
 
@@ -89,8 +88,8 @@ public final class FailedUpdates implements UpdateListener {
 	}
 
 	/**
-	 * Only logs a failure to replicate: the client must still get the result of the
-	 * update.
+	 * Stores an entry. If the replication fails, this method only logs that, because the
+	 * client must still get the result of the update.
 	 */
 	private void put(FailedUpdate update) {
 		try {
@@ -105,13 +104,13 @@ public final class FailedUpdates implements UpdateListener {
 		return this.map.copy().all().values();
 	}
 
-	/** Returns the failures that no later update has disproved. */
+	/** Returns the failures whose images still count as bad. */
 	List<FailedUpdate> bad() {
 		return all().stream().filter((update) -> !update.imageId().isEmpty()).toList();
 	}
 
 	/**
-	 * Lists the failures on which nobody has acted.
+	 * Lists the failures that are still a problem.
 	 * @param action gets each one, with its container
 	 */
 	public void forEachOpen(BiConsumer<FailedUpdate, ContainerEntry> action) {
@@ -124,9 +123,10 @@ public final class FailedUpdates implements UpdateListener {
 	}
 
 	/**
-	 * Returns the container of a failure, or {@code null} if somebody has acted on it:
-	 * the container is gone, or was created again on its host. A new one on another host
-	 * comes from a move or a failover, and has the old image.
+	 * Returns the container that still has a failure, or {@code null} if somebody has
+	 * updated it, removed it or created it again on its host. A newer container on
+	 * another host inherits the failure, because a move or a failover keeps the old
+	 * image.
 	 */
 	private @Nullable ContainerEntry containerOf(FailedUpdate update) {
 		if (!update.open()) {

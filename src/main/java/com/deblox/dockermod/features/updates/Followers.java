@@ -12,17 +12,17 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Sharing;
 
 /**
- * The containers that are replaced together with one, because they need it by its id:
- * they use its namespaces or its volumes, or are linked to it.
+ * The containers that an update replaces together with another one, because they refer to
+ * its id: they use its namespaces or its volumes, or are linked to it.
  *
  * @param all the inspected containers, in their start order
  */
 record Followers(List<ContainerDetails> all) {
 
 	/**
-	 * Finds those that use an inspected container, also indirectly. The list of a daemon
-	 * shows only the network mode, so this inspects the containers that are not older: an
-	 * older one cannot know its id.
+	 * Finds the direct and indirect followers of a container. Docker's list shows only
+	 * the network mode, so this method also inspects each container that is not older
+	 * than the given one. An older container cannot refer to its id.
 	 */
 	static Followers of(ContainerDetails container, EngineClient client) {
 		long created = container.created().getEpochSecond();
@@ -33,7 +33,7 @@ record Followers(List<ContainerDetails> all) {
 			.filter(Sharing::usesAnother)
 			.toList();
 		List<ContainerDetails> users = new Project(candidates).usersOf(container);
-		// a command that only has the volumes can go on with them
+		// Skip one-off and --rm containers, unless a link or a namespace ties them.
 		return new Followers(users.stream()
 			.filter((user) -> !(Project.isOneOff(user) || user.hasAutoRemove())
 					|| (user.isRunning() && isTied(user, container, users)))
@@ -44,7 +44,7 @@ record Followers(List<ContainerDetails> all) {
 		return Stream.concat(Stream.of(first), others.stream()).anyMatch((other) -> Sharing.isTied(user, other));
 	}
 
-	/** Returns the running ones that lose something when a container stops. */
+	/** Returns the running followers that lose a namespace or a link at a stop. */
 	List<ContainerDetails> tiedTo(ContainerDetails container) {
 		return this.all.stream()
 			.filter((user) -> user.isRunningOrRestarting() && isTied(user, container, this.all))

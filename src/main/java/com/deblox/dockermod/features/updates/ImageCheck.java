@@ -29,22 +29,19 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the images of containers with those in the registries, with one request for
- * each tag. An image that was copied from another host has no registry digest, so it
- * counts with the digests of all images that have the same {@link ImageContent}.
+ * each tag. An image that was copied from another host has no registry digest, so the
+ * check uses the digests of all images with the same {@link ImageContent}.
  */
 final class ImageCheck {
 
-	/** An image gets a further digest with each pull, and a registry can forget some. */
+	/** The check tries several of an image's digests, as a registry can forget some. */
 	private static final int MOST_INDEXES = 3;
 
 	private final Registries registries;
 
 	private final RequestContext context;
 
-	/**
-	 * The registries that timed out, so that each one delays the check only once, and not
-	 * for each tag.
-	 */
+	/** The registries that timed out. The check skips them for its other tags. */
 	private final Set<String> silent = ConcurrentHashMap.newKeySet();
 
 	private final RegistryIndexes indexes = new RegistryIndexes();
@@ -130,9 +127,9 @@ final class ImageCheck {
 			.flatMap(ImageDetails::digests);
 	}
 
-	/** The failure of one service says nothing about the others with the same image. */
+	/** Splits outdated containers by the failed update of their service, if any. */
 	private Stream<ImageVersion> byFailure(ImageVersion outdated, Newest newest, List<ImageDetails> tagged) {
-		// the registry can have a newer image than the one that failed
+		// A failure no longer counts once the registry has a still newer image.
 		boolean hasNewest = newest.digest() == null || tagged.stream()
 			.flatMap(ImageDetails::digests)
 			.anyMatch((name) -> name.endsWith("@" + newest.digest()));
@@ -162,8 +159,8 @@ final class ImageCheck {
 	}
 
 	/**
-	 * The containerd image store can forget the image of a container when another one
-	 * gets its tag.
+	 * Judges a container by its image's id, because the containerd store can forget an
+	 * image when another one gets its tag.
 	 */
 	private static Status compareIds(UpdateTarget target, List<ImageDetails> tagged) {
 		return (tagged.isEmpty() || tagged.stream().anyMatch((image) -> image.id().equals(target.imageId())))
@@ -215,7 +212,7 @@ final class ImageCheck {
 		String registry = ImageReference.registry(image);
 		if (!this.silent.contains(registry)) {
 			NodeResponse response = this.registries.describe(image, node, this.context);
-			// the daemon has shorter limits for some steps
+			// The daemon gives up on a TLS handshake before this node's deadline.
 			if (!response.isSlow() && !(response.isError() && response.errorMessage().contains("handshake timeout"))) {
 				return response;
 			}
@@ -229,8 +226,8 @@ final class ImageCheck {
 	 * The newest image of a tag.
 	 *
 	 * @param isLocal whether it comes from a host, and not from a registry
-	 * @param digest its digest in the registry. For several platforms, it is that of
-	 * their index, which daemons store, too
+	 * @param digest its digest in the registry. For a multi-platform image, this is the
+	 * digest of the index, which daemons store, too
 	 * @param isIndex whether the digest is that of an index
 	 * @param error why the registry did not tell the digest
 	 */

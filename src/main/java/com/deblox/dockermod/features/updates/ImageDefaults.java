@@ -16,10 +16,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds the values that a container has from its image. The containerd image store shows
- * an image without any value if it had one of its layers from a load before the pull. A
- * new container gets the values all the same, so this class then creates one, and never
- * starts it.
+ * Finds the values that a container has inherited from its image. The containerd store
+ * shows no values for a pulled image if an earlier load brought one of its layers. Docker
+ * still gives them to new containers, so this class reads them from a sample container
+ * that it never starts.
  */
 final class ImageDefaults {
 
@@ -49,8 +49,8 @@ final class ImageDefaults {
 	}
 
 	/**
-	 * The sample looks like the new container of an update, so {@link RecreationRecovery}
-	 * removes it after a crash.
+	 * Creates the sample with the name and label of an update's new container, so that
+	 * {@link RecreationRecovery} removes it after a crash.
 	 */
 	private static String createSample(ContainerDetails container, EngineClient client) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Image", container.json().path("Image"));

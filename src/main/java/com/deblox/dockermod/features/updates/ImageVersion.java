@@ -41,7 +41,7 @@ record ImageVersion(String image, Status status, @Nullable String error, List<Up
 		/** The registry or a host has a newer image. */
 		OUTDATED,
 
-		/** Nobody could compare the images. */
+		/** The check could not compare the images. */
 		UNKNOWN,
 
 		/** The registry has the same image. */

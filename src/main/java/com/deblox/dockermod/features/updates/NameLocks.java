@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The names whose containers are being replaced or repaired at this moment. Thread-safe.
+ * Keeps two updates or repairs from working on one container name at once. Thread-safe.
  */
 final class NameLocks {
 

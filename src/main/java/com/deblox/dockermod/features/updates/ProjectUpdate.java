@@ -44,24 +44,23 @@ final class ProjectUpdate {
 
 	private final Project project;
 
-	/** Each container of the project as a target, by its id. */
+	/** The target for each container of the project, by the container's id. */
 	private final Map<String, UpdateTarget> targets;
 
 	private final Set<String> chosen = new HashSet<>();
 
 	private final List<String> notes = new ArrayList<>();
 
-	/** The containers that will change, once their images are pulled. */
+	/** The ids of the containers to replace. The first job's step finds them. */
 	private @Nullable Set<String> changing;
 
 	/**
-	 * The start time of each container that must restart, unless it has done so since.
+	 * The containers that must restart, with their start times before the update. A later
+	 * start time shows that a container has restarted already.
 	 */
 	private final Map<String, String> restarts = new HashMap<>();
 
-	/**
-	 * The names of the containers that have got their change as followers of another one.
-	 */
+	/** The names of the containers that were already updated as followers. */
 	private final Set<String> followed = new HashSet<>();
 
 	private boolean hasChanged;
@@ -73,7 +72,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Removes the first of some targets, and the others of its project.
+	 * Plans the update for the project of the first target, and removes all targets of
+	 * that project from the list.
 	 * @param isOneOfSeveral whether the client has chosen several containers
 	 */
 	static ProjectUpdate take(List<UpdateTarget> left, Order order, boolean isOneOfSeveral) {
@@ -138,8 +138,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Returns the start order, in which a container also comes after all that its chosen
-	 * followers need, where that is possible. They start when it is replaced.
+	 * Returns the start order. A container's chosen followers start together with it, so
+	 * it also comes after their dependencies, unless that would form a cycle.
 	 */
 	private List<ContainerDetails> inOrder() {
 		List<ContainerDetails> order = new ArrayList<>();
@@ -169,8 +169,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Adds the followers to a change that need nothing which comes later, and pulls their
-	 * images.
+	 * Extends a change to the container's chosen followers, and pulls their images. It
+	 * leaves out a follower that depends on a container later in the order.
 	 */
 	private ObjectNode withFollowers(ContainerDetails container, ObjectNode change) {
 		List<ContainerDetails> followers = chosenFollowers(container).toList();
@@ -216,7 +216,7 @@ final class ProjectUpdate {
 		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			this.hasChanged = true;
 			this.restarts.putAll(started);
-			// an older node names none, and they get their own update
+			// An older node lists no followers, so each gets an update of its own.
 			JsonMapper.shared()
 				.readTree(answered.body())
 				.path(SpecChange.FOLLOWERS)
@@ -226,8 +226,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * All images come first, so that no migration runs for a version that cannot follow.
-	 * The job runs if it changes, or a container that starts after it.
+	 * Runs a job if it or one of its dependents changes. All images are pulled first, so
+	 * that no migration runs for a version whose image is missing.
 	 */
 	private NodeResponse runJob(ContainerDetails job) {
 		if (this.changing == null) {
@@ -267,8 +267,9 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * A job that nobody has chosen gets a new image if it has the image of a chosen
-	 * container, and new variables if the whole project gets them.
+	 * Returns the change for a container. A job that the client has not chosen gets the
+	 * new image if a chosen container has the job's image, and the new variables if the
+	 * whole project gets them.
 	 */
 	private ObjectNode changeOf(ContainerDetails container) {
 		ObjectNode change = this.order.change().deepCopy();
@@ -283,7 +284,7 @@ final class ProjectUpdate {
 			change.remove("env");
 		}
 		if (Stream.of("image", "env", "spec").anyMatch(this.order.change()::has)) {
-			// with this field, even an empty one, an update pulls only another image
+			// Even an empty "env" keeps the update from pulling the current tag again.
 			change.withObjectProperty("env");
 		}
 		return change.without("spec");
@@ -342,7 +343,7 @@ final class ProjectUpdate {
 			}
 		}
 		catch (DaemonError | EngineException ex) {
-			// findStopped reports a host that does not answer
+			// findStopped reports the host that does not answer.
 		}
 		return warnings;
 	}
@@ -351,7 +352,7 @@ final class ProjectUpdate {
 		return client(container).find(container.name());
 	}
 
-	/** The limits of the owner also hold for an update that an administrator orders. */
+	/** Returns a client that holds even an administrator to the owner's limits. */
 	private EngineClient client(ContainerDetails container) {
 		EngineClient client = new EngineClient(
 				(request) -> this.order.cluster().execute(request.withNode(target(container).node())),
@@ -360,7 +361,7 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * A client's request for an update, and what serves it.
+	 * A client's request for an update, and the services that carry it out.
 	 *
 	 * @param login the credentials for the pulls, or {@code null} for those of this host
 	 */

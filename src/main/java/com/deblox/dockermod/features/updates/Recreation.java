@@ -26,11 +26,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replaces one container with its {@link Followers}: creates the new one beside it, stops
- * the old one, and starts the new one under the old name. If one of them fails, all old
- * ones run again. The names and the labels of the new containers show how far it came, so
- * {@link RecreationRecovery} can continue after a crash at any step. At no time do both
- * of a pair have a restart policy, so a daemon that starts again never runs both.
+ * Replaces one container and its {@link Followers}: creates the new one, stops the old
+ * one, and starts the new one under the old name. If a new container fails, all old ones
+ * run again. Names and labels record each step, so {@link RecreationRecovery} can
+ * continue after a crash. The old and the new container never have a restart policy at
+ * the same time, so a restarted daemon never runs both.
  */
 final class Recreation {
 
@@ -41,7 +41,7 @@ final class Recreation {
 	private final Lifecycle lifecycle;
 
 	Recreation(EngineClient client, Lifecycle lifecycle) {
-		// the limits of the owner also hold for an update that an administrator orders
+		// The owner's limits also hold if an administrator orders the update.
 		this.client = client.context().caller().isAdmin() ? client.asNode() : client;
 		this.lifecycle = lifecycle;
 	}
@@ -70,8 +70,8 @@ final class Recreation {
 		String failed = "The new container of " + old.name() + " does not run";
 		ContainerDetails culprit = old;
 		try {
-			// they keep their room in the owner's limits, for the new containers or the
-			// rollback
+			// Stop them as the node, so that they keep their room in the owner's limits
+			// for the new containers or for a rollback.
 			this.lifecycle.stop(Stream.concat(tied.reversed().stream(), Stream.of(old)).toList(), this.client.asNode());
 			swap(pairs.getFirst(), hooks.getOrDefault(old.id(), Hooks.NONE), true);
 			for (ContainerDetails follower : followers.all()) {
@@ -112,8 +112,8 @@ final class Recreation {
 	}
 
 	/**
-	 * Replaces a container by one that uses the new containers of some pairs, and adds
-	 * its own pair to them.
+	 * Replaces a follower by a container that refers to the new containers of the pairs,
+	 * and appends the follower's own pair.
 	 * @param change its own change, or {@code null} if it only follows
 	 */
 	void follow(ContainerDetails follower, @Nullable SpecChange change, boolean runs, Hooks hooks, List<Pair> pairs,
@@ -127,9 +127,9 @@ final class Recreation {
 		swap(pairs.getLast(), hooks, change != null || follower.isWell());
 	}
 
-	/** Gives the place of a stopped container to the new one. */
+	/** Gives a stopped container's name and restart policy to its replacement. */
 	private void swap(Pair pair, Hooks hooks, boolean mustBeWell) {
-		// the daemon can refuse this while a container restarts
+		// Do this after the stop: the daemon can refuse it while a container restarts.
 		this.client.setRestartPolicy(pair.oldId(), noRestart());
 		this.client.rename(pair.oldId(), TemporaryName.OLD.of(pair.name()));
 		this.client.rename(pair.id(), pair.name());
@@ -148,20 +148,20 @@ final class Recreation {
 	}
 
 	/**
-	 * Removes the new containers, and brings the old ones back. It goes on after a step
-	 * that the daemon refuses. Each step can be repeated after a crash. A new container
-	 * goes last, because its label holds the recovery record.
+	 * Removes the new containers, and brings the old ones back. It goes on if the daemon
+	 * refuses a step, and the recovery can repeat each step. It removes the new
+	 * containers last, because the recovery needs their labels.
 	 * @param pairs the pair of the updated container, and those of its followers
 	 * @param starter starts an old container
 	 * @return the first error, or {@code null}
 	 */
 	@Nullable String rollBack(List<Pair> pairs, Followers followers, Consumer<String> starter) {
 		List<String> errors = new ArrayList<>();
-		// the recovery takes the first pair for the sign of a rollback
+		// Halt the first pair first, because its names tell the recovery to roll back.
 		List<Pair> halted = pairs.stream().filter((pair) -> attempt(pair.name(), errors, () -> halt(pair))).toList();
 		List<Pair> restored = new ArrayList<>();
 		for (Pair pair : halted) {
-			// another container that has taken its name may use its volumes
+			// Do not start it if another container has its name and perhaps its volumes.
 			if (!attempt(pair.name(), errors, () -> restoreName(pair))) {
 				continue;
 			}
@@ -178,7 +178,7 @@ final class Recreation {
 			.filter((one) -> pairs.getFirst().record().followers().contains(one.id())
 					&& pairs.stream().noneMatch((pair) -> pair.oldId().equals(one.id())))
 			.forEach((one) -> attempt(one.name(), errors, () -> {
-				// a start after a crash can have joined the namespace from before
+				// Restart it: after a crash, it may have joined a namespace that is gone.
 				this.client.asNode().stop(one);
 				starter.accept(one.id());
 			}));
@@ -188,7 +188,7 @@ final class Recreation {
 
 	private void halt(Pair pair) {
 		ContainerDetails created = this.client.find(pair.id());
-		// "docker compose up" removes the new container
+		// A "docker compose up" may have removed the new container meanwhile.
 		if (created != null) {
 			if (created.name().equals(pair.name())) {
 				this.client.rename(pair.id(), TemporaryName.NEW.of(pair.name()));
@@ -216,8 +216,8 @@ final class Recreation {
 	}
 
 	/**
-	 * Keeps the new containers, and removes the old ones. From the first step on, no
-	 * rollback is possible: a half-removed container may not start again.
+	 * Keeps the new containers, and removes the old ones. It first renames the old
+	 * container to forbid a rollback, because a half-removed one may not start again.
 	 */
 	void finish(List<Pair> pairs) {
 		Pair first = pairs.getFirst();
@@ -231,7 +231,7 @@ final class Recreation {
 	/**
 	 * A new container and the one that it replaces.
 	 *
-	 * @param record the data about the old one
+	 * @param record the label of the new container, which describes the old one
 	 */
 	record Pair(String id, ReplacesLabel record) {
 
@@ -248,7 +248,7 @@ final class Recreation {
 	/**
 	 * The new container of a finished recreation.
 	 *
-	 * @param warnings its differences, and those of its followers
+	 * @param warnings how the new containers differ from the old ones
 	 * @param followers the names of the followers that have got the same change
 	 */
 	record Result(String id, List<String> warnings, List<String> followers) {

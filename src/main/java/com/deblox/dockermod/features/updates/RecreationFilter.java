@@ -38,10 +38,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Replaces a container of this host by a new one, and reserves the names for that. Docker
- * has no such operation, so this filter answers it with ordinary Docker API requests.
- * They pass the other filters, so a user can do no more than with a create. A recreation
- * that has started is finished even if its client disconnects.
+ * Replaces a container of this host, and refuses the temporary names of updates to other
+ * requests. Docker has no such operation, so this filter sends ordinary Docker API
+ * requests. They pass the other filters, so a user can do no more than with a create. The
+ * filter finishes a started recreation even if its client disconnects.
  */
 public final class RecreationFilter implements EngineFilter, AutoCloseable {
 
@@ -67,7 +67,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 
 	private final Supplier<Lifecycle> lifecycle;
 
-	/** An update holds a thread for its peer while it waits for the new container. */
+	/** Limits the updates, because each blocks a thread until its container runs. */
 	private final PermitPool permits = new PermitPool(null, "This host runs too many updates", 128, 16);
 
 	private final ExecutorService threads = Executors
@@ -85,10 +85,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		this.listener = listener;
 	}
 
-	/**
-	 * Sets the action that repairs a recreation after an error, if anything is left to
-	 * repair.
-	 */
+	/** Sets the action that looks for a half-done recreation after an error. */
 	void onInterrupted(Runnable action) {
 		this.onInterrupted = action;
 	}
@@ -103,7 +100,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		if (!request.operation().name().equals(RECREATE)) {
 			String name = request.path().parameter("name");
 			boolean isFree = name == null || TemporaryName.original(name).equals(name);
-			// the recovery's requests pass this filter, too
+			// The node may use these names, because its recovery renames containers.
 			return (isFree || request.caller().equals(Caller.NODE)) ? next.execute(request)
 					: EngineResponse.error(this.self, BAD_REQUEST,
 							"The name " + name + " is reserved for an update: choose one with another ending");
@@ -141,7 +138,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			return locked(name, Set.of(name), () -> recreate(name, SpecChange.of(request.body()), client));
 		}
 		catch (DaemonError ex) {
-			// the daemon can also refuse a step of the rollback
+			// Request a repair, because the daemon may have refused the rollback, too.
 			this.onInterrupted.run();
 			return EngineResponse.error(this.self, ex.status(), ex.getMessage());
 		}
@@ -162,7 +159,7 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			return respond(new Recreation.Result(found.id(), List.of(), List.of()), OK);
 		}
 		return this.updateLock.get().take(found, client.context(), () -> {
-			// its state can change while it waits
+			// Inspect it again, because it may have changed during the wait for the lock.
 			ContainerDetails old = client.inspect(found.id());
 			Followers followers = Followers.of(old, client);
 			return locked("A container that needs " + name, followers.names(),
@@ -175,13 +172,14 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 		List<ContainerDetails> changed = Stream
 			.concat(Stream.of(old), followers.all().stream().filter((one) -> change.followers().contains(one.name())))
 			.toList();
-		// a pull can move a tag meanwhile
+		// Note the image ids now, because a pull can move a tag during the update.
 		Map<String, String> images = changed.stream()
 			.filter((one) -> change.isEmpty())
 			.collect(Collectors.toMap(DockerObject::id, (one) -> client.findImage(one.imageName()).id()));
 		Recreation.Result result = new Recreation(client, this.lifecycle.get()).run(old, change, followers,
 				(culprit, reason) -> {
-					// any other change could be the cause, too
+					// Blame the image only if nothing else has changed, and the disk has
+					// room.
 					if (change.isEmpty() && !FullDisk.isCause(reason)) {
 						this.listener.get().failed(culprit, images.getOrDefault(culprit.id(), ""), reason);
 					}
@@ -191,8 +189,9 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	}
 
 	/**
-	 * Reports an interrupted recreation as one with an unknown outcome: the recovery can
-	 * keep the new container, even if the last request never reached the daemon.
+	 * Runs a recreation, and tells the client after an interruption that the outcome is
+	 * unknown. The recovery may keep the new container, even if the last request never
+	 * reached the daemon.
 	 */
 	private Recreation.Result interruptible(Supplier<Recreation.Result> recreation) {
 		try {

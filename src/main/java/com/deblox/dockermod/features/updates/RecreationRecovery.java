@@ -33,10 +33,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finishes or rolls back the recreations that a crash of the node or of the daemon
- * interrupted. Afterwards, only one of the two containers is left, and runs if the old
- * one ran: the new one if it had got the name and runs, else the old one. A container
- * with {@link Followers} goes back with them, unless all of them had proved that they
- * run.
+ * interrupted. It keeps the new container if that has the real name and works, and
+ * otherwise the old one. The kept container runs if the old one ran. It rolls back a
+ * container and its {@link Followers} together, unless all had passed their checks before
+ * the crash.
  */
 final class RecreationRecovery {
 
@@ -58,8 +58,7 @@ final class RecreationRecovery {
 	}
 
 	/**
-	 * Repairs the containers of this host. One that cannot be repaired does not keep the
-	 * others waiting.
+	 * Repairs the containers of this host, and goes on after a repair that fails.
 	 * @param locks skips those whose recreation is in progress
 	 * @throws DaemonError if the daemon refused a step
 	 */
@@ -67,14 +66,14 @@ final class RecreationRecovery {
 		List<DaemonError> errors = new CopyOnWriteArrayList<>();
 		Set<String> paired = ConcurrentHashMap.newKeySet();
 		List<ContainerSummary> list = this.client.list();
-		// the label stays for ever, but one of an interrupted pair has a temporary name
+		// Finished updates leave the label, too, so look for the temporary names.
 		Set<String> interrupted = list.stream()
 			.map(DockerObject::name)
 			.filter((name) -> !TemporaryName.original(name).equals(name))
 			.map(TemporaryName::original)
 			.collect(Collectors.toSet());
-		// a container chooses how long its repair takes, and no owner must wait for
-		// another
+		// Repair the owners in parallel, because a slow health check would delay the
+		// others.
 		Map<String, List<ContainerSummary>> ofOwners = list.stream()
 			.filter((row) -> row.hasLabel(Labels.REPLACES) && interrupted.contains(TemporaryName.original(row.name())))
 			.collect(Collectors.groupingBy((row) -> row.label(Caller.OWNER)));
@@ -100,7 +99,7 @@ final class RecreationRecovery {
 		}
 	}
 
-	/** A container gets its successor before its followers do, and decides for them. */
+	/** Repairs the oldest pair first, because it decides for those of its followers. */
 	private void repair(List<ContainerSummary> rows, Set<String> paired, NameLocks locks, List<DaemonError> errors) {
 		List<Recreation.Pair> pairs = rows.stream()
 			.flatMap((row) -> Stream.ofNullable(this.client.find(row.id())))
@@ -163,7 +162,7 @@ final class RecreationRecovery {
 		}
 	}
 
-	/** An older node replaced the followers only after its decision. */
+	/** Finishes an update. An older node may not have replaced the followers yet. */
 	private void finish(List<Recreation.Pair> pairs, Followers followers) {
 		for (ContainerDetails follower : followers.all()) {
 			Optional<Recreation.Pair> own = pairs.stream().filter((one) -> one.oldId().equals(follower.id())).findAny();
@@ -193,16 +192,16 @@ final class RecreationRecovery {
 	}
 
 	/**
-	 * A container that got the signal before the crash still runs, and would exit after
-	 * the repair.
+	 * Whether the old container may have got its stop signal before the crash. It would
+	 * then exit after the repair.
 	 */
 	private static boolean mayBeStopping(ContainerDetails old, ContainerDetails created) {
 		return old.hasProcess() && Instant.parse(old.startedAt()).isBefore(created.created());
 	}
 
 	/**
-	 * Restores the name of an old container after somebody removed the new container, and
-	 * with it the restart policy of the old one.
+	 * Renames and starts an old container whose replacement somebody has removed. Only
+	 * the replacement's label knew the restart policy, so it gets {@code unless-stopped}.
 	 */
 	private void bringBack(String id, String name) {
 		if (this.client.find(name) != null) {

@@ -24,14 +24,14 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Asks registries through the daemons, which know their certificates, mirrors and
- * proxies. The requests are privileged, so they must be about images that the client may
- * run.
+ * proxies. The requests are privileged, so callers must ask only about images that the
+ * client may run.
  *
  * @param index tells where images come from
  */
 public record Registries(Cluster cluster, ImageIndex index, RegistryLogins logins) {
 
-	/** Shorter than the time after which a daemon gives up. */
+	/** The time limit of a request, which ends before the daemon's own limit. */
 	static final Duration TIME = Duration.ofSeconds(14);
 
 	/** Asks for the manifest of a tag or a digest. The daemon pulls nothing. */
@@ -45,8 +45,8 @@ public record Registries(Cluster cluster, ImageIndex index, RegistryLogins login
 	}
 
 	/**
-	 * Returns the platform that a container runs, or {@code null} if its node does not
-	 * tell it. With the containerd store, its image can have further ones.
+	 * Returns the platform of a container, or {@code null} if its node does not tell it.
+	 * The image cannot tell it, because the containerd store keeps several platforms.
 	 */
 	@Nullable String platformOf(UpdateTarget target, ImageDetails image, RequestContext context) {
 		JsonNode answer = this.cluster
@@ -59,7 +59,7 @@ public record Registries(Cluster cluster, ImageIndex index, RegistryLogins login
 				: answer.path("platform").stringValue(image.platform() + (variant.isEmpty() ? "" : "/" + variant));
 	}
 
-	/** Returns an image as each of the nodes that have it shows it. */
+	/** Inspects an image on some nodes, and skips those that lack it. */
 	List<ImageDetails> inspect(String image, List<NodeName> nodes, RequestContext context) {
 		return this.cluster.executeOn(nodes, request("images", image, context))
 			.stream()
@@ -68,9 +68,7 @@ public record Registries(Cluster cluster, ImageIndex index, RegistryLogins login
 			.toList();
 	}
 
-	/**
-	 * Returns the newest image of a tag in the cluster, as each of its nodes shows it.
-	 */
+	/** Inspects the image of a tag on all nodes that are up. */
 	List<ImageDetails> inspect(String tag, RequestContext context) {
 		return inspect(tag,
 				this.cluster.nodes().stream().filter((node) -> node.state() == NodeState.UP).map(Node::name).toList(),
@@ -78,9 +76,9 @@ public record Registries(Cluster cluster, ImageIndex index, RegistryLogins login
 	}
 
 	/**
-	 * Whether the versions of a tag come from hosts of the cluster. A registry can have a
-	 * stranger's image of this name. If no daemon knows the origin, the image comes from
-	 * the registry if the registry has its digest.
+	 * Whether a tag's images are built or loaded on hosts. A pull could then bring a
+	 * stranger's image of that name. If no daemon knows the origin, the image counts as
+	 * local unless the registry has its digest.
 	 * @param registry asks the registry about an image
 	 * @throws EngineException if only the registry can tell it, and does not answer
 	 */
@@ -114,10 +112,7 @@ public record Registries(Cluster cluster, ImageIndex index, RegistryLogins login
 		return EngineRequest.of("GET", DockerPath.of(kind, image, "json"), context.privileged(), Deadline.in(TIME));
 	}
 
-	/**
-	 * Whether the versions of a tag come from hosts of the cluster, so that nobody may
-	 * pull it.
-	 */
+	/** Whether a tag's images come from hosts, so that no node may pull the tag. */
 	public boolean isLocal(String tag, RequestContext context) {
 		return isLocal(tag, context, (name) -> describe(name, this.cluster.self(), context));
 	}

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stores, lists and removes the registry logins of the cluster. No response has a login.
+ * Stores, lists and removes the cluster's registry logins, and never reveals a password.
  */
 @ApiController
 class RegistriesController {
@@ -58,7 +58,7 @@ class RegistriesController {
 		String name = check(registry, request);
 		byte[] body = BodyReader.read(request.getInputStream(), MAX_BODY + 1,
 				ObservedRequests.context(request).caller());
-		// the message of a strict parser can quote the password
+		// Parse leniently, because a strict parser's error could quote the password.
 		JsonNode entry = DockerFormat.readLeniently(body);
 		if (body.length > MAX_BODY || RegistryLogins.header(entry, name) == null) {
 			throw BadRequests.badRequest(

@@ -25,8 +25,8 @@ import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads the indexes of multi-platform images from their registries, for one check. A
- * daemon tells only the digest of an index, which changes with any of its platforms. An
- * index is read by its digest and must match it, so the connection needs no trust.
+ * daemon tells only the digest of an index, which changes with any of its platforms. This
+ * class checks each index against its digest, so it need not trust the connection.
  * Thread-safe.
  */
 final class RegistryIndexes {
@@ -44,7 +44,7 @@ final class RegistryIndexes {
 
 	private final Map<String, JsonNode> indexes = new ConcurrentHashMap<>();
 
-	/** The registries that this node cannot reach. Each delays the check only once. */
+	/** The registries that this node could not reach. The check skips them later. */
 	private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -76,7 +76,7 @@ final class RegistryIndexes {
 				: image.name().contains("/") ? image.name() : "library/" + image.name();
 		String place = "://" + (isHub ? "registry-1.docker.io" : registry) + "/v2/" + repository + "/manifests/"
 				+ image.tag();
-		// a registry with a port can lack TLS, and then gets no credentials
+		// A registry with a port may lack TLS, so try HTTP too, without credentials.
 		for (String scheme : registry.contains(":") ? List.of("https", "http") : List.of("https")) {
 			try {
 				if (!this.unreachable.contains(scheme + registry)) {

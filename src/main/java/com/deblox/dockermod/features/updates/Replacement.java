@@ -32,8 +32,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates the new container of an update beside the old one, which still runs. It has a
- * temporary name and no restart policy. Each instance serves one update.
+ * Creates the new container of one update, with a temporary name and no restart policy,
+ * while the old one still runs.
  */
 final class Replacement {
 
@@ -105,7 +105,7 @@ final class Replacement {
 		}
 	}
 
-	/** A member could otherwise take a container away from the group. */
+	/** Refuses a new owner, with which a user could take a container from a group. */
 	private void checkOwner(JsonNode asked) {
 		String owner = this.old.owner();
 		if (!this.client.context().caller().isAdmin()
@@ -116,8 +116,8 @@ final class Replacement {
 	}
 
 	/**
-	 * Returns the name as long as it points to the image of the container, and else its
-	 * id.
+	 * Returns the image's name if that still points to the container's image, and
+	 * otherwise the image's id.
 	 */
 	private String referenceToOwnImage(String imageName) {
 		if (this.client.findImageOf(this.old).isMissing()) {
@@ -129,14 +129,14 @@ final class Replacement {
 			return this.client.findImage(imageName).id().equals(id) ? imageName : id;
 		}
 		catch (EngineException ex) {
-			// a host that does not answer has the newest image of the name
+			// The lookup fails if the host with the name's newest image does not answer.
 			return id;
 		}
 	}
 
 	/**
-	 * Drops the removed containers from {@code VolumesFrom}. The spec also names their
-	 * mounts, so no data is lost.
+	 * Drops the removed containers from {@code VolumesFrom}. The new container loses no
+	 * data, because the spec also lists their mounts.
 	 */
 	private void dropLostSources(ObjectNode spec) {
 		if (spec.path(HOST_CONFIG).get("VolumesFrom") instanceof ArrayNode sources) {
@@ -154,9 +154,9 @@ final class Replacement {
 	}
 
 	/**
-	 * Updates compose's image label, or compose would recreate the container. The label
-	 * has the id of the image, or with the containerd store the digest of the platform's
-	 * manifest.
+	 * Updates compose's image label, because compose would otherwise recreate the
+	 * container. The label has the image's id, or with the containerd store the digest of
+	 * the platform's manifest.
 	 */
 	private void followImageOfCompose(ObjectNode spec, ImageDetails image) {
 		JsonNode label = spec.path(SpecValue.LABELS).path(Labels.COMPOSE_IMAGE);
@@ -165,7 +165,7 @@ final class Replacement {
 			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
 		}
 		else if (label.isString() && label.equals(manifest.path("digest"))) {
-			// compose expects the id where a node shows no manifests
+			// Compose expects the id if the node lists no manifests.
 			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
 			DockerPath path = DockerPath.of("images", image.id(), "json").with("manifests", 1);
 			this.client.privileged()
@@ -200,8 +200,9 @@ final class Replacement {
 	}
 
 	/**
-	 * A container without a record shows the defaults of its daemon as its own values.
-	 * Users may not send these, and the daemon gives them again.
+	 * Removes the daemon's defaults, which a container without a create record shows as
+	 * its own values. The node would refuse them from a user, and the daemon adds them
+	 * again.
 	 */
 	private void removeDefaults(ObjectNode hostConfig) {
 		if (hostConfig.path("CgroupnsMode").asString("").equals("host")) {

@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets only one container of a service be updated at a time, across all hosts. The node
- * of the container locks the key of the service in a shared map. The lock is released if
- * that node dies, but the container is then still unavailable. So the key also holds a
- * claim, which only a success removes. The next node that finds a claim asks the daemon
- * of that container.
+ * Lets the cluster update only one container of a service at a time. The container's node
+ * locks the service's key in a shared map. If that node dies, Hazelcast frees the lock
+ * although the container may still be down. So the node also stores a claim, and removes
+ * it only after a success. A node that finds a claim asks that container's daemon whether
+ * the update has ended.
  */
 final class ServiceUpdateLock implements UpdateLock {
 
@@ -69,7 +69,7 @@ final class ServiceUpdateLock implements UpdateLock {
 
 	private boolean isUnavailable(Claim claim, RequestContext context) {
 		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(claim.node()))
-				// in this order, a rollback cannot slip through between the two requests
+				// Ask for OLD before NEW, or a rollback between the two could hide both.
 				&& Stream.of(TemporaryName.OLD, TemporaryName.NEW)
 					.map((name) -> UpdateTargets.inspect(name.of(claim.container()), context.privileged(),
 							Deadline.in(QUESTION)))
@@ -125,13 +125,14 @@ final class ServiceUpdateLock implements UpdateLock {
 					ex);
 		}
 		finally {
-			// a call that failed can have got the lock
+			// Always unlock, because even a failed tryLock may have taken the lock.
 			release(() -> this.claims.unlock(key));
 		}
 	}
 
 	/**
-	 * A split of the cluster drops locks. That does not change the result of an update.
+	 * Releases a lock or a claim, and ignores a failure: a split of the cluster drops
+	 * locks, and the update's result still holds.
 	 */
 	private static void release(Runnable step) {
 		try {

@@ -43,9 +43,9 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 	}
 
 	/**
-	 * Returns the change for a follower that only has to follow. Nobody has asked for a
-	 * newer image of it, and it could not start again without the change, so a difference
-	 * only warns.
+	 * Returns the change for a follower that the client has not chosen. It accepts
+	 * differences with a warning, because the follower cannot start again unless it is
+	 * replaced.
 	 */
 	static SpecChange none(boolean keepsImage) {
 		return new SpecChange(null, MissingNode.getInstance(), MissingNode.getInstance(), keepsImage, true, Set.of());
@@ -59,7 +59,7 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 		return new SpecChange(this.image, this.env, patch, this.keepsImage, this.acceptsDifferences, Set.of());
 	}
 
-	/** Whether only a newer image of the same name is wanted. */
+	/** Whether the client wants only a newer image of the same name. */
 	boolean isEmpty() {
 		return this.image == null && this.env.isEmpty() && this.spec.isEmpty() && !this.keepsImage;
 	}
@@ -81,7 +81,8 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 	}
 
 	/**
-	 * Docker's limit of the swap includes the memory, and is twice the memory by default.
+	 * Adjusts {@code MemorySwap} to a new memory limit, because it includes the memory.
+	 * Docker's default, twice the memory, stays the default.
 	 */
 	private static void moveSwap(ObjectNode limits, long memory) {
 		long before = limits.path("Memory").asLong(0);
@@ -99,7 +100,7 @@ record SpecChange(@Nullable String image, JsonNode env, JsonNode spec, boolean k
 		}
 		for (Map.Entry<String, JsonNode> variable : this.env.properties()) {
 			String name = variable.getKey();
-			// a name alone removes the variable, also one of the image
+			// Docker unsets a variable that has no "=", even if the image sets it.
 			variables.put(name, variable.getValue().isNull() ? name : name + "=" + variable.getValue().asString());
 		}
 		ArrayNode changed = JsonNodeFactory.instance.arrayNode();

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The registry logins of the cluster, which each node has encrypted on its disk.
+ * The registry logins of the cluster. Each node keeps them encrypted on its disk.
  */
 record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implements RegistryLogins.Stored {
 
@@ -39,8 +39,7 @@ record StoredLogins(DurableMap<Login> map, NodeName self, Clock clock) implement
 	}
 
 	/**
-	 * Its JSON is the format between nodes and on their disks: other versions read these
-	 * names.
+	 * One login. Nodes exchange and store its JSON, so other versions read these names.
 	 *
 	 * @param entry the JSON of an entry of {@code auths}. Empty after the removal, so
 	 * that a node that was off does not bring the login back

@@ -13,7 +13,7 @@ import com.deblox.dockermod.server.observability.RequestObservation;
 import com.deblox.dockermod.server.observability.Subject;
 
 /**
- * Writes an audit record for the update of each container that has no request of its own.
+ * Writes an audit record for each container of an automatic update or a bulk update.
  *
  * @param from the address of the client
  */

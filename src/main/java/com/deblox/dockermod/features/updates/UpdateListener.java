@@ -11,7 +11,7 @@ interface UpdateListener {
 	 * Called when a container did not run with a newer image, and was rolled back.
 	 * @param container the inspected container
 	 * @param image the id of the newer image
-	 * @param reason the reason, which can have lines that the container wrote
+	 * @param reason the error, which can contain output of the container
 	 */
 	void failed(ContainerDetails container, String image, String reason);
 

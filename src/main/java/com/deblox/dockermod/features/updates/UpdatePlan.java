@@ -12,8 +12,8 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 
 /**
- * The steps that update some containers. Those of a compose project stand together, at
- * the place of its first container.
+ * The steps that update some containers. The plan groups the steps of a compose project
+ * at the position of the project's first container.
  */
 final class UpdatePlan {
 
@@ -47,8 +47,8 @@ final class UpdatePlan {
 	}
 
 	/**
-	 * Waits for the step that runs, and does the restarts that are left. A later update
-	 * would not know of them.
+	 * Waits for the current step, and then does the remaining restarts, because a later
+	 * update would not know that they are due.
 	 */
 	void finishRestarts() {
 		List<UpdateStep> left = this.steps.stream()
@@ -65,7 +65,7 @@ final class UpdatePlan {
 				|| this.projects.stream().anyMatch((project) -> project.isAfter(step.target(), failed.target()));
 	}
 
-	/** Says what the update leaves alone, and what its new addresses can break. */
+	/** Returns warnings about skipped containers and about changed addresses. */
 	List<String> warnings() {
 		return this.projects.stream().flatMap((project) -> project.warnings().stream()).toList();
 	}
@@ -102,13 +102,13 @@ final class UpdatePlan {
 						DockerFormat.withWarnings(answered.body(), warnings)));
 	}
 
-	/** Runs the replacement of one container, for example to audit it. */
+	/** Wraps the replacement of one container, for example to audit it. */
 	@FunctionalInterface
 	interface Around {
 
 		NodeResponse run(UpdateTarget target, Supplier<NodeResponse> update);
 
-		/** Whether a job runs again that has failed with the same image. */
+		/** Whether the update repeats a job that has failed with the same image. */
 		default boolean repeatsFailedJobs() {
 			return true;
 		}

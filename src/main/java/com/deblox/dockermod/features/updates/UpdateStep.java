@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * One step of an update.
  *
- * @param work does it, and answers with 201 for a new container, with 200 if nothing had
- * to change, and with 204 for a job that has run or a container that has restarted
+ * @param work does the step, and answers with 201 for a new container, with 200 if
+ * nothing had to change, and with 204 after a job or a restart
  */
 record UpdateStep(UpdateTarget target, Kind kind, Supplier<NodeResponse> work) {
 

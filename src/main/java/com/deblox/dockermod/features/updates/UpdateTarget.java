@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  * A container that somebody wants to update.
  *
  * @param image its image as the create spec names it
- * @param service the same string for all containers of one service: those of one owner
- * with the same service of a compose project, or else with the same name of the image
+ * @param service a key that the containers of one service share. They have the same owner
+ * and the same compose service or, outside compose, the same image name
  * @param project the name of its compose project, or an empty string
  */
 record UpdateTarget(NodeName node, String id, String name, String image, String imageId, String service,
@@ -30,7 +30,7 @@ record UpdateTarget(NodeName node, String id, String name, String image, String 
 				service(container.labels(), container.imageName()), container.label(Labels.PROJECT));
 	}
 
-	/** The tag does not count, because an update can change it. */
+	/** Returns the service's key. It omits the tag, which an update can change. */
 	private static String service(JsonNode labels, String image) {
 		String tag = ImageReference.toTag(image.replaceFirst("@.*", ""));
 		String name = labels.has(Labels.SERVICE)

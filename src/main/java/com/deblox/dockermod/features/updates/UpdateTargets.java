@@ -51,7 +51,7 @@ final class UpdateTargets {
 
 	/**
 	 * Finds the chosen containers.
-	 * @param choice the containers; all that run if it is empty
+	 * @param choice selects the containers; an empty choice selects all running ones
 	 * @return the named containers in their order, then the others by name
 	 * @throws EngineException if a named container is not found
 	 */
@@ -127,8 +127,8 @@ final class UpdateTargets {
 	}
 
 	/**
-	 * Inspects a container, and all others of its compose project by their names. Other
-	 * owners and other homes can have a project of the same name.
+	 * Inspects a container and the others of its compose project, sorted by name. It
+	 * skips the projects of the same name that have another owner or another home.
 	 * @throws EngineException if the container is gone, or its host does not answer
 	 */
 	Map<UpdateTarget, ContainerDetails> findProject(UpdateTarget target, RequestContext context) {
@@ -138,7 +138,7 @@ final class UpdateTargets {
 		ContainerDetails first = new ContainerDetails(
 				Objects.requireNonNullElse(own.json(), MissingNode.getInstance()));
 		if (target.project().isEmpty() || own.isError()) {
-			// the update itself reports the error
+			// If the inspection has failed, the update's step reports the error.
 			return Map.of(target, first);
 		}
 		Map<UpdateTarget, ContainerDetails> found = new TreeMap<>(
@@ -174,7 +174,8 @@ final class UpdateTargets {
 	}
 
 	/**
-	 * Some named containers, and the running ones that match all filters.
+	 * The client's choice: the named containers, and the running ones that match all
+	 * filters.
 	 *
 	 * @param container names or ids
 	 * @param name a part of a container's name
@@ -197,7 +198,7 @@ final class UpdateTargets {
 	/**
 	 * The containers that were found.
 	 *
-	 * @param missing the errors of the nodes that may have more
+	 * @param missing the errors of the nodes that could not list their containers
 	 */
 	record Found(List<UpdateTarget> targets, List<String> missing) {
 	}

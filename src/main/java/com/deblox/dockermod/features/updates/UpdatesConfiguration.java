@@ -73,8 +73,8 @@ class UpdatesConfiguration {
 	}
 
 	/**
-	 * The local time of the next round names a round, so hosts in different time zones
-	 * agree on it.
+	 * Schedules the automatic updates. It names each round by the local time of the next
+	 * one, so that hosts in different time zones use the same name.
 	 */
 	@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
 	ScheduledExecutorService updateSchedule(UpdateProperties properties, AutomaticUpdates updates) {
@@ -82,7 +82,7 @@ class UpdatesConfiguration {
 			.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("automatic-updates").factory());
 		String cron = properties.cron();
 		if (cron != null) {
-			// a timer can fire a moment too early
+			// Add a second, because the timer can fire a moment too early.
 			new ConcurrentTaskScheduler(thread).schedule(
 					() -> updates.run(String.valueOf(
 							CronExpression.parse(cron).next(LocalDateTime.now(ZoneId.systemDefault()).plusSeconds(1)))),
@@ -91,7 +91,7 @@ class UpdatesConfiguration {
 		return thread;
 	}
 
-	/** The lock and the listener need the cluster, which needs this filter. */
+	/** Resolves its services lazily: they need the cluster, which needs the filter. */
 	@Bean
 	RecreationFilter recreationFilter(NodeName self, NameLocks locks, ObjectProvider<UpdateLock> updateLock,
 			ObjectProvider<UpdateListener> listener, ObjectProvider<Lifecycle> lifecycle) {

@@ -111,7 +111,7 @@ class UpdatesController {
 		}
 	}
 
-	/** Spring would split labels at commas. */
+	/** Keeps Spring from splitting a label at its commas. */
 	@InitBinder
 	void keepCommas(WebDataBinder binder) {
 		binder.registerCustomEditor(List.class, new CustomCollectionEditor(List.class));
@@ -134,10 +134,11 @@ class UpdatesController {
 	}
 
 	/**
-	 * Does the steps one at a time, and stops when the client disconnects. The restarts
-	 * for a replaced container follow whatever has failed.
-	 * @param keepsGoing whether a failure stops only the containers of the same image or
-	 * service and their dependents, and not all. With another image, all get the same one
+	 * Runs the steps one at a time, and stops when the client disconnects. Even after a
+	 * failure, it restarts the dependents of the replaced containers.
+	 * @param keepsGoing whether a failure skips only the containers of the same image or
+	 * service, and their dependents. It is false if the client names an image, because
+	 * all containers then get that image
 	 */
 	private static void updateEach(UpdateTargets.Found found, UpdatePlan plan, boolean keepsGoing,
 			HttpServletResponse response) throws IOException {
@@ -158,7 +159,7 @@ class UpdatesController {
 			else if (cause == null && !succeeded) {
 				failed.add(step);
 			}
-			// a restart counts only as a failure
+			// The totals count a restart only if it fails.
 			done += (succeeded && !isRestart) ? 1 : 0;
 			total += (succeeded && isRestart) ? 0 : 1;
 		}
@@ -169,7 +170,7 @@ class UpdatesController {
 		if (step.kind() == UpdateStep.Kind.UPDATE) {
 			write(step.toJson().put("status", "updating"), response);
 		}
-		// the plan needs the result of a step whose client has left
+		// The plan runs the step, so that it can finish even if the client leaves.
 		CompletableFuture<NodeResponse> work = plan.start(step);
 		NodeResponse result = await(work::get, response);
 		if (step.kind() != UpdateStep.Kind.RESTART || result.status() != HttpServletResponse.SC_OK) {
@@ -206,7 +207,8 @@ class UpdatesController {
 	}
 
 	/**
-	 * When the client disconnects, a recreation that has started continues on its host.
+	 * Waits for some work, and keeps the connection alive. If the client disconnects, the
+	 * wait ends, but a host still finishes the recreation that it has started.
 	 */
 	private static <T> T await(Callable<T> work, HttpServletResponse response) throws IOException {
 		FutureTask<T> task = new FutureTask<>(work);

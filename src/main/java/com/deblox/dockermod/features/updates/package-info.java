@@ -2,10 +2,9 @@
  * Updates containers: finds newer images, and replaces the replicas of a service one at a
  * time. Rolls back if the new container does not run, also after a crash.
  * <p>
- * The only journal of an update is in the daemon: the names of the two containers, and
- * the label {@code dockermod.replaces} of the new one. A container named
- * {@code web.dockermod-old} keeps the name {@code web} against other hosts, because a
- * rollback needs it.
+ * The daemon holds the only journal of an update: the names of the two containers, and
+ * the label {@code dockermod.replaces} of the new one. While {@code web.dockermod-old}
+ * exists, no other host can take the name {@code web}, because a rollback needs it.
  * <p>
  * Each node runs its own automatic updates, so they need no leader. The containerd image
  * store of older daemons does not tell a pulled image from a built one, so such an image

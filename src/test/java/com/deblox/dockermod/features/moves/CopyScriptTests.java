@@ -80,7 +80,7 @@ class CopyScriptTests {
 	@ValueSource(longs = { 1, 2, 3 })
 	void passesMakeTheTargetEqualAfterRandomChanges(long seed) throws Exception {
 		Random random = new Random(seed);
-		// later than every change, so that only the comparison of the lists counts
+		// Use a time after every change, so that only the lists decide what is copied.
 		long future = Instant.now().getEpochSecond() + 3600;
 		for (int pass = 0; pass < 4; pass++) {
 			for (int i = 0; i < 25; i++) {

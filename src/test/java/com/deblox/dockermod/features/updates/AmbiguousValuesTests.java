@@ -107,7 +107,7 @@ class AmbiguousValuesTests {
 		return names.stream().limit(random.nextInt(6)).map((name) -> name + "=" + random.nextInt(2)).toList();
 	}
 
-	/** As a daemon does it. */
+	/** Merges the variables of a client and of an image, as a daemon does. */
 	private static List<String> merge(List<String> sent, List<String> ofImage) {
 		Map<String, String> all = new LinkedHashMap<>();
 		Stream.concat(sent.stream(), ofImage.stream()).forEach((text) -> all.putIfAbsent(text.split("=", 2)[0], text));

@@ -36,7 +36,7 @@ class AutomaticUpdatesTests {
 		assertThat(new UpdateProperties(time).cron()).isEqualTo(cron);
 	}
 
-	/** YAML reads 23:30 as 1410. */
+	/** The values include 1410, because YAML reads an unquoted 23:30 as that number. */
 	@ParameterizedTest
 	@ValueSource(strings = { "1410", "24:00", "4:60", "", "0 4 * * *" })
 	void timeThatIsWrongIsRefused(String time) {

@@ -66,7 +66,7 @@ final class IndexRegistry implements AutoCloseable {
 		this.indexes.replaceAll((key, own) -> index);
 	}
 
-	/** The JDK's server would let a client wait that begins with TLS. */
+	/** Hangs up on a TLS client, which the JDK's HTTP server would keep waiting. */
 	private void serve(Socket socket) throws IOException {
 		if (socket.getInputStream().read() != 'G') {
 			return;

@@ -37,7 +37,7 @@ import static org.mockito.Mockito.mock;
  */
 class RecreationTests {
 
-	/** More changes than an update and a repair have. */
+	/** An update and its repair make fewer changes than this at the daemon. */
 	private static final int MOST_CHANGES = 40;
 
 	private RecreationDaemon daemon = new RecreationDaemon();
