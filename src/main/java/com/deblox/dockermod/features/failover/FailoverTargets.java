@@ -8,9 +8,9 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
 import com.deblox.dockermod.core.placement.Assignments;
+import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.Placement;
-import com.deblox.dockermod.core.placement.PullPolicy;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,15 +22,12 @@ record FailoverTargets(Placement placement) {
 
 	private static final List<String> ON_EACH_HOST = List.of("Binds", "Mounts", "NetworkMode");
 
-	private static final String AFFINITIES = "com.docker.swarm.affinities";
-
-	private static final List<String> RULES = List.of("com.docker.swarm.constraints", "com.docker.swarm.whitelists",
-			AFFINITIES, ReschedulePolicy.LABEL);
+	private static final List<String> RULES = Stream.concat(ContainerNeeds.RULES.stream(), Stream.of(ReschedulePolicy.LABEL)).toList();
 
 	/** Returns the hosts, the best one first. */
 	List<NodeName> preview(CopyRecord copy) {
 		try (Assignments assignments = this.placement.preview(order(copy, false))) {
-			return nodes(assignments);
+			return ContainerNeeds.candidates(assignments);
 		}
 	}
 
@@ -48,22 +45,13 @@ record FailoverTargets(Placement placement) {
 		}
 	}
 
-	private static List<NodeName> nodes(Assignments assignments) {
-		return assignments.nodes()
-			.stream()
-			.flatMap((first) -> Stream.concat(Stream.of(first), assignments.alternatives(first).stream()))
-			.toList();
-	}
-
 	private static CreateOrder order(CopyRecord copy, boolean withAffinities) {
-		PortableSpec blueprint = PortableSpec.of(copy);
+		PortableSpec portable = PortableSpec.of(copy);
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
-		spec.set("HostConfig", blueprint.spec().withObjectProperty("HostConfig").remove(ON_EACH_HOST));
-		ObjectNode labels = blueprint.spec().withObjectProperty("Labels").retain(RULES);
-		spec.set("Labels", withAffinities ? labels : labels.without(AFFINITIES));
-		spec.putArray("Env").add("constraint:node!=" + copy.node());
-		return new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, blueprint.platform(), null, null,
-				RequestContext.ofNode());
+		spec.set("HostConfig", portable.spec().withObjectProperty("HostConfig").remove(ON_EACH_HOST));
+		ObjectNode labels = portable.spec().withObjectProperty("Labels").retain(RULES);
+		spec.set("Labels", withAffinities ? labels : labels.without(ContainerNeeds.AFFINITIES));
+		return new ContainerNeeds(spec, portable.platform()).order(copy.node(), null, RequestContext.ofNode());
 	}
 
 	/**
@@ -76,7 +64,7 @@ record FailoverTargets(Placement placement) {
 			if (this.assignments.nodes().isEmpty()) {
 				throw this.assignments.noNode();
 			}
-			return FailoverTargets.nodes(this.assignments);
+			return ContainerNeeds.candidates(this.assignments);
 		}
 
 		@Override

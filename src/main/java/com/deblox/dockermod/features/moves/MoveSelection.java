@@ -135,8 +135,11 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 
 	/** Returns the project of an object as the index names it, or an empty string. */
 	static String projectOf(DockerObject object) {
-		String owner = MoveHost.owner(object);
-		return ContainerEntry.project(object.label(Labels.PROJECT), owner.isEmpty() ? null : owner);
+		return project(object.label(Labels.PROJECT), MoveHost.owner(object));
+	}
+
+	private static String project(String name, String owner) {
+		return ContainerEntry.project(name, owner.isEmpty() ? null : owner);
 	}
 
 	/**
@@ -233,7 +236,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 
 	/** Returns the project as the index names it, or an empty string. */
 	String project() {
-		return isProject() ? ContainerEntry.project(this.order.name(), owner().isEmpty() ? null : owner()) : "";
+		return isProject() ? project(this.order.name(), owner()) : "";
 	}
 
 	/** Returns the names of the volumes whose files are copied. */

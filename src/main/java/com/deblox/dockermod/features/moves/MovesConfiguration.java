@@ -6,15 +6,9 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.peer.Engines;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Deploys;
-import com.deblox.dockermod.core.projects.Lifecycle;
-import com.deblox.dockermod.core.provisioning.ImageCopier;
-import com.deblox.dockermod.core.provisioning.NetworkSupply;
-import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.features.compose.ProjectBackups;
 import com.deblox.dockermod.features.compose.Projects;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -26,7 +20,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ MovesController.class, MoveFilter.Services.class, Evacuation.class, Rebalancer.class })
+@Import({ MovesController.class, MoveFilter.Services.class, Evacuation.class, Rebalancer.class, Moves.class, SourceFinder.class, LocalMoves.class, Move.Parts.class })
 class MovesConfiguration {
 
 	@Bean
@@ -46,12 +40,6 @@ class MovesConfiguration {
 	}
 
 	@Bean
-	LocalMoves localMoves(MovePlanner planner, ImageCopier images, NetworkSupply networks, PlaceClaims claims,
-			Projects projects, Lifecycle lifecycle) {
-		return new LocalMoves(new Move.Parts(planner.hosts(), images, networks, claims, projects, lifecycle), planner);
-	}
-
-	@Bean
 	MoveRecovery moveRecovery(MoveHosts hosts, LocalMoves moves, DaemonMonitor monitor) {
 		MoveRecovery recovery = new MoveRecovery(() -> moves.resume(hosts.self(RequestContext.ofNode())));
 		monitor.addListener(recovery);
@@ -68,11 +56,6 @@ class MovesConfiguration {
 		ToolContainers toolContainers = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
 		monitor.addListener(toolContainers);
 		return toolContainers;
-	}
-
-	@Bean
-	Moves moves(Cluster cluster, RoleRights rights, ContainerIndex containers, ResourceIndex resources) {
-		return new Moves(cluster, rights, new SourceFinder(cluster, containers, resources));
 	}
 
 }

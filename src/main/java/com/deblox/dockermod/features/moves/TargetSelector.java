@@ -12,9 +12,8 @@ import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
 import com.deblox.dockermod.core.placement.Assignments;
-import com.deblox.dockermod.core.placement.CreateOrder;
+import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.Placement;
-import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -30,10 +29,6 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	private static final List<String> COME_ALONG = List.of("Binds", "Mounts", "VolumesFrom", "Links", "NetworkMode",
 			"PidMode", "IpcMode");
 
-	private static final List<String> RULES = List.of("com.docker.swarm.constraints", "com.docker.swarm.whitelists");
-
-	private static final String AFFINITIES = "com.docker.swarm.affinities";
-
 	/**
 	 * The placement sees these labels even if the client names the target, because the
 	 * reschedule policy can need a host with a guard.
@@ -42,7 +37,7 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 
 	/** Returns the least loaded node that can take all containers. */
 	NodeName choose() {
-		return common(RULES).getFirst();
+		return common(ContainerNeeds.CONSTRAINTS).getFirst();
 	}
 
 	/**
@@ -50,12 +45,12 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	 * as the constraints.
 	 */
 	List<NodeName> findAll() {
-		return common(Stream.concat(RULES.stream(), Stream.of(AFFINITIES)).toList());
+		return common(ContainerNeeds.RULES);
 	}
 
 	private List<NodeName> common(List<String> rules) {
 		List<NodeName> common = null;
-		for (Needs needs : needs(rules)) {
+		for (ContainerNeeds needs : needs(rules)) {
 			List<NodeName> nodes = candidates(needs, null);
 			common = (common != null) ? common.stream().filter(nodes::contains).toList() : nodes;
 		}
@@ -68,10 +63,10 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 
 	/** Refuses a node that cannot take the containers, and returns warnings. */
 	List<String> check(NodeName target) {
-		Set<Needs> plain = needs(List.of());
+		Set<ContainerNeeds> plain = needs(List.of());
 		plain.forEach((needs) -> candidates(needs, target));
 		try {
-			needs(RULES).stream()
+			needs(ContainerNeeds.CONSTRAINTS).stream()
 				.filter((needs) -> !plain.contains(needs))
 				.forEach((needs) -> candidates(needs, target));
 			return List.of();
@@ -82,8 +77,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 		}
 	}
 
-	private Set<Needs> needs(List<String> rules) {
-		Set<Needs> all = new LinkedHashSet<>();
+	private Set<ContainerNeeds> needs(List<String> rules) {
+		Set<ContainerNeeds> all = new LinkedHashSet<>();
 		for (ContainerDetails container : this.selection.containers()) {
 			ImageDetails image = this.source.client().findImageOf(container);
 			if (image.isMissing()) {
@@ -93,9 +88,9 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 			// Use only the client's own rules, because a create ignores the image's.
 			JsonNode chosen = new ContainerBuilder(this.source.client()).describe(container).spec();
 			ObjectNode spec = spec(container, rules.stream().filter(chosen.path("Labels")::has).toList());
-			all.add(new Needs(spec, image.platform()));
+			all.add(new ContainerNeeds(spec, image.platform()));
 		}
-		return all.isEmpty() ? Set.of(new Needs(JsonNodeFactory.instance.objectNode(), null)) : all;
+		return all.isEmpty() ? Set.of(new ContainerNeeds(JsonNodeFactory.instance.objectNode(), null)) : all;
 	}
 
 	/** Returns the parts of an inspected container that the placement must see. */
@@ -110,11 +105,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 		return spec;
 	}
 
-	private List<NodeName> candidates(Needs needs, @Nullable NodeName target) {
-		ObjectNode spec = needs.spec().deepCopy();
-		spec.putArray("Env").add("constraint:node!=" + this.source.name());
-		try (Assignments assignments = this.placement.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER,
-				target, null, needs.platform(), null, null, this.source.client().context()))) {
+	private List<NodeName> candidates(ContainerNeeds needs, @Nullable NodeName target) {
+		try (Assignments assignments = this.placement.preview(needs.order(this.source.name().value(), target, this.source.client().context()))) {
 			if (assignments.nodes().isEmpty()) {
 				throw MoveHost.refusal(this.selection.order().name() + " cannot move. "
 						+ assignments.refusals()
@@ -126,13 +118,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 							.reduce((one, other) -> one + "; " + other)
 							.orElse("The cluster has no other node"));
 			}
-			NodeName first = assignments.nodes().getFirst();
-			return Stream.concat(Stream.of(first), assignments.alternatives(first).stream()).toList();
+			return ContainerNeeds.candidates(assignments);
 		}
-	}
-
-	/** The requirements of a container that not every node can meet. */
-	private record Needs(ObjectNode spec, @Nullable String platform) {
 	}
 
 }

@@ -49,6 +49,8 @@ final class ProjectUpdate {
 
 	private final Set<String> chosen = new HashSet<>();
 
+	private final List<ContainerDetails> startOrder = new ArrayList<>();
+
 	private final List<String> notes = new ArrayList<>();
 
 	/** The ids of the containers to replace. The first job's step finds them. */
@@ -98,6 +100,7 @@ final class ProjectUpdate {
 			}
 		}
 		left.remove(first);
+		update.project.inStartOrder().forEach((container) -> update.add(container, List.of()));
 		return update;
 	}
 
@@ -118,7 +121,7 @@ final class ProjectUpdate {
 
 	List<UpdateStep> steps() {
 		List<UpdateStep> steps = new ArrayList<>();
-		for (ContainerDetails container : inOrder()) {
+		for (ContainerDetails container : this.startOrder) {
 			if (isNeededJob(container)) {
 				steps.add(new UpdateStep(target(container), UpdateStep.Kind.JOB, () -> runJob(container)));
 				continue;
@@ -138,25 +141,19 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Returns the start order. A container's chosen followers start together with it, so
-	 * it also comes after their dependencies, unless that would form a cycle.
+	 * Adds a container to the start order, after its dependencies. Its chosen followers
+	 * start with it, so their dependencies come first too, unless that forms a cycle.
 	 */
-	private List<ContainerDetails> inOrder() {
-		List<ContainerDetails> order = new ArrayList<>();
-		this.project.inStartOrder().forEach((container) -> add(container, List.of(), order));
-		return order;
-	}
-
-	private void add(ContainerDetails container, List<ContainerDetails> waiting, List<ContainerDetails> order) {
-		if (order.contains(container) || waiting.contains(container)) {
+	private void add(ContainerDetails container, List<ContainerDetails> waiting) {
+		if (this.startOrder.contains(container) || waiting.contains(container)) {
 			return;
 		}
 		List<ContainerDetails> path = Stream.concat(waiting.stream(), Stream.of(container)).toList();
-		needs(container).forEach((needed) -> add(needed, path, order));
+		needs(container).forEach((needed) -> add(needed, path));
 		chosenFollowers(container).flatMap(this::needs)
 			.filter((needed) -> path.stream().noneMatch((one) -> this.project.after(one).contains(needed)))
-			.forEach((needed) -> add(needed, path, order));
-		order.add(container);
+			.forEach((needed) -> add(needed, path));
+		this.startOrder.add(container);
 	}
 
 	private Stream<ContainerDetails> needs(ContainerDetails container) {
@@ -177,8 +174,7 @@ final class ProjectUpdate {
 		if (followers.isEmpty()) {
 			return change;
 		}
-		List<ContainerDetails> order = inOrder();
-		List<ContainerDetails> ready = new ArrayList<>(order.subList(0, order.indexOf(container) + 1));
+		List<ContainerDetails> ready = new ArrayList<>(this.startOrder.subList(0, this.startOrder.indexOf(container) + 1));
 		ObjectNode together = change.deepCopy();
 		for (ContainerDetails follower : followers) {
 			if (needs(follower).allMatch(ready::contains)) {
