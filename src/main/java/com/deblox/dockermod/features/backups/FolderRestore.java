@@ -133,8 +133,8 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 		MoveHost host = this.unpacked.host();
 		HelperContainer helper = HelperContainer.start(host, this.work, role,
 				Stream
-					.concat(Stream.of(new HelperContainer.Mount(this.volume.json().path("Mountpoint").asString(""),
-							"backup", false)), folders.stream().map(MovedFolder::atTarget).distinct())
+					.concat(Stream.of(new HelperContainer.Mount(this.volume.mountpoint(), "backup", false)),
+							folders.stream().map(MovedFolder::atTarget).distinct())
 					.toList());
 		String different = helper.open(MovedFolder.without(trees(folders), leave), "lacking").text();
 		if (!different.isEmpty()) {

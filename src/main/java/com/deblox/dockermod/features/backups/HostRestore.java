@@ -151,7 +151,7 @@ record HostRestore(BackupFilter.Services services) {
 	 * Returns a volume's name and labels only, as forged options could mount anything.
 	 */
 	private VolumeDetails check(VolumeDetails volume) {
-		String name = volume.json().path("Name").asString("");
+		String name = volume.exactName();
 		if (!VOLUME.matcher(name).matches()) {
 			throw BadRequests.badRequest("The manifest.json names the volume \"" + BadRequests.shown(name)
 					+ "\": use letters, digits, '_', '.' and '-'");

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -172,7 +173,8 @@ final class MergedBackup extends ProducedStream {
 	 */
 	private void checkMounts(ObjectNode manifest) {
 		List<String> trees = new ArrayList<>();
-		manifest.path("volumes").forEach((volume) -> trees.add(HostVolumes.tree(volume.path("Name").asString(""))));
+		manifest.path("volumes")
+			.forEach((volume) -> trees.add(HostVolumes.tree(new VolumeDetails(volume).exactName())));
 		manifest.path("folders").forEach((path) -> trees.add(new MovedFolder(path.asString(""), false).tree()));
 		for (JsonNode mount : manifest.path("mounts")) {
 			if (mount.has("copy") && !UnixPaths.isIn(mount.path("copy").asString(""), trees)) {

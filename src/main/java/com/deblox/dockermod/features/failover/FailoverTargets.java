@@ -22,7 +22,9 @@ record FailoverTargets(Placement placement) {
 
 	private static final List<String> ON_EACH_HOST = List.of("Binds", "Mounts", "NetworkMode");
 
-	private static final List<String> RULES = Stream.concat(ContainerNeeds.RULES.stream(), Stream.of(ReschedulePolicy.LABEL)).toList();
+	private static final List<String> RULES = Stream
+		.concat(ContainerNeeds.RULES.stream(), Stream.of(ReschedulePolicy.LABEL))
+		.toList();
 
 	/** Returns the hosts, the best one first. */
 	List<NodeName> preview(CopyRecord copy) {

@@ -53,7 +53,7 @@ record BridgeNetworks(Map<String, String> ids, Set<String> overlays) {
 	 */
 	Stream<String> joinedBy(ContainerView container) {
 		return container.networks().filter(this.ids::containsKey).filter((name) -> {
-			String id = container.endpoints().path(name).path("NetworkID").asString("");
+			String id = container.endpoint(name).networkId();
 			return id.isEmpty() || id.equals(this.ids.get(name));
 		});
 	}

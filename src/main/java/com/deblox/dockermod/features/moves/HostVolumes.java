@@ -39,14 +39,13 @@ public record HostVolumes(MoveHost host, String work) {
 
 	/** Whether a volume keeps its files in the daemon's data root. */
 	public static boolean hasOwnData(VolumeDetails volume) {
-		return VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.HOST
-				&& volume.json().path("Options").path("type").asString("").isEmpty();
+		return VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.HOST && volume.option("type").isEmpty();
 	}
 
 	/** Whether a volume stands for a folder of the host. */
 	public static boolean isFolder(VolumeDetails volume) {
 		return VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.FOLDER
-				&& volume.json().path("Options").path("o").asString("").contains("bind");
+				&& volume.option("o").contains("bind");
 	}
 
 	/** Whether every host finds the same data in a volume. */
@@ -63,10 +62,8 @@ public record HostVolumes(MoveHost host, String work) {
 	/** Whether the volumes of two hosts with one name stand for the same storage. */
 	static boolean isSame(VolumeDetails one, VolumeDetails other) {
 		// Skip the options and labels of a global volume: only its creator knows them.
-		boolean isGlobal = one.json().path("Scope").asString("").equals("global");
-		return !hasOwnData(one) && one.json().path("Driver").equals(other.json().path("Driver"))
-				&& (isGlobal || (one.json().path("Options").equals(other.json().path("Options"))
-						&& one.owner().equals(other.owner())));
+		return !hasOwnData(one) && one.driver().equals(other.driver())
+				&& (one.isGlobal() || (one.options().equals(other.options()) && one.owner().equals(other.owner())));
 	}
 
 	/** Whether a move has created a volume for its own use, or has left it behind. */
@@ -134,7 +131,7 @@ public record HostVolumes(MoveHost host, String work) {
 	 * where the daemon keeps its volumes.
 	 */
 	public HelperContainer openFolders(VolumeDetails volume) {
-		String path = volume.json().path("Mountpoint").asString("");
+		String path = volume.mountpoint();
 		String end = "/" + volume.name() + DATA;
 		if (!path.endsWith(end)) {
 			throw MoveHost.refusal(this.host.name() + " keeps the volume " + volume.name() + " in " + path

@@ -66,9 +66,8 @@ public record MountReport(String dockerInstance, String container, String servic
 	/** Adds the mounts of {@code --tmpfs}, which Docker does not list with the others. */
 	private static List<MountPoint> mountsOf(ContainerDetails container) {
 		Map<String, MountPoint> mounts = new TreeMap<>();
-		container.hostConfig()
-			.path("Tmpfs")
-			.propertyNames()
+		container.settings()
+			.tmpfsPaths()
 			.forEach((path) -> mounts.put(path, new MountPoint(
 					JsonNodeFactory.instance.objectNode().put("Type", "tmpfs").put("Destination", path))));
 		container.mounts().forEach((mount) -> mounts.put(mount.destination(), mount));
@@ -86,8 +85,7 @@ public record MountReport(String dockerInstance, String container, String servic
 		if (HostVolumes.isFolder(volume)) {
 			return folders.fateOf(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()));
 		}
-		return HostVolumes.isShared(volume) ? Fate.stays("all hosts have its data")
-				: fateOf(volume.json().path("Options").path("type").asString(""));
+		return HostVolumes.isShared(volume) ? Fate.stays("all hosts have its data") : fateOf(volume.option("type"));
 	}
 
 	private static Fate fateOf(String type) {

@@ -67,9 +67,9 @@ record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String
 					.map(MoveGroup::service)
 					.toList(),
 				rows.stream()
-					.flatMap((row) -> row.json().path("Ports").valueStream())
-					.filter((port) -> port.has("PublicPort"))
-					.map((port) -> port.path("PublicPort").asString("") + "/" + port.path("Type").asString(""))
+					.flatMap((row) -> row.ports().stream())
+					.filter((port) -> port.publicPort() != 0)
+					.map((port) -> port.publicPort() + "/" + port.type())
 					.collect(Collectors.toSet()));
 	}
 

@@ -73,7 +73,7 @@ public record MoveHost(NodeName name, EngineClient client, Runnable check) {
 	}
 
 	List<VolumeDetails> listVolumes() {
-		return get("volumes").path("Volumes").valueStream().map(VolumeDetails::new).toList();
+		return VolumeDetails.allOf(get("volumes"));
 	}
 
 	/** Lists the networks or images with a label. */

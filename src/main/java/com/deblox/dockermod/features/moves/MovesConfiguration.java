@@ -20,7 +20,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ MovesController.class, MoveFilter.Services.class, Evacuation.class, Rebalancer.class, Moves.class, SourceFinder.class, LocalMoves.class, Move.Parts.class })
+@Import({ MovesController.class, MoveFilter.Services.class, Evacuation.class, Rebalancer.class, Moves.class,
+		SourceFinder.class, LocalMoves.class, Move.Parts.class })
 class MovesConfiguration {
 
 	@Bean

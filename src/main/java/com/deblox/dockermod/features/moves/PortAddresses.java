@@ -7,6 +7,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.HostConfig;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,11 +29,9 @@ final class PortAddresses {
 	 */
 	static void check(List<ContainerDetails> containers, MoveHost target, String ofSource) {
 		for (ContainerDetails container : containers) {
-			List<String> addresses = container.hostConfig()
-				.path("PortBindings")
-				.valueStream()
-				.flatMap(JsonNode::valueStream)
-				.map((binding) -> binding.path("HostIp").asString(""))
+			List<String> addresses = container.settings()
+				.bindings()
+				.map(HostConfig.PortBinding::hostIp)
 				.filter((address) -> !List.of("", "0.0.0.0", "::").contains(address))
 				.toList();
 			List<String> missing = addresses.isEmpty() ? addresses : ask(target, addresses, ofSource);

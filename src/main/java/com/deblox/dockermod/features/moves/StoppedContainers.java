@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 
@@ -49,11 +50,7 @@ public final class StoppedContainers {
 	}
 
 	private static String address(ContainerDetails container) {
-		return container.endpoints()
-			.valueStream()
-			.map((one) -> one.path("IPAddress").asString(""))
-			.findFirst()
-			.orElse("");
+		return container.allEndpoints().map(EndpointSettings::address).findFirst().orElse("");
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
@@ -16,7 +17,6 @@ import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -86,8 +86,9 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 						+ ", as it does when a build takes the tag. A move keeps the image, so update the container first");
 			}
 			// Use only the client's own rules, because a create ignores the image's.
-			JsonNode chosen = new ContainerBuilder(this.source.client()).describe(container).spec();
-			ObjectNode spec = spec(container, rules.stream().filter(chosen.path("Labels")::has).toList());
+			CreateRequest chosen = new CreateRequest(
+					new ContainerBuilder(this.source.client()).describe(container).spec());
+			ObjectNode spec = spec(container, rules.stream().filter(chosen::hasLabel).toList());
 			all.add(new ContainerNeeds(spec, image.platform()));
 		}
 		return all.isEmpty() ? Set.of(new ContainerNeeds(JsonNodeFactory.instance.objectNode(), null)) : all;
@@ -106,7 +107,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	}
 
 	private List<NodeName> candidates(ContainerNeeds needs, @Nullable NodeName target) {
-		try (Assignments assignments = this.placement.preview(needs.order(this.source.name().value(), target, this.source.client().context()))) {
+		try (Assignments assignments = this.placement
+			.preview(needs.order(this.source.name().value(), target, this.source.client().context()))) {
 			if (assignments.nodes().isEmpty()) {
 				throw MoveHost.refusal(this.selection.order().name() + " cannot move. "
 						+ assignments.refusals()

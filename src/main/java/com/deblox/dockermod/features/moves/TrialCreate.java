@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -39,7 +40,7 @@ record TrialCreate(MoveHost target, String work) {
 		Sharing.MODES.stream()
 			.filter((mode) -> hostConfig.path(mode).asString("").startsWith(Sharing.OF_CONTAINER))
 			.forEach(hostConfig::remove);
-		if (!hostConfig.path("NetworkMode").asString("").equals("host")) {
+		if (!new HostConfig(hostConfig).networkMode().equals("host")) {
 			hostConfig.put("NetworkMode", "none");
 		}
 		// Mount a tmpfs at each path, or Docker would fill the image's volumes.

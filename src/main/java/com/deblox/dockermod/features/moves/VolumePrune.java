@@ -89,11 +89,9 @@ record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 		DockerFilters filters = DockerFilters.of(this.request.withPath(DockerPath.of("volumes")))
 			.add("dangling", "true");
 		labels.forEach((label) -> filters.add("label", label));
-		return client().get(filters.write().path())
-			.path("Volumes")
-			.valueStream()
-			.filter((volume) -> volume.path("Driver").asString("").equals("local") && volume.path("Options").isEmpty())
-			.map(VolumeDetails::new)
+		return VolumeDetails.allOf(client().get(filters.write().path()))
+			.stream()
+			.filter((volume) -> volume.driver().equals("local") && volume.options().isEmpty())
 			.collect(Collectors.toCollection(ArrayList::new));
 	}
 
@@ -102,9 +100,8 @@ record VolumePrune(NodeName self, EngineRequest request, Engine next) {
 		Map<String, Long> sizes = new HashMap<>();
 		JsonNode usage = client()
 			.tryGet(DockerPath.of("system", "df").with("type", "volume").withVersion(ONLY_ANONYMOUS));
-		Objects.requireNonNullElse(usage, MissingNode.getInstance())
-			.path("Volumes")
-			.forEach((volume) -> sizes.put(volume.path("Name").asString(""), volume.at("/UsageData/Size").asLong(0)));
+		VolumeDetails.allOf(Objects.requireNonNullElse(usage, MissingNode.getInstance()))
+			.forEach((volume) -> sizes.put(volume.exactName(), volume.json().at("/UsageData/Size").asLong(0)));
 		List<String> removed = new ArrayList<>();
 		for (String name : names) {
 			try (EngineResponse response = client().open("DELETE", DockerPath.of("volumes", name), null)) {

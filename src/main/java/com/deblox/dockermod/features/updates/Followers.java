@@ -28,7 +28,7 @@ record Followers(List<ContainerDetails> all) {
 		long created = container.created().getEpochSecond();
 		List<ContainerDetails> candidates = client.list()
 			.stream()
-			.filter((row) -> row.json().path("Created").asLong(created) >= created || Sharing.usesAnother(row))
+			.filter((row) -> row.created() >= created || Sharing.usesAnother(row))
 			.flatMap((row) -> Stream.ofNullable(client.find(row.id())))
 			.filter(Sharing::usesAnother)
 			.toList();

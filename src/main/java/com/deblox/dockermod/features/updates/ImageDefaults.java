@@ -53,7 +53,7 @@ final class ImageDefaults {
 	 * {@link RecreationRecovery} removes it after a crash.
 	 */
 	private static String createSample(ContainerDetails container, EngineClient client) {
-		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Image", container.json().path("Image"));
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Image", container.imageId());
 		JsonNode policy = container.restartPolicy();
 		new ReplacesLabel(container.id(), container.name(), container.isRunning(), policy, policy, List.of())
 			.write(spec);

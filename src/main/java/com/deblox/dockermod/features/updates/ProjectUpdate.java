@@ -174,7 +174,8 @@ final class ProjectUpdate {
 		if (followers.isEmpty()) {
 			return change;
 		}
-		List<ContainerDetails> ready = new ArrayList<>(this.startOrder.subList(0, this.startOrder.indexOf(container) + 1));
+		List<ContainerDetails> ready = new ArrayList<>(
+				this.startOrder.subList(0, this.startOrder.indexOf(container) + 1));
 		ObjectNode together = change.deepCopy();
 		for (ContainerDetails follower : followers) {
 			if (needs(follower).allMatch(ready::contains)) {
@@ -239,7 +240,7 @@ final class ProjectUpdate {
 			return NodeResponse.Answered.of(EngineResponse.json(target(job).node(), Map.of("Id", job.id())));
 		}
 		EngineClient client = client(job);
-		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).state().path("ExitCode").asInt(0);
+		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).exitCode(0);
 		if (code != 0 && !changing.contains(job.id()) && !this.order.around().repeatsFailedJobs()) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					"The job " + job.name() + " has failed with this image before: 'dockermod update' tries it again");
@@ -250,7 +251,7 @@ final class ProjectUpdate {
 		}
 		ContainerDetails now = client.inspect(job.name());
 		client.start(now.id());
-		if (Lifecycle.awaitEnd(now, client).state().path("ExitCode").asInt(1) != 0) {
+		if (Lifecycle.awaitEnd(now, client).exitCode(1) != 0) {
 			try {
 				new StartupCheck(client).await(now.id());
 			}

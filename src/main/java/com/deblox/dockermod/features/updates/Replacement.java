@@ -6,8 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -77,7 +79,7 @@ final class Replacement {
 		ObjectNode asked = spec.deepCopy();
 		this.change.apply(asked);
 		checkOwner(asked);
-		String imageName = asked.path(IMAGE).asString("");
+		String imageName = new CreateRequest(asked).image();
 		String reference = this.change.keepsImage() ? referenceToOwnImage(imageName) : imageName;
 		ImageDetails image = this.client.image(reference);
 
@@ -184,7 +186,7 @@ final class Replacement {
 	private ReplacesLabel prepare(ObjectNode spec, boolean runs, List<String> followers) {
 		CreateSpec.exposeBoundPorts(spec);
 		ObjectNode hostConfig = spec.withObjectProperty(HOST_CONFIG);
-		if (hostConfig.path("AutoRemove").asBoolean()) {
+		if (new HostConfig(hostConfig).hasAutoRemove()) {
 			throw new DaemonError(ErrorCode.BAD_REQUEST.status(),
 					"A container with AutoRemove cannot be updated: leave the field out, or run the container anew");
 		}
@@ -215,7 +217,7 @@ final class Replacement {
 		if (runtime.equals("runc") || (!runtime.isEmpty() && isDefault("DefaultRuntime", runtime))) {
 			hostConfig.remove("Runtime");
 		}
-		String driver = hostConfig.path("LogConfig").path("Type").asString("");
+		String driver = new HostConfig(hostConfig).logDriver();
 		if (!List.of("", "json-file", "local", "none").contains(driver) && isDefault("LoggingDriver", driver)) {
 			hostConfig.remove("LogConfig");
 		}
