@@ -7,6 +7,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.HostConfig;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -22,17 +23,15 @@ final class PortAddresses {
 	}
 
 	/**
-	 * Asks the target.
-	 * @param ofSource the address of the source, which is all that an older target cannot
-	 * have for certain
+	 * Asks the target whether it has the address of each published port.
+	 * @param ofSource the address of the source. If an older target cannot answer, the
+	 * check refuses only this address
 	 */
 	static void check(List<ContainerDetails> containers, MoveHost target, String ofSource) {
 		for (ContainerDetails container : containers) {
-			List<String> addresses = container.hostConfig()
-				.path("PortBindings")
-				.valueStream()
-				.flatMap(JsonNode::valueStream)
-				.map((binding) -> binding.path("HostIp").asString(""))
+			List<String> addresses = container.settings()
+				.bindings()
+				.map(HostConfig.PortBinding::hostIp)
 				.filter((address) -> !List.of("", "0.0.0.0", "::").contains(address))
 				.toList();
 			List<String> missing = addresses.isEmpty() ? addresses : ask(target, addresses, ofSource);
@@ -52,7 +51,7 @@ final class PortAddresses {
 		}
 	}
 
-	/** Returns those of some addresses at which no program of this host can listen. */
+	/** Returns the given addresses at which this host cannot listen. */
 	static List<String> findMissing(JsonNode addresses) {
 		return addresses.valueStream().map(JsonNode::asString).filter((address) -> {
 			try (ServerSocket _ = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {

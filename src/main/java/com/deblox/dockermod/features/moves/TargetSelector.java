@@ -6,18 +6,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
 import com.deblox.dockermod.core.placement.Assignments;
-import com.deblox.dockermod.core.placement.CreateOrder;
+import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.Placement;
-import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,19 +29,15 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	private static final List<String> COME_ALONG = List.of("Binds", "Mounts", "VolumesFrom", "Links", "NetworkMode",
 			"PidMode", "IpcMode");
 
-	private static final List<String> RULES = List.of("com.docker.swarm.constraints", "com.docker.swarm.whitelists");
-
-	private static final String AFFINITIES = "com.docker.swarm.affinities";
-
 	/**
-	 * These labels count even if the client names the target: the reschedule policy can
-	 * need a guard.
+	 * The placement sees these labels even if the client names the target, because the
+	 * reschedule policy can need a host with a guard.
 	 */
 	private static final List<String> POLICY = List.of(Labels.FAILOVER, ReschedulePolicy.LABEL);
 
 	/** Returns the least loaded node that can take all containers. */
 	NodeName choose() {
-		return common(RULES).getFirst();
+		return common(ContainerNeeds.CONSTRAINTS).getFirst();
 	}
 
 	/**
@@ -50,12 +45,12 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 	 * as the constraints.
 	 */
 	List<NodeName> findAll() {
-		return common(Stream.concat(RULES.stream(), Stream.of(AFFINITIES)).toList());
+		return common(ContainerNeeds.RULES);
 	}
 
 	private List<NodeName> common(List<String> rules) {
 		List<NodeName> common = null;
-		for (Needs needs : needs(rules)) {
+		for (ContainerNeeds needs : needs(rules)) {
 			List<NodeName> nodes = candidates(needs, null);
 			common = (common != null) ? common.stream().filter(nodes::contains).toList() : nodes;
 		}
@@ -68,10 +63,10 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 
 	/** Refuses a node that cannot take the containers, and returns warnings. */
 	List<String> check(NodeName target) {
-		Set<Needs> plain = needs(List.of());
+		Set<ContainerNeeds> plain = needs(List.of());
 		plain.forEach((needs) -> candidates(needs, target));
 		try {
-			needs(RULES).stream()
+			needs(ContainerNeeds.CONSTRAINTS).stream()
 				.filter((needs) -> !plain.contains(needs))
 				.forEach((needs) -> candidates(needs, target));
 			return List.of();
@@ -82,39 +77,38 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 		}
 	}
 
-	private Set<Needs> needs(List<String> rules) {
-		Set<Needs> all = new LinkedHashSet<>();
+	private Set<ContainerNeeds> needs(List<String> rules) {
+		Set<ContainerNeeds> all = new LinkedHashSet<>();
 		for (ContainerDetails container : this.selection.containers()) {
 			ImageDetails image = this.source.client().findImageOf(container);
 			if (image.isMissing()) {
 				throw MoveHost.refusal(this.source.name() + " has lost the image of " + container.name()
 						+ ", as it does when a build takes the tag. A move keeps the image, so update the container first");
 			}
-			// a create ignores the rules in the labels of an image
-			JsonNode chosen = new ContainerBuilder(this.source.client()).describe(container).spec();
-			ObjectNode spec = spec(container, rules.stream().filter(chosen.path("Labels")::has).toList());
-			all.add(new Needs(spec, image.platform()));
+			// Use only the client's own rules, because a create ignores the image's.
+			CreateRequest chosen = new CreateRequest(
+					new ContainerBuilder(this.source.client()).describe(container).spec());
+			ObjectNode spec = spec(container, rules.stream().filter(chosen::hasLabel).toList());
+			all.add(new ContainerNeeds(spec, image.platform()));
 		}
-		return all.isEmpty() ? Set.of(new Needs(JsonNodeFactory.instance.objectNode(), null)) : all;
+		return all.isEmpty() ? Set.of(new ContainerNeeds(JsonNodeFactory.instance.objectNode(), null)) : all;
 	}
 
 	/** Returns the parts of an inspected container that the placement must see. */
 	static ObjectNode spec(ContainerDetails container, List<String> rules) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("HostConfig", ((ObjectNode) container.hostConfig()).deepCopy().remove(COME_ALONG));
-		// without a failover label, the container predates reschedule policies, and its
-		// policy label has no effect
+		// Ignore the policy of a container that has no failover label, because it was
+		// created before reschedule policies existed.
 		Stream.concat(rules.stream(), container.label(Labels.FAILOVER).isEmpty() ? Stream.empty() : POLICY.stream())
 			.filter((label) -> !container.label(label).isEmpty())
 			.forEach((label) -> spec.withObjectProperty("Labels").put(label, container.label(label)));
 		return spec;
 	}
 
-	private List<NodeName> candidates(Needs needs, @Nullable NodeName target) {
-		ObjectNode spec = needs.spec().deepCopy();
-		spec.putArray("Env").add("constraint:node!=" + this.source.name());
-		try (Assignments assignments = this.placement.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER,
-				target, null, needs.platform(), null, null, this.source.client().context()))) {
+	private List<NodeName> candidates(ContainerNeeds needs, @Nullable NodeName target) {
+		try (Assignments assignments = this.placement
+			.preview(needs.order(this.source.name().value(), target, this.source.client().context()))) {
 			if (assignments.nodes().isEmpty()) {
 				throw MoveHost.refusal(this.selection.order().name() + " cannot move. "
 						+ assignments.refusals()
@@ -126,13 +120,8 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 							.reduce((one, other) -> one + "; " + other)
 							.orElse("The cluster has no other node"));
 			}
-			NodeName first = assignments.nodes().getFirst();
-			return Stream.concat(Stream.of(first), assignments.alternatives(first).stream()).toList();
+			return ContainerNeeds.candidates(assignments);
 		}
-	}
-
-	/** The requirements of a container that not every node can meet. */
-	private record Needs(ObjectNode spec, @Nullable String platform) {
 	}
 
 }

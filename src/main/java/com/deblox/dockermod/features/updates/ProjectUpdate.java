@@ -44,24 +44,25 @@ final class ProjectUpdate {
 
 	private final Project project;
 
-	/** Each container of the project as a target, by its id. */
+	/** The target for each container of the project, by the container's id. */
 	private final Map<String, UpdateTarget> targets;
 
 	private final Set<String> chosen = new HashSet<>();
 
+	private final List<ContainerDetails> startOrder = new ArrayList<>();
+
 	private final List<String> notes = new ArrayList<>();
 
-	/** The containers that will change, once their images are pulled. */
+	/** The ids of the containers to replace. The first job's step finds them. */
 	private @Nullable Set<String> changing;
 
 	/**
-	 * The start time of each container that must restart, unless it has done so since.
+	 * The containers that must restart, with their start times before the update. A later
+	 * start time shows that a container has restarted already.
 	 */
 	private final Map<String, String> restarts = new HashMap<>();
 
-	/**
-	 * The names of the containers that have got their change as followers of another one.
-	 */
+	/** The names of the containers that were already updated as followers. */
 	private final Set<String> followed = new HashSet<>();
 
 	private boolean hasChanged;
@@ -73,7 +74,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Removes the first of some targets, and the others of its project.
+	 * Plans the update for the project of the first target, and removes all targets of
+	 * that project from the list.
 	 * @param isOneOfSeveral whether the client has chosen several containers
 	 */
 	static ProjectUpdate take(List<UpdateTarget> left, Order order, boolean isOneOfSeveral) {
@@ -98,6 +100,7 @@ final class ProjectUpdate {
 			}
 		}
 		left.remove(first);
+		update.project.inStartOrder().forEach((container) -> update.add(container, List.of()));
 		return update;
 	}
 
@@ -118,7 +121,7 @@ final class ProjectUpdate {
 
 	List<UpdateStep> steps() {
 		List<UpdateStep> steps = new ArrayList<>();
-		for (ContainerDetails container : inOrder()) {
+		for (ContainerDetails container : this.startOrder) {
 			if (isNeededJob(container)) {
 				steps.add(new UpdateStep(target(container), UpdateStep.Kind.JOB, () -> runJob(container)));
 				continue;
@@ -138,25 +141,19 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Returns the start order, in which a container also comes after all that its chosen
-	 * followers need, where that is possible. They start when it is replaced.
+	 * Adds a container to the start order, after its dependencies. Its chosen followers
+	 * start with it, so their dependencies come first too, unless that forms a cycle.
 	 */
-	private List<ContainerDetails> inOrder() {
-		List<ContainerDetails> order = new ArrayList<>();
-		this.project.inStartOrder().forEach((container) -> add(container, List.of(), order));
-		return order;
-	}
-
-	private void add(ContainerDetails container, List<ContainerDetails> waiting, List<ContainerDetails> order) {
-		if (order.contains(container) || waiting.contains(container)) {
+	private void add(ContainerDetails container, List<ContainerDetails> waiting) {
+		if (this.startOrder.contains(container) || waiting.contains(container)) {
 			return;
 		}
 		List<ContainerDetails> path = Stream.concat(waiting.stream(), Stream.of(container)).toList();
-		needs(container).forEach((needed) -> add(needed, path, order));
+		needs(container).forEach((needed) -> add(needed, path));
 		chosenFollowers(container).flatMap(this::needs)
 			.filter((needed) -> path.stream().noneMatch((one) -> this.project.after(one).contains(needed)))
-			.forEach((needed) -> add(needed, path, order));
-		order.add(container);
+			.forEach((needed) -> add(needed, path));
+		this.startOrder.add(container);
 	}
 
 	private Stream<ContainerDetails> needs(ContainerDetails container) {
@@ -169,16 +166,16 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * Adds the followers to a change that need nothing which comes later, and pulls their
-	 * images.
+	 * Extends a change to the container's chosen followers, and pulls their images. It
+	 * leaves out a follower that depends on a container later in the order.
 	 */
 	private ObjectNode withFollowers(ContainerDetails container, ObjectNode change) {
 		List<ContainerDetails> followers = chosenFollowers(container).toList();
 		if (followers.isEmpty()) {
 			return change;
 		}
-		List<ContainerDetails> order = inOrder();
-		List<ContainerDetails> ready = new ArrayList<>(order.subList(0, order.indexOf(container) + 1));
+		List<ContainerDetails> ready = new ArrayList<>(
+				this.startOrder.subList(0, this.startOrder.indexOf(container) + 1));
 		ObjectNode together = change.deepCopy();
 		for (ContainerDetails follower : followers) {
 			if (needs(follower).allMatch(ready::contains)) {
@@ -216,7 +213,7 @@ final class ProjectUpdate {
 		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			this.hasChanged = true;
 			this.restarts.putAll(started);
-			// an older node names none, and they get their own update
+			// An older node lists no followers, so each gets an update of its own.
 			JsonMapper.shared()
 				.readTree(answered.body())
 				.path(SpecChange.FOLLOWERS)
@@ -226,8 +223,8 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * All images come first, so that no migration runs for a version that cannot follow.
-	 * The job runs if it changes, or a container that starts after it.
+	 * Runs a job if it or one of its dependents changes. All images are pulled first, so
+	 * that no migration runs for a version whose image is missing.
 	 */
 	private NodeResponse runJob(ContainerDetails job) {
 		if (this.changing == null) {
@@ -243,7 +240,7 @@ final class ProjectUpdate {
 			return NodeResponse.Answered.of(EngineResponse.json(target(job).node(), Map.of("Id", job.id())));
 		}
 		EngineClient client = client(job);
-		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).state().path("ExitCode").asInt(0);
+		int code = Lifecycle.awaitEnd(client.inspect(job.name()), client).exitCode(0);
 		if (code != 0 && !changing.contains(job.id()) && !this.order.around().repeatsFailedJobs()) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					"The job " + job.name() + " has failed with this image before: 'dockermod update' tries it again");
@@ -254,7 +251,7 @@ final class ProjectUpdate {
 		}
 		ContainerDetails now = client.inspect(job.name());
 		client.start(now.id());
-		if (Lifecycle.awaitEnd(now, client).state().path("ExitCode").asInt(1) != 0) {
+		if (Lifecycle.awaitEnd(now, client).exitCode(1) != 0) {
 			try {
 				new StartupCheck(client).await(now.id());
 			}
@@ -267,8 +264,9 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * A job that nobody has chosen gets a new image if it has the image of a chosen
-	 * container, and new variables if the whole project gets them.
+	 * Returns the change for a container. A job that the client has not chosen gets the
+	 * new image if a chosen container has the job's image, and the new variables if the
+	 * whole project gets them.
 	 */
 	private ObjectNode changeOf(ContainerDetails container) {
 		ObjectNode change = this.order.change().deepCopy();
@@ -283,7 +281,7 @@ final class ProjectUpdate {
 			change.remove("env");
 		}
 		if (Stream.of("image", "env", "spec").anyMatch(this.order.change()::has)) {
-			// with this field, even an empty one, an update pulls only another image
+			// Even an empty "env" keeps the update from pulling the current tag again.
 			change.withObjectProperty("env");
 		}
 		return change.without("spec");
@@ -342,7 +340,7 @@ final class ProjectUpdate {
 			}
 		}
 		catch (DaemonError | EngineException ex) {
-			// findStopped reports a host that does not answer
+			// findStopped reports the host that does not answer.
 		}
 		return warnings;
 	}
@@ -351,7 +349,7 @@ final class ProjectUpdate {
 		return client(container).find(container.name());
 	}
 
-	/** The limits of the owner also hold for an update that an administrator orders. */
+	/** Returns a client that holds even an administrator to the owner's limits. */
 	private EngineClient client(ContainerDetails container) {
 		EngineClient client = new EngineClient(
 				(request) -> this.order.cluster().execute(request.withNode(target(container).node())),
@@ -360,7 +358,7 @@ final class ProjectUpdate {
 	}
 
 	/**
-	 * A client's request for an update, and what serves it.
+	 * A client's request for an update, and the services that carry it out.
 	 *
 	 * @param login the credentials for the pulls, or {@code null} for those of this host
 	 */
