@@ -1,12 +1,12 @@
 package com.deblox.dockermod.cli;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * for too long, the stream closes the response, and the blocked reader gets an
  * {@link IOException}. For one reader.
  */
-final class IdleTimeoutStream extends FilterInputStream {
+final class IdleTimeoutStream extends BulkStream.Filter {
 
 	private final EngineResponse response;
 
@@ -37,17 +37,6 @@ final class IdleTimeoutStream extends FilterInputStream {
 				response.close();
 			}
 		}, interval, interval, TimeUnit.MILLISECONDS);
-	}
-
-	@Override
-	public int read() throws IOException {
-		this.readingSince = System.nanoTime();
-		try {
-			return super.read();
-		}
-		finally {
-			this.readingSince = null;
-		}
 	}
 
 	@Override

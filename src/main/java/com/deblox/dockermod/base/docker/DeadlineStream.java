@@ -1,6 +1,5 @@
 package com.deblox.dockermod.base.docker;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -18,7 +18,7 @@ import com.deblox.dockermod.base.engine.NodeName;
  * The body of a long answer. It ends with the deadline of the request, after its idle
  * timeout, or when the daemon hangs. Ending it from another thread wakes its reader.
  */
-final class DeadlineStream extends FilterInputStream {
+final class DeadlineStream extends BulkStream.Filter {
 
 	/** How often a body without a time limit is checked. */
 	private static final Duration PATIENT_CHECKS = Duration.ofSeconds(1);
@@ -75,12 +75,6 @@ final class DeadlineStream extends FilterInputStream {
 	void end() {
 		this.watch.cancel(false);
 		this.release.run();
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override

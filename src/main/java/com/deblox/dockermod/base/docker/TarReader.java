@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
+import com.deblox.dockermod.base.engine.BulkStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -91,19 +92,12 @@ public final class TarReader {
 	}
 
 	/** Counts below the library, which reads sparse maps past its own methods. */
-	private final class Source extends InputStream {
+	private final class Source extends BulkStream {
 
 		private final InputStream tar;
 
 		Source(InputStream tar) {
 			this.tar = tar;
-		}
-
-		@Override
-		public int read() throws IOException {
-			byte[] one = new byte[1];
-			readNBytes(one, 0, 1);
-			return one[0] & 0xff;
 		}
 
 		@Override

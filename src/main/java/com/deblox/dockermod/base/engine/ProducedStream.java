@@ -1,7 +1,6 @@
 package com.deblox.dockermod.base.engine;
 
 import java.io.IOException;
-import java.io.InputStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A stream whose bytes a subclass produces in pieces, when the reader needs them. For one
  * reader.
  */
-public abstract class ProducedStream extends InputStream {
+public abstract class ProducedStream extends BulkStream {
 
 	private byte[] current = {};
 
@@ -21,12 +20,6 @@ public abstract class ProducedStream extends InputStream {
 	 * @throws IOException if there is no more because of a failure
 	 */
 	protected abstract byte @Nullable [] next() throws IOException;
-
-	@Override
-	public final int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
-	}
 
 	@Override
 	public final int read(byte[] bytes, int offset, int length) throws IOException {

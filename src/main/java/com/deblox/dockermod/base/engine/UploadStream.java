@@ -1,6 +1,5 @@
 package com.deblox.dockermod.base.engine;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -10,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The body of a streamed request, which knows whether it was read completely.
  */
-public final class UploadStream extends FilterInputStream {
+public final class UploadStream extends BulkStream.Filter {
 
 	private final CountDownLatch finished = new CountDownLatch(1);
 
@@ -36,12 +35,6 @@ public final class UploadStream extends FilterInputStream {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
 import com.deblox.dockermod.base.docker.Connection;
+import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.cluster.transport.NodeHandshake.Purpose;
 import com.deblox.dockermod.cluster.transport.NodeHandshake.Session;
 import com.deblox.dockermod.server.security.ClusterSecret;
@@ -156,7 +157,7 @@ public final class SecureConnection implements Connection {
 	/**
 	 * Decrypts record by record, into the caller's buffer if the record fits there.
 	 */
-	private static final class Input extends InputStream {
+	private static final class Input extends BulkStream {
 
 		private final DataInputStream in;
 
@@ -175,12 +176,6 @@ public final class SecureConnection implements Connection {
 			this.in = new DataInputStream(new BufferedInputStream(in, 1024));
 			this.cipher = cipher;
 			this.proven = proven;
-		}
-
-		@Override
-		public int read() throws IOException {
-			byte[] one = new byte[1];
-			return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 		}
 
 		@Override

@@ -1,8 +1,9 @@
 package com.deblox.dockermod.core.images;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+
+import com.deblox.dockermod.base.engine.BulkStream;
 
 /**
  * The stream of BuildKit's responses to its client: gRPC over HTTP/2. It runs an action
@@ -11,7 +12,7 @@ import java.io.InputStream;
  * @see <a href="https://www.rfc-editor.org/rfc/rfc9113#section-4.1">RFC 9113, section
  * 4.1</a>
  */
-final class BuildKitStream extends FilterInputStream {
+final class BuildKitStream extends BulkStream.Filter {
 
 	private static final int FRAME_HEADER = 9;
 
@@ -32,12 +33,6 @@ final class BuildKitStream extends FilterInputStream {
 	BuildKitStream(InputStream answers, Runnable atEndOfCall) {
 		super(answers);
 		this.atEndOfCall = atEndOfCall;
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.util.Set;
 
 import com.deblox.dockermod.base.docker.TarHeaders;
+import com.deblox.dockermod.base.engine.BulkStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
@@ -14,7 +15,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * layer, as daemons write it since version 25. A daemon does not read the file of a layer
  * that it has. For one thread.
  */
-final class ImageArchive extends InputStream {
+final class ImageArchive extends BulkStream {
 
 	private static final String BLOBS = "blobs/sha256/";
 
@@ -38,12 +39,6 @@ final class ImageArchive extends InputStream {
 	ImageArchive(InputStream tar, Set<String> omitted) {
 		this.tar = tar;
 		this.omitted = omitted;
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
+import com.deblox.dockermod.base.engine.BulkStream;
+
 /**
  * A stream of lines that change in place before they are read. It passes a line on as
  * soon as the line is complete. For one reader.
  */
-final class LineStream extends InputStream {
+final class LineStream extends BulkStream {
 
 	/** A longer line passes unchanged. */
 	private static final int LONGEST_LINE = 1024 * 1024;
@@ -31,12 +33,6 @@ final class LineStream extends InputStream {
 	LineStream(InputStream in, Change change) {
 		this.in = in;
 		this.change = change;
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.core.provisioning;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -213,19 +213,13 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	}
 
 	/** Records the time of the last byte. */
-	private final class MonitoredStream extends FilterInputStream {
+	private final class MonitoredStream extends BulkStream.Filter {
 
 		private final boolean isSource;
 
 		private MonitoredStream(InputStream in, boolean isSource) {
 			super(in);
 			this.isSource = isSource;
-		}
-
-		@Override
-		public int read() throws IOException {
-			byte[] one = new byte[1];
-			return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 		}
 
 		@Override
