@@ -20,7 +20,7 @@ import com.deblox.dockermod.base.engine.NodeName;
  */
 final class DeadlineStream extends BulkStream.Filter {
 
-	/** How often a body without a time limit is checked. */
+	/** How often a call without a time limit is checked. */
 	private static final Duration PATIENT_CHECKS = Duration.ofSeconds(1);
 
 	private final NodeName node;
@@ -49,15 +49,12 @@ final class DeadlineStream extends BulkStream.Filter {
 		Deadline deadline = request.deadline();
 		Duration silence = deadline.idleTimeout();
 		this.time = (silence != null) ? silence : deadline.remaining();
-		long checks = millisBetweenChecks(deadline);
+		long checks = (silence != null) ? Math.max(1, silence.toMillis() / 10) : millisBetweenChecks(deadline);
 		this.watch = scheduler.scheduleWithFixedDelay(this::check, checks, checks, TimeUnit.MILLISECONDS);
 	}
 
-	private static long millisBetweenChecks(Deadline deadline) {
-		Duration silence = deadline.idleTimeout();
-		if (silence != null) {
-			return Math.max(1, silence.toMillis() / 10);
-		}
+	/** Returns how often a timer must check whether a deadline has passed. */
+	static long millisBetweenChecks(Deadline deadline) {
 		// not before the deadline: the next check would come at twice the time
 		return deadline.isPatient() ? PATIENT_CHECKS.toMillis() : deadline.remaining().toMillis() + 1;
 	}

@@ -31,9 +31,7 @@ public record IdMapping(long user, long group) {
 	/** Reads the response to {@code GET /info}. */
 	public static IdMapping of(JsonNode info) {
 		Matcher ids = FOLDER.matcher(info.path("DockerRootDir").asString(""));
-		boolean isRemapped = info.path("SecurityOptions")
-			.valueStream()
-			.anyMatch((option) -> option.asString("").equals("name=userns"));
+		boolean isRemapped = SecurityOptions.of(info).has("userns");
 		return (isRemapped && ids.matches()) ? new IdMapping(Long.parseLong(ids.group(1)), Long.parseLong(ids.group(2)))
 				: NONE;
 	}

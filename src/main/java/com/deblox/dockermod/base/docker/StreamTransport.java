@@ -26,9 +26,6 @@ import org.apache.hc.core5.http.HttpException;
  */
 public final class StreamTransport {
 
-	/** How often a call without a time limit is checked. */
-	private static final Duration PATIENT_CHECKS = Duration.ofSeconds(1);
-
 	private final ScheduledExecutorService watch;
 
 	/**
@@ -90,8 +87,7 @@ public final class StreamTransport {
 			Map<String, List<String>> headers, EngineRequest request) throws IOException {
 		Deadline deadline = request.deadline();
 		Duration time = deadline.remaining();
-		// not before the deadline: the next check would come at twice the time
-		long checks = deadline.isPatient() ? PATIENT_CHECKS.toMillis() : time.toMillis() + 1;
+		long checks = DeadlineStream.millisBetweenChecks(deadline);
 		ScheduledFuture<?> end = this.watch.scheduleWithFixedDelay(() -> {
 			if (deadline.isExpired()) {
 				exchange.close();

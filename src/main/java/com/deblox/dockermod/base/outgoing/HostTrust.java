@@ -11,13 +11,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -37,8 +34,6 @@ final class HostTrust {
 			Path.of("/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem"), Path.of("/etc/ssl/ca-bundle.pem"));
 
 	private static final int MOST_BYTES = 4 * 1024 * 1024;
-
-	private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
 	private HostTrust() {
 	}
@@ -94,12 +89,10 @@ final class HostTrust {
 			return List.of();
 		}
 		try (InputStream in = Files.newInputStream(file)) {
-			List<Certificate> certificates = new ArrayList<>();
-			Matcher block = PEM.matcher(new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1));
-			while (block.find()) {
-				certificates.addAll(parse(block.group()));
-			}
-			return certificates;
+			return PemBlocks.certificates(new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1))
+				.stream()
+				.<Certificate>flatMap((block) -> parse(block).stream())
+				.toList();
 		}
 		catch (IOException ex) {
 			return List.of();

@@ -6,10 +6,12 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.outgoing.Loopback;
 import com.deblox.dockermod.base.outgoing.ProxyVariables;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ final class DaemonProxies {
 		this.http = withoutLogin(info.path("HttpProxy").asString(""));
 		this.https = withoutLogin(shown);
 		URI proxy = parse(this.https);
-		if (proxy != null && proxy.getHost().matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]")) {
+		if (proxy != null && Loopback.isHost(proxy.getHost().toLowerCase(Locale.ROOT))) {
 			this.problem = new Problem("is on its loopback address, which builders cannot reach",
 					"give the daemon a proxy on another host");
 		}

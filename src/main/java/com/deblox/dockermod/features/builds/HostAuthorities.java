@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.outgoing.PemBlocks;
 
 /**
  * The private certificate authorities that the daemon of this host trusts. Only
@@ -25,9 +25,6 @@ final class HostAuthorities {
 
 	/** Stands for all registries in {@link #byRegistry}, and sorts first. */
 	static final String ALL = "";
-
-	private static final Pattern CERTIFICATE = Pattern
-		.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
 
 	/** They travel in variables. Linux allows 128 KiB for one, and 2 MiB for all. */
 	private static final int LONGEST = 120_000;
@@ -85,9 +82,8 @@ final class HostAuthorities {
 					this.problems.add(file + " is too long");
 				}
 				else {
-					CERTIFICATE.matcher(text)
-						.results()
-						.forEach((found) -> this.byRegistry.merge(registry, found.group() + "\n", String::concat));
+					PemBlocks.certificates(text)
+						.forEach((found) -> this.byRegistry.merge(registry, found + "\n", String::concat));
 				}
 			}
 			catch (IOException ex) {

@@ -20,7 +20,6 @@ import com.deblox.dockermod.core.events.RelocationListener;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -28,13 +27,8 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(HistoryProperties.class)
-@Import(HistoryController.class)
+@Import({ HistoryController.class, HostHistory.class })
 class HistoryConfiguration {
-
-	@Bean
-	HostHistory hostHistory() {
-		return new HostHistory();
-	}
 
 	@Bean
 	HistoryFilter historyFilter(NodeName self, HistoryProperties settings, HostHistory history, Clock clock) {

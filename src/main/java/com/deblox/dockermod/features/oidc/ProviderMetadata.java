@@ -4,9 +4,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.text.ParseException;
 import java.util.List;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.outgoing.Loopback;
 import com.deblox.dockermod.base.settings.Ranges;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
@@ -36,8 +36,6 @@ record ProviderMetadata(URI authorization, URI token, @Nullable URI device, @Nul
 	 * would stop everybody else at one.
 	 */
 	private static final String FIELD_OF_ENTRA = "cloud_instance_name";
-
-	private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
 	/**
 	 * Fetches the discovery document and the keys. Throws a {@link ProviderException} if
@@ -118,7 +116,7 @@ record ProviderMetadata(URI authorization, URI token, @Nullable URI device, @Nul
 	}
 
 	static boolean isLoopback(URI address) {
-		return LOOPBACK.matcher(address.getHost()).matches();
+		return Loopback.isHost(address.getHost());
 	}
 
 	/** Makes a text of the provider safe to show in a message. */

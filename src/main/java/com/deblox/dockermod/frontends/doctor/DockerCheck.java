@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import com.deblox.dockermod.base.docker.Dialer;
+import com.deblox.dockermod.base.docker.SecurityOptions;
 import com.deblox.dockermod.base.docker.StreamTransport;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -135,14 +136,14 @@ final class DockerCheck {
 	}
 
 	private static List<Finding> untested(String host, JsonNode info) {
-		List<String> options = info.path("SecurityOptions").valueStream().map((option) -> option.asString("")).toList();
+		SecurityOptions options = SecurityOptions.of(info);
 		List<Finding> findings = new ArrayList<>();
-		if (options.contains("name=rootless")) {
+		if (options.has("rootless")) {
 			findings.add(Finding.warning("docker", "", "Docker at " + host + " is rootless, which is not tested",
 					"Overlays, moves and builders may fail on this host, and its guard cannot stop containers.",
 					"use a daemon that runs as root, with userns-remap if its containers must not be root"));
 		}
-		if (options.contains("name=selinux")) {
+		if (options.has("selinux")) {
 			findings.add(Finding.warning("docker", "", "Docker at " + host + " uses SELinux, which is not tested",
 					"SELinux may deny containers the files that a move, a restore or a compose project has written.",
 					"try these features before you rely on them, and look for denials with: ausearch -m avc"));

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.docker.SecurityOptions;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.core.tokens.HasUsers;
@@ -28,11 +29,8 @@ record UserNamespaceCheck(HasUsers hasUsers, Engine daemon) implements BooleanSu
 	/** A daemon that does not answer is reported by another check. */
 	private boolean hasUserNamespace() {
 		try {
-			return EngineClient.ofNode(this.daemon, TIME)
-				.info()
-				.path("SecurityOptions")
-				.valueStream()
-				.anyMatch((option) -> option.asString("").matches("name=(userns|rootless).*"));
+			SecurityOptions options = SecurityOptions.of(EngineClient.ofNode(this.daemon, TIME).info());
+			return options.has("userns") || options.has("rootless");
 		}
 		catch (EngineException | DaemonError | JacksonException ex) {
 			return true;

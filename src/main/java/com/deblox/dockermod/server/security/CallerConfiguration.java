@@ -43,7 +43,8 @@ import org.springframework.util.function.SingletonSupplier;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@Import({ WebUiSessions.class, SessionTickets.class, RefusedCallers.class, RejectedRequests.class })
+@Import({ WebUiSessions.class, SessionTickets.class, RefusedCallers.class, RejectedRequests.class,
+		UnauthenticatedConnections.class, ControlGroups.class })
 class CallerConfiguration {
 
 	@Bean
@@ -81,11 +82,6 @@ class CallerConfiguration {
 	}
 
 	@Bean
-	UnauthenticatedConnections unauthenticatedConnections() {
-		return new UnauthenticatedConnections();
-	}
-
-	@Bean
 	WebServerFactoryCustomizer<TomcatServletWebServerFactory> callerConnector(UnauthenticatedConnections connections,
 			CallerCertificates certificates) {
 		return (factory) -> CallerConnector.use(factory, connections, certificates);
@@ -100,11 +96,6 @@ class CallerConfiguration {
 	@Bean
 	DockerUsers dockerUsers(Environment environment, Clock clock) {
 		return DockerUsers.of(environment, clock);
-	}
-
-	@Bean
-	ControlGroups controlGroups() {
-		return new ControlGroups();
 	}
 
 	@Bean
