@@ -111,21 +111,13 @@ final class AuditCommand implements Callable<Integer> {
 	}
 
 	private JsonNode readPage(DockerPath path) {
-		try {
-			JsonNode page = this.parent.node().exchange("GET", path, null, TIMEOUT);
-			if (!page.path("records").isArray()) {
-				throw this.parent.node().notDockerMod(null);
-			}
-			return page;
+		JsonNode page = this.parent.node()
+			.exchangeIfKnown("GET", path, null, TIMEOUT,
+					"cannot search the audit: ask another node, or upgrade this one");
+		if (!page.path("records").isArray()) {
+			throw this.parent.node().notDockerMod(null);
 		}
-		catch (CommandException ex) {
-			if (!String.valueOf(ex.getMessage()).startsWith("There is nothing at this path")) {
-				throw ex;
-			}
-			throw new CommandException(ExitStatus.FAILED, "The node at " + this.parent.node().address()
-					+ " has an older version of DockerMod, which cannot search the audit: ask another node, or upgrade this one",
-					ex);
-		}
+		return page;
 	}
 
 	private int report(JsonNode answer) {

@@ -10,7 +10,7 @@ final class CommandException extends RuntimeException {
 
 	private final int status;
 
-	private boolean isAboutRights;
+	private int httpStatus;
 
 	CommandException(int status, String message) {
 		this(status, message, null);
@@ -25,17 +25,20 @@ final class CommandException extends RuntimeException {
 		return this.status;
 	}
 
-	/**
-	 * Marks the failure as one of authentication or permission, which a retry does not
-	 * fix.
-	 */
-	CommandException aboutRights() {
-		this.isAboutRights = true;
+	/** Notes the status with which a node has refused the request. */
+	CommandException withHttpStatus(int httpStatus) {
+		this.httpStatus = httpStatus;
 		return this;
 	}
 
+	/** Whether authentication or permission has failed, which a retry does not fix. */
 	boolean isAboutRights() {
-		return this.isAboutRights;
+		return this.httpStatus == 401 || this.httpStatus == 403;
+	}
+
+	/** Whether the node has answered as it does for an unknown path or method. */
+	boolean mayBeUnknownRoute() {
+		return this.httpStatus == 404 || this.httpStatus == 405;
 	}
 
 	@Override

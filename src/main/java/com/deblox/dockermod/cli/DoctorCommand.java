@@ -115,8 +115,9 @@ final class DoctorCommand implements Callable<Integer> {
 
 	/** Returns the node whose message arrived, or adds a finding. */
 	private @Nullable String testWebhook(List<Finding> findings) {
+		DockerPath path = DockerPath.of("cluster", "webhook", "test");
 		try {
-			JsonNode result = this.parent.node().post(DockerPath.of("cluster", "webhook", "test"));
+			JsonNode result = this.parent.node().post(path);
 			if (result.path("delivered").asBoolean(false)) {
 				return result.path("dockerInstance").asString("");
 			}
@@ -126,7 +127,7 @@ final class DoctorCommand implements Callable<Integer> {
 			findings.add(Finding.of(result.path("finding")));
 		}
 		catch (CommandException ex) {
-			boolean isOlder = ex.getMessage().startsWith("There is nothing at this path");
+			boolean isOlder = this.parent.node().lacksRoute("POST", path, ex);
 			findings.add(Finding.error("webhook", "",
 					isOlder ? "The node at " + this.parent.node().address()
 							+ " has an older version of DockerMod, which cannot send a test message" : ex.getMessage(),

@@ -24,27 +24,16 @@ record DryRun(DockerModCommand command) {
 
 	static final String HELP = "Change nothing, and show what would happen";
 
-	/** How all released nodes answer a path or a method that they do not know. */
-	private static final List<String> UNKNOWN_ROUTE = List.of("There is nothing at this path",
-			"This path does not support this HTTP method");
+	private static final String LACK = "lacks this dry run: upgrade it first";
 
 	/** Asks the node for a preview, which makes the checks of the real request. */
 	JsonNode preview(DockerPath path, @Nullable JsonNode body) {
-		try {
-			return this.command.node().exchange("POST", path, body, MoveCommand.PLANNING_TIME);
-		}
-		catch (CommandException ex) {
-			throw !isUnknownRoute(ex) ? ex : older("The node at " + this.command.node().address(), ex);
-		}
-	}
-
-	static boolean isUnknownRoute(CommandException refusal) {
-		return UNKNOWN_ROUTE.stream().anyMatch(refusal.getMessage()::startsWith);
+		return this.command.node().exchangeIfKnown("POST", path, body, MoveCommand.PLANNING_TIME, LACK);
 	}
 
 	static CommandException older(String node, @Nullable Exception cause) {
-		return new CommandException(ExitStatus.FAILED,
-				node + " has an older version of DockerMod, which lacks this dry run: upgrade it first", cause);
+		return new CommandException(ExitStatus.FAILED, node + " has an older version of DockerMod, which " + LACK,
+				cause);
 	}
 
 	/** Fails unless this user can create a file in a folder. */

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import javax.net.ssl.SSLException;
 
@@ -42,7 +44,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class NodeClient implements AutoCloseable {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+	static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private static final int MAX_BODY = 64 * 1024 * 1024;
 
@@ -97,6 +99,46 @@ final class NodeClient implements AutoCloseable {
 		try (EngineResponse response = open(method, path, body, timeout)) {
 			return readJson(response);
 		}
+	}
+
+	/**
+	 * Like {@link #exchange}, for a request that a released node may not know.
+	 * @param lack the end of the sentence about such a node
+	 */
+	JsonNode exchangeIfKnown(String method, DockerPath path, @Nullable JsonNode body, Duration timeout, String lack) {
+		try {
+			return exchange(method, path, body, timeout);
+		}
+		catch (CommandException ex) {
+			throw !lacksRoute(method, path, ex) ? ex : new CommandException(ExitStatus.FAILED,
+					"The node at " + this.address + " has an older version of DockerMod, which " + lack, ex);
+		}
+	}
+
+	/**
+	 * Whether the node has refused a request because it does not know it. A missing
+	 * object has the same status, so the list of routes decides, which each release
+	 * serves.
+	 */
+	boolean lacksRoute(String method, DockerPath path, CommandException refusal) {
+		if (!refusal.mayBeUnknownRoute()) {
+			return false;
+		}
+		try {
+			JsonNode routes = get(DockerPath.of("openapi")).path("paths");
+			return routes.isObject() && routes.propertyStream()
+				.noneMatch((route) -> route.getValue().has(method.toLowerCase(Locale.ROOT))
+						&& fits(route.getKey(), path.segments()));
+		}
+		catch (CommandException ex) {
+			return false;
+		}
+	}
+
+	private static boolean fits(String template, List<String> segments) {
+		String[] parts = template.substring(1).split("/", -1);
+		return parts.length == segments.size() && IntStream.range(0, parts.length)
+			.allMatch((i) -> parts[i].startsWith("{") || parts[i].equals(segments.get(i)));
 	}
 
 	/**
@@ -156,8 +198,7 @@ final class NodeClient implements AutoCloseable {
 		EngineResponse response = send(request, headers);
 		if (response.isError()) {
 			try (response) {
-				CommandException refusal = refused(response);
-				throw (response.status() == 401 || response.status() == 403) ? refusal.aboutRights() : refusal;
+				throw refused(response).withHttpStatus(response.status());
 			}
 		}
 		return response;

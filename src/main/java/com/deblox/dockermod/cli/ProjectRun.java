@@ -45,14 +45,8 @@ record ProjectRun(DockerModCommand command, String name) {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		try {
-			return this.command.node().exchange(method, path, body, MoveCommand.PLANNING_TIME);
-		}
-		catch (CommandException ex) {
-			throw !DryRun.isUnknownRoute(ex) ? ex
-					: new CommandException(ExitStatus.FAILED, "The node at " + this.command.node().address()
-							+ " has an older version of DockerMod, which lacks deploys: upgrade it first", ex);
-		}
+		return this.command.node()
+			.exchangeIfKnown(method, path, body, MoveCommand.PLANNING_TIME, "lacks deploys: upgrade it first");
 	}
 
 	static void checkObjections(List<String> objections, boolean force) {

@@ -75,16 +75,8 @@ final class RegistryCommand implements Runnable {
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
-		try {
-			return this.parent.node().exchange(method, path, body);
-		}
-		catch (CommandException ex) {
-			throw !DryRun.isUnknownRoute(ex) ? ex
-					: new CommandException(ExitStatus.FAILED,
-							"The node at " + this.parent.node().address()
-									+ " has an older version of DockerMod, which stores no logins: upgrade it first",
-							ex);
-		}
+		return this.parent.node()
+			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "stores no logins: upgrade it first");
 	}
 
 }

@@ -77,7 +77,7 @@ class AuditCommandTests {
 
 	@Test
 	void auditWhenTheAskedNodeIsOlderSaysSo() {
-		this.node.error(PATH, 404, "{\"error\": \"There is nothing at this path: actions go to POST /\"}");
+		this.node.routes("").error(PATH, 404, "{\"error\": \"There is nothing at this path: actions go to POST /\"}");
 		assertThat(CommandResult.at(this.node, "audit").err()).contains("has an older version of DockerMod");
 	}
 

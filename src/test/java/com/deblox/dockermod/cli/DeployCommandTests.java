@@ -101,7 +101,7 @@ class DeployCommandTests {
 		assertThat(this.user.deploy("--force"))
 			.isEqualTo(new CommandResult(1, "Files: compose.yaml\n", "web is unhealthy\nno database\n"));
 		assertThat(this.user.sent("/accept").asBoolean()).isTrue();
-		this.user.node.error(PATH + "deploy/preview", 404, "{\"error\": \"There is nothing at this path\"}");
+		this.user.node.routes("").error(PATH + "deploy/preview", 404, "{\"error\": \"There is nothing at this path\"}");
 		assertThat(this.user.deploy().err()).contains("older version of DockerMod, which lacks deploys: upgrade");
 		this.user.program("docker", "[ \"$2\" = version ] || { echo 'bad yaml' >&2; exit 1; }");
 		assertThat(this.user.deploy().err()).endsWith("fails for this project:\nbad yaml\n");

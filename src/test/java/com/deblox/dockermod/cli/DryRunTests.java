@@ -136,9 +136,13 @@ class DryRunTests {
 		assertThat(CommandResult.with(env, false, words)).extracting(CommandResult::status, CommandResult::err)
 			.containsExactly(1, "The node has a reason\n");
 
-		for (String older : List.of("There is nothing at this path: actions go to POST /",
-				"This path does not support this HTTP method: use DELETE")) {
-			this.node.error(path, 404, "{\"error\": \"" + older + "\"}");
+		String template = path.replaceAll("shop|node1", "{name}");
+		this.node.routes("\"" + template + "\": {\"post\": {}}").error(path, 404, "{\"error\": \"No such thing\"}");
+		assertThat(CommandResult.with(env, false, words).err()).isEqualTo("No such thing\n");
+
+		for (int status : List.of(404, 405)) {
+			this.node.routes((status == 404) ? "" : "\"" + template + "\": {\"delete\": {}}")
+				.error(path, status, "{\"error\": \"Any words\"}");
 			CommandResult refused = CommandResult.with(env, false, words);
 			assertThat(refused.status()).isOne();
 			assertThat(refused.err()).contains(this.node.url() + " has an older version");

@@ -55,6 +55,11 @@ final class FakeNode implements AutoCloseable {
 		return on(path, (exchange) -> answer(exchange, status, body));
 	}
 
+	/** Serves a description of the API with these members of {@code paths}. */
+	FakeNode routes(String paths) {
+		return json("/openapi", "{\"paths\": {" + paths + "}}");
+	}
+
 	FakeNode on(String path, Handler handler) {
 		this.handlers.put(path, handler);
 		return this;

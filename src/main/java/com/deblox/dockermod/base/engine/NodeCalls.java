@@ -2,7 +2,7 @@ package com.deblox.dockermod.base.engine;
 
 /**
  * Calls the {@link NodeEndpoint} of another node. A node that knows a verb reports each
- * failure as an exception, so an error response comes from an older node.
+ * failure as an exception, so an error response means that the node lacks the verb.
  */
 public final class NodeCalls {
 
@@ -21,11 +21,6 @@ public final class NodeCalls {
 			throw older(node, lack);
 		}
 		return response;
-	}
-
-	/** Whether a response in a fan-out comes from a node that lacks the verb. */
-	public static boolean isOlder(NodeResponse response) {
-		return response instanceof NodeResponse.Answered && response.isError();
 	}
 
 	/**

@@ -12,17 +12,14 @@ import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the cluster at one moment. An <em>older</em> member runs a version that
- * knows neither shards nor batches of events.
+ * The members of the cluster at one moment. An <em>older</em> member lacks
+ * {@link Capability#SHARDS}.
  *
  * @param all all members, in the order in which they joined
  * @param refused the ids of the members that are known not to serve, because of an
  * identity conflict
  */
 public record Members(Member self, Set<Member> all, Set<UUID> refused) {
-
-	/** The attribute of all members that are not older. */
-	static final String BATCHES = "dockermod.batches";
 
 	public static Members of(HazelcastInstance hazelcast) {
 		return new Members(hazelcast.getCluster().getLocalMember(), hazelcast.getCluster().getMembers(), Set.of());
@@ -41,7 +38,11 @@ public record Members(Member self, Set<Member> all, Set<UUID> refused) {
 	}
 
 	public static boolean isOlder(Member member) {
-		return member.getAttribute(BATCHES) == null;
+		return lacks(member, Capability.SHARDS);
+	}
+
+	static boolean lacks(Member member, Capability capability) {
+		return !Capability.of(member, null).contains(capability);
 	}
 
 	public static NodeName nameOf(Member member) {

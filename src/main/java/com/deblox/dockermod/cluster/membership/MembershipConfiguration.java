@@ -34,7 +34,7 @@ class MembershipConfiguration {
 	@Bean
 	HazelcastConfigCustomizer clusterSerializers() {
 		return (config) -> {
-			config.getMemberAttributeConfig().setAttribute(Members.BATCHES, "true");
+			Capability.publish(config.getMemberAttributeConfig());
 			config.addExecutorConfig(WriteBarrier.executor())
 				.getSerializationConfig()
 				.getCompactSerializationConfig()

@@ -2,8 +2,10 @@ package com.deblox.dockermod.cluster.membership;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
+import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,34 @@ import org.jspecify.annotations.Nullable;
  * @param leaving whether the node is stopping, or stopped in an orderly way
  * @param page the address at which browsers reach the node's web UI, or empty
  * @param disk the disk of its daemon, or {@code null} if the node cannot measure it
+ * @param capabilities what it can do. A lost node has all, so that a request for it fails
+ * because of the loss
  */
 public record Node(NodeName name, NodeState state, Instant since, boolean registered, boolean draining, String address,
 		Map<String, String> labels, @Nullable DaemonInfo engine, String version, TrackingStatus tracking,
-		boolean leaving, String page, @Nullable DiskSpace disk) {
+		boolean leaving, String page, @Nullable DiskSpace disk, Set<Capability> capabilities) {
+
+	/** Describes a node of this build. */
+	public Node(NodeName name, NodeState state, Instant since, boolean registered, boolean draining, String address,
+			Map<String, String> labels, @Nullable DaemonInfo engine, String version, TrackingStatus tracking,
+			boolean leaving, String page, @Nullable DiskSpace disk) {
+		this(name, state, since, registered, draining, address, labels, engine, version, tracking, leaving, page, disk,
+				Capability.ALL);
+	}
+
+	public boolean lacks(Capability capability) {
+		return !this.capabilities.contains(capability);
+	}
+
+	/**
+	 * Refuses a request that this node is too old for.
+	 * @param lack what it cannot do, as in {@link NodeCalls#older}
+	 */
+	public void require(Capability capability, String lack) {
+		if (lacks(capability)) {
+			throw NodeCalls.older(this.name, lack);
+		}
+	}
 
 	/** Returns the address without its port. */
 	public String host() {

@@ -351,11 +351,13 @@ public final class Nodes {
 
 	private Node toNode(NodeRecord node) {
 		PoolEntry entry = poolEntry(node.name());
-		boolean lost = isLost(node);
+		Member member = this.members.get(node.member());
+		boolean lost = member == null;
 		NodeState state = lost ? NodeState.LOST : (node.engineUp() ? NodeState.UP : NodeState.ENGINE_DOWN);
 		return new Node(node.name(), state, lost ? lostSince(node) : node.since(), entry.registered(), entry.draining(),
 				node.address(), node.labels(), node.engine(), node.version(), node.tracking(), node.leaving(),
-				node.page(), lost ? null : node.disk());
+				node.page(), lost ? null : node.disk(),
+				(member != null) ? Capability.of(member, node) : Capability.ALL);
 	}
 
 }

@@ -223,19 +223,12 @@ public final class PeerCalls implements MeterBinder {
 					"A node is stopping: send the request again, to another node", ex);
 			case RejectedExecutionException ex ->
 				new EngineException(ErrorCode.BUSY, name, name + " has too many requests waiting: try again later", ex);
-			case IllegalArgumentException ex when isUnknownType(ex) -> new EngineException(ErrorCode.NOT_SUPPORTED,
-					name,
+			// our tasks throw nothing, so the peer's Hazelcast does not know the task
+			case IllegalArgumentException _ -> new EngineException(ErrorCode.NOT_SUPPORTED, name,
 					name + " runs DockerMod " + node.version() + ", which does not support this request: upgrade it");
 			default -> new EngineException(ErrorCode.INTERNAL, name,
 					"The call to " + name + " failed: " + cause.getClass().getSimpleName(), cause);
 		};
-	}
-
-	/**
-	 * An older peer reads a task that it does not know as a record, and cannot run it.
-	 */
-	private static boolean isUnknownType(IllegalArgumentException ex) {
-		return String.valueOf(ex.getMessage()).contains("GenericRecord");
 	}
 
 }

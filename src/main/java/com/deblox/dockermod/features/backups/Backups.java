@@ -15,11 +15,13 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.NodeCalls;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -69,10 +71,14 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		List<NodeResponse> plans = askForPlans(found, mode, context);
-		boolean hasNoPlan = plans.size() == 1 && mode != BackupMode.STOP && NodeCalls.isOlder(plans.getFirst());
-		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of() : summaries(plans, errors);
-		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(found.getFirst().node(), subject)
+		Node first = this.cluster.node(found.getFirst().node().value());
+		boolean hasNoPlan = found.size() == 1 && mode != BackupMode.STOP && first.lacks(Capability.BACKUP_PLANS);
+		if (hasNoPlan) {
+			Moves.checkKnown(first, subject);
+		}
+		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of()
+				: summaries(askForPlans(found, mode, context), errors);
+		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(first.name(), subject)
 				: divide(subject, summaries, errors);
 		MergedBackup archive = new MergedBackup(orders.entrySet()
 			.stream()
@@ -92,12 +98,12 @@ public final class Backups {
 	JsonNode preview(MoveOrder order, BackupMode mode, RequestContext context) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
-		List<NodeResponse> responses = askForPlans(found, mode, context);
-		if (responses.size() == 1 && NodeCalls.isOlder(responses.getFirst())) {
-			throw NodeCalls.older(found.getFirst().node(), "has no preview of a backup");
+		if (found.size() == 1) {
+			this.cluster.node(found.getFirst().node().value())
+				.require(Capability.BACKUP_PLANS, "has no preview of a backup");
 		}
 		List<String> errors = new ArrayList<>();
-		Map<NodeName, BackupPlan.Summary> plans = summaries(responses, errors);
+		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
 		ObjectNode preview = JsonNodeFactory.instance.objectNode()
 			.put("kind", subject.kind())
 			.put("name", subject.name());
@@ -168,6 +174,9 @@ public final class Backups {
 	}
 
 	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {
+		found.forEach((host) -> this.cluster.node(host.node().value())
+			.require(Capability.BACKUP_PLANS,
+					"cannot stop containers for a backup, or save a part of a project that spans hosts"));
 		return this.cluster.executeOn(found.stream().map(SourceFinder.Found::node).toList(),
 				request(mode.addTo(PLAN), found.getFirst().order(), context));
 	}
@@ -183,13 +192,12 @@ public final class Backups {
 			if (plan instanceof NodeResponse.Failed failed) {
 				if (!failed.failure().errorCode().isHostUnavailable()
 						|| plans.stream().allMatch(NodeResponse::isError)) {
-					throw Moves.explain(failed.failure(), node);
+					throw failed.failure();
 				}
 				errors.add("The backup lacks the data on " + node + ", if it has any: " + failed.errorMessage());
 			}
 			else if (plan.isError()) {
-				throw NodeCalls.older(node,
-						"cannot stop containers for a backup, or save a part of a project that spans hosts");
+				throw new EngineException(ErrorCode.INTERNAL, node, node + " has no plan: " + plan.errorMessage());
 			}
 			else {
 				summaries.put(node, JsonMapper.shared().treeToValue(plan.json(), BackupPlan.Summary.class));

@@ -1,17 +1,15 @@
 package com.deblox.dockermod.features.backups;
 
 import java.io.InputStream;
-import java.time.Duration;
-import java.util.List;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -24,8 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Restores(Cluster cluster, RoleRights rights) {
 
-	private static final Duration PLAN_TIME = Duration.ofMinutes(2);
-
 	/**
 	 * Creates the volumes of a backup.
 	 * @param node their node, or {@code null} for this one
@@ -35,7 +31,7 @@ public record Restores(Cluster cluster, RoleRights rights) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
 		if (!choice.equals(RestoreSelection.VOLUMES)) {
-			checkKnown(choice, target, context);
+			checkKnown(choice, this.cluster.node(target.value()));
 		}
 		return JsonMapper.shared()
 			.readTree(
@@ -49,22 +45,13 @@ public record Restores(Cluster cluster, RoleRights rights) {
 	}
 
 	/** An older node would ignore the choice, or a part of it. */
-	private void checkKnown(RestoreSelection choice, NodeName target, RequestContext context) {
-		NodeResponse plan = this.cluster
-			.executeOn(List.of(target),
-					EngineRequest.of("POST", DockerPath.of("host", "move", "plan-restore"), context,
-							Deadline.in(PLAN_TIME)))
-			.getFirst();
-		if (NodeCalls.isOlder(plan)) {
-			throw NodeCalls.older(target, "restores all volumes and no folders");
+	private static void checkKnown(RestoreSelection choice, Node target) {
+		target.require(Capability.RESTORE_CHOICES, "restores all volumes and no folders");
+		if (choice.starts()) {
+			target.require(Capability.RESTORE_STARTS, "cannot start a restored project");
 		}
-		JsonNode abilities = plan.json();
-		if (abilities != null && choice.starts() && !abilities.has(RestoreSelection.STARTS)) {
-			throw NodeCalls.older(target, "cannot start a restored project");
-		}
-		if (abilities != null && !abilities.has(RestoreSelection.LEAVES_PARTS) && choice.folders()
-				&& choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
-			throw NodeCalls.older(target, "would restore a subfolder that --leave names");
+		if (choice.folders() && choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
+			target.require(Capability.RESTORE_SUBFOLDERS, "would restore a subfolder that --leave names");
 		}
 	}
 

@@ -1,17 +1,13 @@
 package com.deblox.dockermod.features.compose;
 
-import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.ApiVersion;
-import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.NetworkDefinition;
@@ -33,8 +29,6 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 
 	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
 
-	private static final Duration TIME = Duration.ofSeconds(5);
-
 	/** Whether a project has a network that spans hosts. */
 	boolean spans(ComposeModel model) {
 		return this.spreadsAll || model.all("networks").anyMatch(this::spans);
@@ -52,7 +46,7 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 	/**
 	 * Finds a host that cannot mount the files.
 	 * @param mayLeave whether containers can run on other hosts than this one
-	 * @param probe the request that an older node does not know
+	 * @param probe {@link #FOLDERS} if the project mounts a folder
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
 	@Nullable String findObstacle(boolean mayLeave, DockerPath probe) {
@@ -66,18 +60,10 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 				return node.name() + " has a Docker before version 26";
 			}
 		}
-		List<NodeName> others = nodes.stream()
-			.filter((node) -> node.state() == NodeState.UP && !node.name().equals(self))
-			.map(Node::name)
-			.toList();
-		if (others.isEmpty()) {
-			return null;
-		}
-		return this.cluster
-			.executeOn(others, EngineRequest.of("POST", probe, RequestContext.ofNode(), Deadline.in(TIME)))
-			.stream()
-			.filter(NodeCalls::isOlder)
-			.map((response) -> response.node() + " has an older version of DockerMod")
+		Capability needed = probe.equals(FOLDERS) ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS;
+		return nodes.stream()
+			.filter((node) -> node.state() == NodeState.UP && node.lacks(needed))
+			.map((node) -> node.name() + " has an older version of DockerMod")
 			.findFirst()
 			.orElse(null);
 	}

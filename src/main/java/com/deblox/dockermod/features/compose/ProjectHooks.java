@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.routing.Cluster;
 import tools.jackson.databind.JsonNode;
@@ -52,6 +53,14 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		if (!hasHooks && (!owner.isEmpty() || (stored != null && !stored.layout().hasFilesOnHost()))) {
 			return Hooks.NONE;
 		}
+		if (this.cluster.nodes()
+			.stream()
+			.anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS))) {
+			if (hasHooks) {
+				throw NodeCalls.older(home, "cannot read the hooks of " + name);
+			}
+			return Hooks.NONE;
+		}
 		NodeResponse response = this.cluster
 			.executeOn(List.of(home), EngineRequest.of("POST",
 					DockerPath.of("host", "compose", VERB).with("project", name), context, Deadline.in(TIME)))
@@ -61,13 +70,12 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 			JsonNode hooks = services.path(container.label(Labels.SERVICE));
 			return hooks.isObject() ? JsonMapper.shared().treeToValue(hooks, Hooks.class) : Hooks.NONE;
 		}
-		// a home that is lost, or older, has no files that the cluster knows of
+		// a home that is lost has no files that the cluster knows of
 		if (!hasHooks && !isUnreadable(response)) {
 			return Hooks.NONE;
 		}
-		throw NodeCalls.isOlder(response) ? NodeCalls.older(home, "cannot read the hooks of " + name)
-				: new EngineException(ErrorCode.CONFLICT, home,
-						"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
+		throw new EngineException(ErrorCode.CONFLICT, home,
+				"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
 	}
 
 	private static boolean isUnreadable(NodeResponse response) {

@@ -7,12 +7,11 @@ import java.util.List;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -20,13 +19,12 @@ import com.deblox.dockermod.server.rest.ObservedRequests;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /**
  * Serves the last hour of hosts and containers, from the nodes that keep it.
@@ -62,7 +60,7 @@ class HistoryController {
 					part.setAll(history);
 				}
 				else {
-					part.put("notice", reason(one));
+					part.put("notice", reason(this.cluster.node(String.valueOf(one.node())), one));
 				}
 			}
 			response.setContentType("application/json");
@@ -71,10 +69,9 @@ class HistoryController {
 		}
 	}
 
-	/** An older node refuses an unknown operation to all but administrators. */
-	private static String reason(NodeResponse response) {
-		return (NodeCalls.isOlder(response) || response.status() == ErrorCode.FORBIDDEN.status())
-				? response.node() + " has an older version of DockerMod, which keeps no history: upgrade it"
+	static String reason(Node node, NodeResponse response) {
+		return node.lacks(Capability.HISTORY)
+				? node.name() + " has an older version of DockerMod, which keeps no history: upgrade it"
 				: response.errorMessage();
 	}
 

@@ -12,17 +12,15 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -61,10 +59,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		MoveHost target = this.hosts.open(node, context);
 		String home = keptHome(selection, source);
 		String project = home.isEmpty() ? selection.project() : "";
-		checkKnowsHomes(selection, home, target);
+		checkKnowsHomes(selection, home, node);
 		List<ContainerSummary> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
-		checkProjectFiles(selection, target);
+		checkProjectFiles(selection, node);
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		checkPorts(selection, residents, node);
 		PortAddresses.check(selection.containers(), target, this.hosts.nodes().get(source.name().value()).address());
@@ -129,15 +127,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	}
 
 	/** An older node would take itself for a second home of the project. */
-	private static void checkKnowsHomes(MoveSelection selection, String home, MoveHost target) {
-		try {
-			if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target.name()))) {
-				target.ask(MoveFilter.HOMES, null);
-			}
-		}
-		catch (DaemonError ex) {
-			throw MoveHost.refusal(
-					NodeCalls.older(target.name(), "cannot take a volume of a project that spans hosts").getMessage());
+	private void checkKnowsHomes(MoveSelection selection, String home, NodeName target) {
+		if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target))) {
+			Moves.require(this.hosts.nodes().get(target), Capability.VOLUME_HOMES,
+					"cannot take a volume of a project that spans hosts");
 		}
 	}
 
@@ -186,16 +179,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	}
 
 	/** An older node would leave the volume empty. */
-	private static void checkProjectFiles(MoveSelection selection, MoveHost target) {
-		try {
-			if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
-				target.client().post(FileVolume.PROBE, null);
-			}
-		}
-		catch (DaemonError ex) {
-			throw MoveHost
-				.refusal(NodeCalls.older(target.name(), "cannot mount the files of " + selection.order().name())
-					.getMessage());
+	private void checkProjectFiles(MoveSelection selection, NodeName target) {
+		if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
+			Moves.require(this.hosts.nodes().get(target), Capability.FILE_MOUNTS,
+					"cannot mount the files of " + selection.order().name());
 		}
 	}
 

@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -80,12 +81,9 @@ public final class Moves {
 	private JsonNode send(String verb, MoveOrder order, RequestContext context) {
 		this.rights.checkAdministration(context, USE);
 		// an older node would take the old and the new host for two copies of a project
-		for (NodeResponse response : askAll(null, context)) {
-			if (NodeCalls.isOlder(response)) {
-				throw NodeCalls.older(Objects.requireNonNull(response.node()), LACK);
-			}
-		}
+		this.cluster.nodes().forEach((node) -> node.require(Capability.MOVES, LACK));
 		SourceFinder.Found found = this.sources.find(order, context);
+		checkKnown(this.cluster.node(found.node().value()), found.order());
 		return read(execute(found.node(), request(verb, context, PLAN_TIME).withBody(bytes(found.order().toJson()))));
 	}
 
@@ -96,9 +94,10 @@ public final class Moves {
 	 */
 	public JsonNode list(@Nullable String node, RequestContext context) {
 		this.rights.checkAdministration(context, USE);
-		List<NodeResponse> responses = askAll(node, context).stream()
-			.filter((response) -> !NodeCalls.isOlder(response))
-			.toList();
+		List<Node> nodes = (node != null) ? List.of(this.cluster.node(node)) : this.cluster.nodes();
+		List<NodeResponse> responses = this.cluster.executeOn(
+				nodes.stream().filter((each) -> !each.lacks(Capability.MOVES)).map(Node::name).toList(),
+				request("list", context, LIST_TIME));
 		ObjectNode list = JsonNodeFactory.instance.objectNode();
 		responses.stream()
 			.flatMap((response) -> Stream.ofNullable(response.json()))
@@ -106,11 +105,6 @@ public final class Moves {
 			.sorted(Comparator.comparing((JsonNode move) -> Instant.parse(move.path("began").asString(""))).reversed())
 			.forEach(list.putArray("moves")::add);
 		return withErrors(list, responses);
-	}
-
-	private List<NodeResponse> askAll(@Nullable String node, RequestContext context) {
-		List<Node> nodes = (node != null) ? List.of(this.cluster.node(node)) : this.cluster.nodes();
-		return this.cluster.executeOn(nodes.stream().map(Node::name).toList(), request("list", context, LIST_TIME));
 	}
 
 	/**
@@ -211,23 +205,25 @@ public final class Moves {
 	}
 
 	public static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
-		try {
-			return NodeCalls.send(cluster, node, request, LACK);
-		}
-		catch (EngineException ex) {
-			throw explain(ex, node);
-		}
+		return NodeCalls.send(cluster, node, request, LACK);
 	}
 
 	/**
-	 * An older node would take the projects of all owners for one. It can move the
-	 * others, so a drain goes on.
+	 * Refuses an order that the node with the data is too old for. A node that knows no
+	 * owners can still move the other projects, so its refusal lets a drain go on.
 	 */
-	public static EngineException explain(EngineException failure, NodeName node) {
-		boolean isOlder = failure.errorCode() == ErrorCode.BAD_REQUEST
-				&& String.valueOf(failure.getMessage()).startsWith("The field \"" + MoveOrder.OWNER + "\" is unknown");
-		return !isOlder ? failure : MoveHost.refusal(String
-			.valueOf(NodeCalls.older(node, "cannot tell projects of one name apart by their owners").getMessage()));
+	public static void checkKnown(Node source, MoveOrder order) {
+		source.require(Capability.MOVES, LACK);
+		if (order.owner() != null) {
+			require(source, Capability.PROJECT_OWNERS, "cannot tell projects of one name apart by their owners");
+		}
+	}
+
+	/** Like {@link Node#require}, but refuses only this move, and not a whole drain. */
+	static void require(Node node, Capability capability, String lack) {
+		if (node.lacks(capability)) {
+			throw MoveHost.refusal(NodeCalls.older(node.name(), lack).getMessage());
+		}
 	}
 
 	private static ObjectNode withErrors(ObjectNode json, List<NodeResponse> responses) {

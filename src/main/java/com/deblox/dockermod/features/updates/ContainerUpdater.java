@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -34,8 +35,6 @@ import tools.jackson.databind.node.ObjectNode;
  * this host replace the container.
  */
 public final class ContainerUpdater {
-
-	private static final int NOT_FOUND = 404;
 
 	private final Cluster cluster;
 
@@ -136,7 +135,7 @@ public final class ContainerUpdater {
 		String image = this.names.resolve(change.path("image").asString(old.image()), context.caller());
 		NodeResponse response = withImage(old, change, registryAuth, false, context,
 				() -> send(EngineRequest.of("GET", DockerPath.of("images", image, "json"), context.privileged(),
-						this.images.deadlines().waiting()), old.node(), "inspect images"));
+						this.images.deadlines().waiting()), old.node()));
 		JsonNode json = response.json();
 		if (json == null) {
 			throw new DaemonError(response.status(), "The image " + image + " is missing: " + response.errorMessage());
@@ -184,11 +183,10 @@ public final class ContainerUpdater {
 			.withBody(JsonMapper.shared().writeValueAsBytes(change));
 		if (change.has("keepImage")) {
 			// an older node would ignore the field
-			NodeResponse known = askForPlatform(old, "keep the image in an update", context);
-			return known.isError() ? known : send(recreate, old.node(), "update containers");
+			return sendIfKnown(recreate, old.node(), Capability.KEPT_IMAGES, "keep the image in an update");
 		}
 		return withImage(old, change, registryAuth, isPrepared, context,
-				() -> send(recreate, old.node(), "update containers"));
+				() -> sendIfKnown(recreate, old.node(), Capability.UPDATES, "update containers"));
 	}
 
 	private NodeResponse withImage(UpdateTarget old, ObjectNode change, @Nullable String registryAuth,
@@ -199,15 +197,15 @@ public final class ContainerUpdater {
 						: pullIfMissing(old, context);
 		String login = (registryAuth == null && pull != PullPolicy.NEVER) ? login(image, old, context.caller())
 				: registryAuth;
-		JsonNode answer = (pull != PullPolicy.NEVER) ? askForPlatform(old, "tell the platform", context).json() : null;
+		JsonNode answer = (pull != PullPolicy.NEVER) ? askForPlatform(old, context).json() : null;
 		String platform = (answer != null) ? answer.path("platform").stringValue(null) : null;
 		return this.images.supply(new CreateOrder(JsonNodeFactory.instance.objectNode().put("Image", image), null, null,
 				pull, old.node(), null, platform, null, login, context), old.node(), request);
 	}
 
-	private NodeResponse askForPlatform(UpdateTarget old, String purpose, RequestContext context) {
+	private NodeResponse askForPlatform(UpdateTarget old, RequestContext context) {
 		return send(EngineRequest.of("GET", DockerPath.of("containers", old.id(), "platform"), context.privileged(),
-				this.images.deadlines().waiting()), old.node(), purpose);
+				this.images.deadlines().waiting()), old.node());
 	}
 
 	/**
@@ -239,10 +237,13 @@ public final class ContainerUpdater {
 				? this.registries.logins().find(image) : this.registries.logins().findSent(image);
 	}
 
-	private NodeResponse send(EngineRequest request, NodeName node, String purpose) {
-		NodeResponse response = this.cluster.executeOn(List.of(node), request).getFirst();
-		return (response.status() == NOT_FOUND && response.errorMessage().contains("page not found"))
-				? new NodeResponse.Failed(node, NodeCalls.older(node, "cannot " + purpose)) : response;
+	private NodeResponse sendIfKnown(EngineRequest request, NodeName node, Capability needed, String purpose) {
+		return this.cluster.node(node.value()).lacks(needed)
+				? new NodeResponse.Failed(node, NodeCalls.older(node, "cannot " + purpose)) : send(request, node);
+	}
+
+	private NodeResponse send(EngineRequest request, NodeName node) {
+		return this.cluster.executeOn(List.of(node), request).getFirst();
 	}
 
 }

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cluster.membership;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Map;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -19,7 +20,13 @@ public final class NodeFixtures {
 	public static Node node(NodeName name, NodeState state, Instant since, boolean registered, boolean draining,
 			String address, Map<String, String> labels, @Nullable DaemonInfo engine) {
 		return new Node(name, state, since, registered, draining, address, labels, engine, "", TrackingStatus.NONE,
-				false, "", null);
+				false, "", null, Capability.ALL);
+	}
+
+	/** Creates a node that is up, and lacks one capability. */
+	public static Node lacking(String name, Capability capability) {
+		return new Node(new NodeName(name), NodeState.UP, Instant.EPOCH, true, false, "", Map.of(), null, "",
+				TrackingStatus.NONE, false, "", null, EnumSet.complementOf(EnumSet.of(capability)));
 	}
 
 }

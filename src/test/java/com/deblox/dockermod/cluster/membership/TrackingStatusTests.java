@@ -52,8 +52,8 @@ class TrackingStatusTests {
 	}
 
 	private static Node node(NodeState state, Instant since, TrackingStatus tracking) {
-		return new Node(new NodeName("a"), state, since, true, false, "", Map.of(), null, "", tracking, false, "",
-				null);
+		return new Node(new NodeName("a"), state, since, true, false, "", Map.of(), null, "", tracking, false, "", null,
+				Capability.ALL);
 	}
 
 }
