@@ -1,6 +1,5 @@
 package com.deblox.dockermod.base.docker;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -18,9 +18,9 @@ import com.deblox.dockermod.base.engine.NodeName;
  * The body of a long answer. It ends with the deadline of the request, after its idle
  * timeout, or when the daemon hangs. Ending it from another thread wakes its reader.
  */
-final class DeadlineStream extends FilterInputStream {
+final class DeadlineStream extends BulkStream.Filter {
 
-	/** How often a body without a time limit is checked. */
+	/** How often a call without a time limit is checked. */
 	private static final Duration PATIENT_CHECKS = Duration.ofSeconds(1);
 
 	private final NodeName node;
@@ -49,15 +49,12 @@ final class DeadlineStream extends FilterInputStream {
 		Deadline deadline = request.deadline();
 		Duration silence = deadline.idleTimeout();
 		this.time = (silence != null) ? silence : deadline.remaining();
-		long checks = millisBetweenChecks(deadline);
+		long checks = (silence != null) ? Math.max(1, silence.toMillis() / 10) : millisBetweenChecks(deadline);
 		this.watch = scheduler.scheduleWithFixedDelay(this::check, checks, checks, TimeUnit.MILLISECONDS);
 	}
 
-	private static long millisBetweenChecks(Deadline deadline) {
-		Duration silence = deadline.idleTimeout();
-		if (silence != null) {
-			return Math.max(1, silence.toMillis() / 10);
-		}
+	/** Returns how often a timer must check whether a deadline has passed. */
+	static long millisBetweenChecks(Deadline deadline) {
 		// not before the deadline: the next check would come at twice the time
 		return deadline.isPatient() ? PATIENT_CHECKS.toMillis() : deadline.remaining().toMillis() + 1;
 	}
@@ -75,12 +72,6 @@ final class DeadlineStream extends FilterInputStream {
 	void end() {
 		this.watch.cancel(false);
 		this.release.run();
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return (read(one, 0, 1) < 0) ? -1 : one[0] & 0xff;
 	}
 
 	@Override
