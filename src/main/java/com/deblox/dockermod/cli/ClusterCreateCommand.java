@@ -13,7 +13,7 @@ import picocli.CommandLine.ParentCommand;
  * {@code dockermod cluster create}: makes this host the first node of a new cluster.
  */
 @Command(name = "create",
-		description = "Makes this host the first of a cluster: creates the secret and the token, and opens the two ports of the "
+		description = "Makes this host the first of a cluster: creates the secret and the token, and opens the ports of the "
 				+ "node on one interface.",
 		footer = { "", "The command then restarts the node. The interface cannot be loopback or a Docker bridge." })
 final class ClusterCreateCommand implements Callable<Integer> {
