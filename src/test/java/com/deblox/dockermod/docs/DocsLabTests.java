@@ -3,6 +3,7 @@ package com.deblox.dockermod.docs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Docker;
@@ -27,6 +28,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class DocsLabTests extends LabTests {
 
 	private static final int PAGE_SECONDS = 240;
+
+	/** A host's name that is not a part of an address or of a certificate. */
+	private static final Pattern NODE_NAME = Pattern.compile("(?<![@:])host-([abc])(?![\\w:])");
 
 	private static final List<String> STAND_INS = List.of("nginx:1.28-alpine", "nginx:1.29-alpine", "nginx:latest",
 			"postgres:17-alpine", "miniflux/miniflux:2.2.6", "miniflux/miniflux:2.2.7");
@@ -91,7 +95,13 @@ class DocsLabTests extends LabTests {
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
 		assumeTrue(!page.path().endsWith("web-ui.md") || Lab.hasLandlock());
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
+			.as(DocsLabTests::withLabNodes)
 			.run(page.commands("lab"));
+	}
+
+	/** In the pages a node has the name of its host, but in the lab it has a number. */
+	private static String withLabNodes(String line) {
+		return NODE_NAME.matcher(line).replaceAll((name) -> "node" + ("abc".indexOf(name.group(1)) + 1));
 	}
 
 	static Stream<Page> commandsOfClonePagesSucceed() {
