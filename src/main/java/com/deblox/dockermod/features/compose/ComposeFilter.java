@@ -70,7 +70,8 @@ public final class ComposeFilter implements EngineFilter {
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))
-				// see FileVolume.PROBE and FileHosts.FOLDERS
+				// other nodes send these two verbs only to learn whether this node
+				// supports mounted files and folders
 				.verb("mounts", () -> json(this.self, Map.of()))
 				.verb("folders", () -> json(this.self, Map.of()))
 				.answer(request);
@@ -85,7 +86,10 @@ public final class ComposeFilter implements EngineFilter {
 		return EngineResponse.json(node, body).withHeader("Cache-Control", "no-store");
 	}
 
-	/** Takes the permit first, because a client must learn of a run that has started. */
+	/**
+	 * Streams the output of a run. Takes the permit before the run starts, because a
+	 * client that was refused afterwards would not know that its run goes on.
+	 */
 	private EngineResponse lines(RequestContext context, Run run) throws IOException, InterruptedException {
 		PermitPool.Permit permit = this.followers.acquire(context.caller());
 		try {
@@ -98,7 +102,7 @@ public final class ComposeFilter implements EngineFilter {
 		}
 	}
 
-	/** The collaborators of the filter. */
+	/** The beans that the filter resolves lazily. */
 	record Services(LocalProjects projects, DeployOrders orders, Deployer deployer) {
 
 	}

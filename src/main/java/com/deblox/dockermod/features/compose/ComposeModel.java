@@ -36,7 +36,10 @@ final class ComposeModel {
 	/** These keys need another program, or the socket and the logins of the host. */
 	private static final List<String> REFUSED = List.of("provider", "models", "use_api_socket");
 
-	/** Compose reads the JSON as YAML, which refuses or folds these characters. */
+	/**
+	 * Compose reads the JSON as YAML, which refuses or changes these characters unless
+	 * they are escaped.
+	 */
 	private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
 
 	private final String project;
@@ -88,7 +91,7 @@ final class ComposeModel {
 		return this.json.path(section).valueStream();
 	}
 
-	/** Declares the volume of a file. The node creates it, and not compose. */
+	/** Declares the volume of a file as external, because the node creates it. */
 	void add(String key, MountedFile file) {
 		this.files.add(file);
 		section("volumes").putObject(key).put("external", true).put("name", file.volume());
@@ -221,12 +224,13 @@ final class ComposeModel {
 		return new ComposeModel(this.project, this.folder, model);
 	}
 
-	/** Chooses the images of some services. Compose pulls no newer ones for them. */
+	/** Sets the images of some services, and keeps compose from pulling newer ones. */
 	void setImages(Map<String, String> images) {
 		services().forEach((name, service) -> {
 			if (images.containsKey(name)) {
 				service.put("pull_policy", "missing");
-				// compose would take its default name for a change of the service
+				// a service without an image must not get its default name written out,
+				// because compose would see a change and recreate it
 				if (service.has("image") || !images.get(name).equals(this.project + "-" + name)) {
 					service.put("image", images.get(name));
 				}
@@ -286,7 +290,10 @@ final class ComposeModel {
 		return fromVariables().map((each) -> text(each.path("environment"))).collect(Collectors.toSet());
 	}
 
-	/** The variables get other names, so that none of them can steer compose. */
+	/**
+	 * Sets the values of the configs and secrets that come from variables. Renames each
+	 * variable, so that a user's name such as {@code DOCKER_HOST} cannot control compose.
+	 */
 	void setVariables(Map<String, String> values) {
 		fromVariables().forEach((each) -> {
 			String name = ComposeProgram.VALUE + this.variables.size();
@@ -302,7 +309,9 @@ final class ComposeModel {
 			.map(ObjectNode.class::cast);
 	}
 
-	/** Protects the containers of a service whose profile is inactive. */
+	/**
+	 * Keeps compose from removing the containers of a service whose profile is inactive.
+	 */
 	void keep(String service) {
 		if (!this.json.path("services").has(service)) {
 			this.kept.add(service);

@@ -68,7 +68,8 @@ final class ComposePlan {
 				String container = (parts.length > 1 && parts[0].equals("container")) ? parts[1]
 						: share(name, parts[0]);
 				sources.set(i, container);
-				// compose hashes the bare id, and reads it only as the name of a service
+				// compose hashes the bare id, but accepts it only as the name of a
+				// service, so add a service of that name
 				this.resolved.section("services").putIfAbsent(container, service.objectNode().put("image", "none"));
 			}
 		}
@@ -112,7 +113,10 @@ final class ComposePlan {
 		return steps;
 	}
 
-	/** The hash has the keys of networks and volumes, and not their names. */
+	/**
+	 * Whether a container lacks a network or a volume of its service. The hash misses a
+	 * renamed one, because it covers only their keys in the file.
+	 */
 	private boolean lacksResource(ContainerSummary container, JsonNode service) {
 		Stream<String> networks = service.path("networks").propertyNames().stream();
 		Stream<String> volumes = service.path("volumes")
@@ -128,9 +132,7 @@ final class ComposePlan {
 			.anyMatch((name) -> !name.isEmpty() && !present.contains(name));
 	}
 
-	/**
-	 * Whether a service uses a namespace or the volumes of another, or another uses its.
-	 */
+	/** Whether a service shares a namespace or its volumes with another service. */
 	boolean shares(String service) {
 		return this.shared.containsKey(service)
 				|| this.shared.values().stream().anyMatch((used) -> used.contains(service));
@@ -151,7 +153,8 @@ final class ComposePlan {
 	}
 
 	/**
-	 * The recursion terminates, because compose refuses services that share in a cycle.
+	 * Whether a service has changed, or shares something with one that has. The recursion
+	 * ends, because compose refuses a cycle of such services.
 	 */
 	private boolean isRecreated(String service, Set<String> changed) {
 		return changed.contains(service) || this.shared.getOrDefault(service, Set.of())

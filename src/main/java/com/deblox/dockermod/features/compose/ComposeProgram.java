@@ -47,7 +47,10 @@ final class ComposeProgram {
 
 	private static final Duration READING_TIME = Duration.ofSeconds(15);
 
-	/** Compose neither fetches files nor starts more threads on a large host. */
+	/**
+	 * Keeps compose from fetching remote files, and from starting many threads on a large
+	 * host.
+	 */
 	private static final Map<String, String> VARIABLES = Map.of("COMPOSE_EXPERIMENTAL_GIT_REMOTE", "false",
 			"COMPOSE_EXPERIMENTAL_OCI_REMOTE", "false", "GOMAXPROCS", "2");
 

@@ -41,7 +41,7 @@ final class ComposeRuns {
 
 	private static final int KILLED = 137;
 
-	/** A prompt of compose. Nobody answers it, which compose takes for a no. */
+	/** Compose asks this about a changed volume, gets no answer, and keeps the volume. */
 	private static final String QUESTION = "Recreate (data will be lost)?";
 
 	private final ComposeProgram program;

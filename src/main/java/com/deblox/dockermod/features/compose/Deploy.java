@@ -31,7 +31,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping,
 		@Nullable Journal journal) implements DurableMap.Value {
 
-	/** An earlier record has no such field. */
+	/** Accepts the records of older nodes, which lack {@code overlapping}. */
 	Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
 	}
@@ -41,7 +41,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		return this.project.key() + "/" + this.number;
 	}
 
-	/** Keeps the new containers, of which the journal no longer allows a rollback. */
+	/** Returns this deploy as done. From then on, a recovery keeps the new containers. */
 	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping) {
 		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
 				this.layout, this.files, images, this.versions, overlapping, this.journal);
@@ -79,15 +79,17 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	 * The image that a service had.
 	 *
 	 * @param name its name in the files
-	 * @param references the names under which it stays when that tag has moved
+	 * @param references the names under which a rollback finds it if that tag points to
+	 * another image by then
 	 */
 	record Image(String name, String id, List<String> references) {
 
 	}
 
 	/**
-	 * What a node needs beside the names and labels of the containers. A new one has the
-	 * label {@link RequestId#LABEL}, and an old one gets another name before it stops.
+	 * What a node needs to finish or to roll back a deploy after a crash. The containers
+	 * show the rest: a new one has the label {@link RequestId#LABEL}, and the deploy
+	 * renames an old one before it stops it.
 	 *
 	 * @param id the value of that label
 	 * @param caller the rights of the client, as nodes send them

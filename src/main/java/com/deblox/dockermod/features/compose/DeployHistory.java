@@ -17,7 +17,8 @@ final class DeployHistory {
 	private static final int KEPT = 5;
 
 	/**
-	 * Beyond these sizes, an owner's oldest deploys go. The last one of a project stays.
+	 * If an owner's deploys exceed these sizes, the history drops the oldest ones, but
+	 * never the last one of a project.
 	 */
 	private static final int MOST_BYTES = 12_000_000;
 
@@ -86,7 +87,7 @@ final class DeployHistory {
 		of(project).forEach((deploy) -> put(deploy.forgotten()));
 	}
 
-	/** Lets the deploys of a project follow it to its new home. */
+	/** Moves the deploys of a project to its new home. */
 	void moved(ProjectId from, ProjectId to) {
 		List<Deploy> moving = all().filter((deploy) -> deploy.project().equals(from)).toList();
 		if (!moving.isEmpty()) {

@@ -39,7 +39,10 @@ import tools.jackson.databind.node.ObjectNode;
 record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, RegistryLogins logins,
 		ImageResolver names) {
 
-	/** The containerd store drops a built image when the next build takes its tag. */
+	/**
+	 * The prefix of a second tag that keeps a built image for a rollback. Without it, the
+	 * containerd store drops the image when the next build takes its tag.
+	 */
 	private static final String KEPT = "deployed-";
 
 	private static final Duration TIME = Duration.ofSeconds(20);
@@ -100,7 +103,10 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 		return tag != null && this.registries.isLocal(tag, context);
 	}
 
-	/** The client's logins come first. Only administrators get those of this host. */
+	/**
+	 * Returns compose's {@code config.json} with the client's logins. Administrators also
+	 * get those of this host, for the other registries.
+	 */
 	private String config(ComposeModel model, DeployOrder.Images order, RequestContext context) {
 		ObjectNode config = JsonMapper.shared()
 			.readValue(context.caller().isAdmin() ? this.logins.configFor(model.images()) : "{}", ObjectNode.class);
@@ -147,7 +153,7 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 			.toList();
 	}
 
-	/** Removes the second tags of some deploys, unless others need them. */
+	/** Removes the second tags of some deploys, unless other deploys need them. */
 	void release(List<Deploy> deploys, Stream<Deploy> others) {
 		Set<String> needed = keptTags(others).collect(Collectors.toSet());
 		keptTags(deploys.stream()).filter((tag) -> !needed.contains(tag))
@@ -162,8 +168,9 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 	}
 
 	/**
-	 * Returns another name for each image of a deploy whose tag has moved.
-	 * @throws EngineException if neither a host nor a registry can have one
+	 * Returns a name for each image of a deploy that still means exactly this image, even
+	 * if its tag has moved.
+	 * @throws EngineException if no host has an image, and it came from no registry
 	 */
 	Map<String, String> pin(Deploy deploy, RequestContext context) {
 		Map<String, String> pinned = new TreeMap<>();

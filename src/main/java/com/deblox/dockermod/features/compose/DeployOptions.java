@@ -15,9 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * What {@code dockermod deploy} knows beside the files of a project. It is stored as one
- * more file, so that a later apply, a rollback and a backup have it, too. Other versions
- * read the names of the components.
+ * The options that {@code dockermod deploy} sends with the files of a project. The node
+ * stores them as one more file, so that a later apply, a rollback and a backup have them,
+ * too. Other versions read the names of the components.
  *
  * @param composeFiles the files of {@code --file}
  * @param envFiles the files of {@code --env-file}
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes) {
 
-	/** Only the cluster has this file, also for a project in a folder of its host. */
+	/** The node never writes this file into a folder of the host. */
 	static final String FILE = ".dockermod.json";
 
 	static final int READABLE = 0b110_100_100;
@@ -60,14 +60,18 @@ record DeployOptions(List<String> composeFiles, List<String> envFiles, List<Stri
 		}
 	}
 
-	/** Without a mode, everybody may read a file, and run it if it is a script. */
+	/**
+	 * Returns the mode of a file. By default, everybody may read it, and run it if it is
+	 * a script.
+	 */
 	Mode modeOf(String name, String text) {
 		return this.modes.getOrDefault(name, new Mode(text.startsWith("#!") ? EXECUTABLE : READABLE, null, null));
 	}
 
 	/**
-	 * Keeps the stored mode and owner of each unchanged file that differs only as
-	 * checkouts do: by its owner, or by a umask that lets the group write.
+	 * Keeps the stored mode and owner of each unchanged file, unless its permissions
+	 * differ by more than the group's write bit. Checkouts differ in owner and umask, and
+	 * a deploy from another one must not recreate the services.
 	 */
 	DeployOptions keepModes(Map<String, String> files, Map<String, String> stored) {
 		DeployOptions before = of(stored);
@@ -81,7 +85,10 @@ record DeployOptions(List<String> composeFiles, List<String> envFiles, List<Stri
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept);
 	}
 
-	/** Writes the variables as an env file. None of them may steer compose. */
+	/**
+	 * Writes the variables as an env file, except those that would control compose
+	 * itself.
+	 */
 	String toEnvFile() {
 		return this.variables.entrySet()
 			.stream()

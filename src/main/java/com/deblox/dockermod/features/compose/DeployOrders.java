@@ -60,15 +60,15 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	}
 
 	/**
-	 * Orders the files and the images of an earlier deploy.
+	 * Returns the order that restores the files and the images of an earlier deploy.
 	 * @param to its number, or {@code null} for the one before the last
 	 */
 	DeployOrder rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
 		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept"));
 		List<Deploy> deploys = this.history.of(project);
 		StoredProject stored = this.files.stored(project);
-		// after a deploy that has failed and left its files, the last good one is the
-		// previous
+		// if a failed deploy has left its files, the rollback goes to the last good
+		// deploy, and not to the one before it
 		boolean isCurrent = !deploys.isEmpty() && stored != null
 				&& stored.files().entrySet().containsAll(deploys.getFirst().files().entrySet());
 		Deploy earlier = deploys.stream()

@@ -40,7 +40,7 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
 			+ ".";
 
-	/** Finds what does not depend on the images. */
+	/** Finds the part of the plan that a pull cannot change. */
 	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
 			Map<String, List<ContainerSummary>> existing, RequestContext context) {
 		SentFiles sent = order.sent();
@@ -52,12 +52,13 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 		Map<String, Map<String, String>> versions = new TreeMap<>();
 		Set<String> outdated = new HashSet<>();
 		model.services().forEach((name, service) -> {
-			// this refuses a wrong one before the run
+			// refuse an invalid update_config before the run starts
 			UpdateConfig.of(service);
 			Map<String, String> now = model.versions(name, files);
 			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
 					: model.versions(name, (sent != null) ? sent.replaced(model) : Map.of());
-			// only a deploy has all files of a mounted folder
+			// an apply can lack files of a mounted folder, so an added or a removed file
+			// counts only between two deploys
 			boolean isComplete = sent != null && last != null && last.files().containsKey(DeployOptions.FILE);
 			if (Stream.concat(now.keySet().stream(), before.keySet().stream())
 				.filter((file) -> (now.containsKey(file) && before.containsKey(file))
@@ -82,8 +83,8 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	}
 
 	/**
-	 * Compose would stop the project, and then fail to remove a network that another
-	 * container uses.
+	 * Refuses to change a network that another container uses, because compose would stop
+	 * the project, and then fail to remove the network.
 	 */
 	private void checkAlone(String network, ProjectId project, ComposeModel model,
 			Map<String, List<ContainerSummary>> existing, RequestContext context) {
@@ -107,8 +108,9 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	}
 
 	/**
-	 * Only compose knows whether it would create a network again. So it gets the networks
-	 * alone, and a socket that refuses each change.
+	 * Whether compose would create some networks again. Only compose knows that, so the
+	 * planner runs it on the networks alone, and notes and refuses each request that
+	 * would change something.
 	 */
 	private boolean changes(ComposeModel networks, RequestContext context) {
 		AtomicBoolean changes = new AtomicBoolean();
@@ -161,7 +163,10 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 		}).toList();
 	}
 
-	/** A job that has succeeded runs again only before a change of what depends on it. */
+	/**
+	 * Decides which jobs run. A job that has succeeded runs again only if a service that
+	 * depends on it changes.
+	 */
 	private static void planJobs(ComposeModel model, Map<String, List<ContainerSummary>> existing,
 			Map<String, ComposePlan.Step> steps) {
 		Set<String> needed = new HashSet<>();
@@ -180,7 +185,10 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 		}
 	}
 
-	/** Whether the file wants a service restarted after one that is replaced. */
+	/**
+	 * Whether {@code depends_on} asks to restart a service because this deploy replaces
+	 * one of its dependencies.
+	 */
 	static boolean restarts(String service, ComposeModel model, Map<String, ComposePlan.Step> steps) {
 		return model.dependencies(service)
 			.stream()

@@ -25,7 +25,10 @@ final class DeployRecovery implements AutoCloseable {
 
 	private final Deployer.Parts parts;
 
-	/** The journals that this process has settled as far as their hosts were up. */
+	/**
+	 * The journals that this process has already tried to settle without all their hosts.
+	 * It tries them again only when all hosts are up.
+	 */
 	private final Set<Deploy.Journal> tried = new HashSet<>();
 
 	private final BackgroundTask task = BackgroundTask.of("deploy-recovery", this::run)
@@ -57,7 +60,7 @@ final class DeployRecovery implements AutoCloseable {
 	}
 
 	private @Nullable String settle(Deploy deploy, RequestContext context, RunOutput progress) {
-		// its own run can have ended it meanwhile
+		// the deploy's own run may have finished it meanwhile
 		if (!this.parts.history().unfinished().contains(deploy)) {
 			return null;
 		}

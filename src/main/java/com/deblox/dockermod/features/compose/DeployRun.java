@@ -67,7 +67,8 @@ final class DeployRun {
 			return error;
 		}
 		keepFiles.run();
-		// a service that was unwell before is no reason for a rollback, and no success
+		// a service that already failed before the deploy causes no rollback, but the
+		// deploy reports it as an error
 		return isAtOnce ? null
 				: this.parts.containers()
 					.health(this.run.project(), list(), this.run.context())
@@ -93,10 +94,14 @@ final class DeployRun {
 			.toList();
 	}
 
-	/** Leaves all to compose. Containers that fail stay, with their logs. */
+	/**
+	 * Runs one {@code compose up} for the whole project, without a rollback. Containers
+	 * that fail stay, so that the user can read their logs.
+	 */
 	private @Nullable String upAtOnce(List<ComposePlan.Step> plan, Map<String, List<ContainerSummary>> existing)
 			throws InterruptedException {
-		// compose removes them last, and they would keep the network in use
+		// remove the containers of dropped services first, because compose removes them
+		// last, and they would keep a changed network in use
 		EngineClient client = this.parts.containers().client(this.run.context());
 		Concurrently.forEach(plan.stream()
 			.filter((step) -> step.is("remove"))
@@ -150,7 +155,7 @@ final class DeployRun {
 		catch (DaemonError | EngineException ex) {
 			this.run.progress().print("Rolling back");
 			try {
-				// the old containers mount them
+				// restore the files first, because the old containers mount them
 				restoreFiles.run();
 			}
 			catch (EngineException failure) {
@@ -173,7 +178,10 @@ final class DeployRun {
 				this.loaded.goal().files(), Map.of(), this.loaded.goal().versions(), Map.of(), journal);
 	}
 
-	/** A deploy that repeats the last one takes no place in the history. */
+	/**
+	 * Records the deploy as done, and removes the old containers. The history does not
+	 * keep a deploy with the same files and images as the last one.
+	 */
 	private @Nullable String succeed(Deploy running) {
 		DeployHistory history = this.parts.history();
 		List<Deploy> earlier = history.of(this.run.project());
@@ -194,7 +202,8 @@ final class DeployRun {
 	}
 
 	/**
-	 * A move asks the history, since the containers do not show {@code update_config}.
+	 * Finds the services whose new replicas can start first. The history stores them for
+	 * moves, because the containers do not show {@code update_config}.
 	 */
 	private Map<String, String> findOverlapping(Map<String, List<ContainerSummary>> now) {
 		ComposeModel model = this.run.model();

@@ -80,7 +80,7 @@ final class DeploySettlement {
 
 	/**
 	 * Settles the deploy. Its journal stays while a host does not answer.
-	 * @param isLastTry whether the journal goes in any case, because the next deploy
+	 * @param isLastTry whether to drop the journal in any case, because the next deploy
 	 * follows
 	 * @return what is left to do, or {@code null}
 	 */
@@ -111,7 +111,7 @@ final class DeploySettlement {
 		return this.errors.isEmpty() ? null : this.errors.getFirst();
 	}
 
-	/** Returns what a retired container was before. */
+	/** Finds the journal's entry for a container that the deploy has retired. */
 	private Optional<Deploy.Replica> replicaOf(ContainerDetails container) {
 		return this.journal.replicas()
 			.stream()
@@ -121,7 +121,8 @@ final class DeploySettlement {
 
 	private void rollBack(List<ContainerDetails> all) {
 		List<ContainerDetails> retired = all.stream().filter((one) -> replicaOf(one).isPresent()).toList();
-		// one whose predecessor is out of reach is all that its service has
+		// keep a new container if the old one is out of reach, because its service would
+		// have none otherwise
 		List<ContainerDetails> created = all.stream()
 			.filter((one) -> one.label(RequestId.LABEL).equals(this.journal.id()))
 			.filter((one) -> this.journal.replicas().stream().noneMatch((replica) -> replica.name().equals(one.name()))
@@ -165,7 +166,8 @@ final class DeploySettlement {
 	}
 
 	/**
-	 * In a folder of the host, an old container mounts the very files that have changed.
+	 * Restores the changed files in the folder on the host, because the old containers
+	 * mount these very files.
 	 */
 	private void rejectFiles(List<ContainerDetails> retired) {
 		Deploy last = this.parts.history().of(this.deploy.project()).stream().findFirst().orElse(null);
@@ -179,7 +181,8 @@ final class DeploySettlement {
 					.getOrDefault(one.label(Labels.SERVICE), Map.of())
 					.containsKey(name)));
 		changed.entrySet().removeAll(last.files().entrySet());
-		// a file that the last deploy lacks is new only in a folder that it had whole
+		// the last deploy may just not have sent a file, so it counts as new only in a
+		// read-only folder, of which a deploy sends all files
 		changed.keySet()
 			.removeIf((name) -> !last.files().containsKey(name)
 					&& (!last.files().containsKey(DeployOptions.FILE) || retired.stream()
@@ -205,7 +208,10 @@ final class DeploySettlement {
 			.withoutReplicas(created.stream().filter(ContainerDetails::isWell).toList(), removal);
 	}
 
-	/** An old container starts only where nothing else may write to its data. */
+	/**
+	 * Starts an old container again. Refuses if its successor still exists and the two
+	 * must not overlap, because both could write to the same data.
+	 */
 	private void start(ContainerDetails old, List<ContainerDetails> all) {
 		Deploy.Replica replica = replicaOf(old).orElseThrow();
 		if (!replica.overlaps() && all.stream()
@@ -215,7 +221,8 @@ final class DeploySettlement {
 		this.client.setRestartPolicy(old.id(), replica.policy());
 		if (replica.runs()) {
 			this.progress.print(replica.name(), "Starting the old one");
-			// a stop from before a crash must not complete after the start
+			// the daemon may still execute a stop from before a crash, so wait for it, or
+			// it would end the restarted container
 			this.parts.lifecycle().traffic().withoutReplicas(List.of(old), () -> this.client.stop(old));
 			this.client.start(old.id());
 			Lifecycle.run(hooksOf(old).postStart(), old.id(), this.client);

@@ -80,8 +80,8 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, FileVol
 		}, (progress) -> new DeployRun(new Run(this.parts, project, loaded.model(), context, progress), order, loaded)
 			.run(this.planner,
 					() -> this.parts.files().confirm(project, draft, mounted(project, loaded.model(), context)), () -> {
-						// the editor of an apply still has the files, and offers the
-						// former ones
+						// an apply keeps its files, because the web UI still shows them
+						// and offers the former ones
 						if (sent != null) {
 							this.parts.files()
 								.restore(project, loaded.layout(), stored, sent.replaced(loaded.model()), context);
@@ -90,8 +90,9 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, FileVol
 	}
 
 	/**
-	 * Returns the files that any host may need. A failed run and an inactive profile
-	 * leave containers with earlier versions.
+	 * Returns the mounted files that the cluster must keep for other hosts. These include
+	 * earlier versions, which containers still mount after a failed run or in an inactive
+	 * profile.
 	 */
 	private List<MountedFile> mounted(ProjectId project, ComposeModel model, RequestContext context) {
 		List<MountedFile> earlier = this.parts.files()

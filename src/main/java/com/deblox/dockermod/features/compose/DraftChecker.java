@@ -79,7 +79,7 @@ final class DraftChecker {
 		checkMovedFiles(project, loaded);
 		EnvReferences references = new EnvReferences(draft.files());
 		checkEnvFiles(references, draft, loaded.findings());
-		// a deploy has the variables of its shell
+		// only an apply can lose variables, because a deploy sends those of its shell
 		if (order.sent() == null) {
 			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
 		}
@@ -87,8 +87,8 @@ final class DraftChecker {
 	}
 
 	/**
-	 * A container that has moved mounts a copy of the home's folder, which no deploy
-	 * changes.
+	 * Objects if a container with changed files has moved to another host. It mounts a
+	 * copy of the folder there, and a deploy changes only the folder of the home.
 	 */
 	private static void checkMovedFiles(ProjectId project, Loaded loaded) {
 		loaded.goal()
@@ -121,7 +121,8 @@ final class DraftChecker {
 	 */
 	private static void checkEnvFiles(EnvReferences references, ProjectDraft draft, ComposeWarnings findings) {
 		for (String name : references.envFiles()) {
-			// the node has looked for the others in the folder on the host
+			// do not warn of a file that the node has already looked for in the folder on
+			// the host
 			if (!draft.files().containsKey(name) && !(draft.onHost() && ProjectDraft.isName(name))) {
 				findings.add(false, "The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
@@ -210,7 +211,7 @@ final class DraftChecker {
 	}
 
 	/**
-	 * The files without the changes of a draft.
+	 * The project as its saved files describe it, without the changes of the draft.
 	 *
 	 * @param replaced the services whose containers they do not reproduce
 	 * @param unset the variables that they use, and do not set

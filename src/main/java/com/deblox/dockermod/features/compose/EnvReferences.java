@@ -36,7 +36,7 @@ final class EnvReferences {
 
 	private final Set<String> variables = new TreeSet<>();
 
-	/** Aliases share their nodes, and can form a cycle. */
+	/** The visited nodes, because YAML aliases share nodes and can form a cycle. */
 	private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
 	EnvReferences(Map<String, String> files) {
@@ -55,7 +55,8 @@ final class EnvReferences {
 		try {
 			// this builds a tree of strings, and no objects
 			for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
-				// a mounted file can have variables of its own program
+				// skip other YAML files, whose variables belong to the program that reads
+				// them
 				if (document instanceof MappingNode top && top.getValue()
 					.stream()
 					.anyMatch((entry) -> Set.of("services", "include").contains(keyOf(entry)))) {
@@ -64,8 +65,8 @@ final class EnvReferences {
 			}
 		}
 		catch (RuntimeException ex) {
-			// compose reports the error, if it reads this file. Not each one is a
-			// YAMLException
+			// compose reports the error if it reads this file; the parser also throws
+			// other exceptions than YAMLException
 		}
 	}
 

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Turns mounted files into configs with content, which compose copies into the container.
- * Only a project with a host that cannot mount them gets copies. A copy is refused
- * wherever it would not act as the mount does.
+ * Only a project with a host that cannot mount them gets copies. The node refuses a copy
+ * that the container would not see, and warns if it behaves unlike a mount.
  *
  * @param obstacle the reason why a host cannot use {@link FileVolumes}
  */
@@ -67,7 +67,10 @@ record FileCopies(ComposeModel model, String obstacle) {
 			.map((mount) -> path(mount.path("target")));
 	}
 
-	/** A tmpfs can have options, and {@code /var/run} is a link in nearly all images. */
+	/**
+	 * Normalizes a target: drops the options of a tmpfs, and resolves {@code /var/run},
+	 * which is a link in nearly all images.
+	 */
 	private static String path(JsonNode target) {
 		return UnixPaths.clean(ComposeModel.text(target).split(":", 2)[0]).replaceFirst("^/var/run(?=/|$)", "/run");
 	}

@@ -69,7 +69,10 @@ public final class FileSupplyFilter implements EngineFilter {
 		return next.execute(request);
 	}
 
-	/** A container gets only files of its owner, whose label the rights have checked. */
+	/**
+	 * Finds the files that a spec mounts. It searches only the files of the container's
+	 * owner, whose label the check of the rights has verified.
+	 */
 	private Map<String, List<MountedFile>> findFiles(JsonNode spec) {
 		Map<String, List<MountedFile>> files = new TreeMap<>();
 		for (JsonNode mount : spec.path("HostConfig").path("Mounts")) {
@@ -78,7 +81,7 @@ public final class FileSupplyFilter implements EngineFilter {
 			if (!FileVolume.isName(volume) || path.isEmpty()) {
 				continue;
 			}
-			// a backup can take the volume from any host, so each gets all its files
+			// write all files of the volume, because a backup can read it from any host
 			List<MountedFile> stored = this.store.findMounted(Provenance.ownerOfResource(spec), volume);
 			if (stored.stream().anyMatch((file) -> file.subpath().equals(path))) {
 				files.put(volume, stored);

@@ -47,8 +47,9 @@ record FileVolumes(Cluster cluster, VolumeWriter writer) {
 	private static final Duration TIME = Duration.ofSeconds(30);
 
 	/**
-	 * Creates the volumes on this host, with all files. Compose wants to find them, and a
-	 * full disk shows before it replaces anything.
+	 * Creates the volumes on this host, and writes all files into them. This runs before
+	 * compose, which needs the volumes, so a full disk fails the deploy before any
+	 * container is replaced.
 	 */
 	void fill(ProjectId project, Collection<MountedFile> files, RequestContext context) {
 		files.stream().collect(Collectors.groupingBy(MountedFile::volume)).forEach((volume, own) -> {
@@ -74,7 +75,8 @@ record FileVolumes(Cluster cluster, VolumeWriter writer) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"The project needs the volume " + name + " for its mounted files: " + response.errorMessage());
 		}
-		// a daemon answers with the volume that has the name already
+		// check the owner and the project, because the create also succeeds if another
+		// volume has this name
 		JsonNode volume = send(self, request("GET", DockerPath.of("volumes", name), context)).json();
 		if (volume == null || !Provenance.ownerOfResource(volume).equals(owner)
 				|| !volume.path("Labels").path(Labels.PROJECT).asString(project.name()).equals(project.name())) {

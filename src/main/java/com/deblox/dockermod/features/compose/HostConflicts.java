@@ -53,7 +53,7 @@ final class HostConflicts {
 			boolean publishes = ComposeModel.replicas(service) > 0
 					&& !List.of("host", "none").contains(service.path("network_mode").asString(""));
 			for (JsonNode port : service.path("ports")) {
-				// the daemon chooses a free port of a range
+				// skip a range, because the daemon chooses a free port of it
 				String text = port.path("published").asString("");
 				int number = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
 				if (publishes && number > 0 && ofNode.contains(number) && !published.contains(number)) {
@@ -75,7 +75,10 @@ final class HostConflicts {
 		}
 	}
 
-	/** A setting can move the node to another port, or to a single address. */
+	/**
+	 * Tries to bind the port, because the node may be set to another port, or to a single
+	 * address.
+	 */
 	private static boolean isTaken(String address, int port) {
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.bind(address.isEmpty() ? new InetSocketAddress(port)

@@ -18,7 +18,10 @@ import tools.jackson.databind.JsonNode;
  */
 final class MissingFiles {
 
-	/** A missing folder is no mistake, and only its name tells a file from a folder. */
+	/**
+	 * Matches the names that look like files. A missing folder is no mistake, and only
+	 * the name shows which of the two the user means.
+	 */
 	private static final Pattern FILE = Pattern.compile("(?i).*(\\.(conf|cnf|cfg|config|ini|toml|ya?ml|json5?|xml|hcl"
 			+ "|properties|env|txt|html?|css|[cm]?js|php|py|rb|lua|sh|sql|pem|crt|key|pub|vcl|acl|template|htpasswd"
 			+ "|db|sqlite3?)|(caddy|core|docker|make)file)(?<!/\\.config)");

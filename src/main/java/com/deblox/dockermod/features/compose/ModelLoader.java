@@ -126,7 +126,10 @@ final class ModelLoader {
 		return read(new ComposeProgram.Command(arguments, Map.of("PWD", folder), input));
 	}
 
-	/** The env files can use the variables of the shell, and must not override them. */
+	/**
+	 * Returns the env files for compose. The variables of the shell come first, so that
+	 * the other files can use them, and again last, so that these cannot override them.
+	 */
 	private List<String> envFiles() throws IOException {
 		List<String> names = new ArrayList<>(
 				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());

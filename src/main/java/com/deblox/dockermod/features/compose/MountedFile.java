@@ -8,8 +8,7 @@ import com.deblox.dockermod.base.engine.FileVolume;
  *
  * @param volume the name of its volume
  * @param owner the owner of this volume, or an empty string for the administrators
- * @param path its name in this volume, which changes with each of the following
- * components
+ * @param path its name in this volume, which contains a hash of the following components
  * @param name its name in the project
  * @param text its content
  * @param mode its permissions

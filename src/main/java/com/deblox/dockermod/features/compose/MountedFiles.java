@@ -97,8 +97,8 @@ final class MountedFiles {
 	}
 
 	/**
-	 * Decides whether a file goes into the volume with data, which ties its containers to
-	 * the home as a file of the host would.
+	 * Decides whether a file goes into the volume for data. That volume ties its
+	 * containers to the home, as a file of the host would.
 	 * @param all all uses of this file
 	 * @param spans whether the project spans hosts
 	 */
@@ -169,7 +169,8 @@ final class MountedFiles {
 	}
 
 	private void mount(Use use, boolean isData) {
-		// each owner may mount only volumes of their own, and sees no files of the others
+		// give each owner a separate volume, because users may mount only their own, and
+		// must not see the files of others
 		String owner = ownerOf(use);
 		String key = (owner.equals(this.project.owner()) ? "" : plain(owner) + "_")
 				+ (isData ? FileVolumes.WRITTEN : FileVolume.KEY);
@@ -194,7 +195,7 @@ final class MountedFiles {
 		mount.putObject("volume").put("nocopy", true).put("subpath", subpath);
 	}
 
-	/** The path of the result begins below the source of the mount. */
+	/** Describes one file of a mount. Its path is relative to the source of the mount. */
 	private MountedFile describe(String path, Use use, String volume, String owner) {
 		String name = path.substring(this.model.folder().length() + 1);
 		String text = this.files.getOrDefault(path, "");

@@ -45,7 +45,10 @@ record Obstacle(String reason, String remedy) {
 				: findData(service, image).or(() -> findOther(service, image, replicas));
 	}
 
-	/** Docker could not run both, whatever {@code update_config} says. */
+	/**
+	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
+	 * not run both replicas.
+	 */
 	private static Optional<Obstacle> findFinal(JsonNode service, boolean shares) {
 		if (shares) {
 			return of("it shares a namespace or its volumes with another service", "connect them through a network");

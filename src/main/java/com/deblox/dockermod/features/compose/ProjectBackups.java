@@ -50,7 +50,8 @@ public final class ProjectBackups {
 
 	/**
 	 * Returns the files of a project, or {@code null} if neither the cluster nor this
-	 * host has them. A user's project never gets those of the administrators' namesake.
+	 * host has them. A user's project never gets those of the administrators' project
+	 * with the same name.
 	 * @param owner the owner of its containers, or an empty string
 	 */
 	public @Nullable SavedProject save(String name, String owner) {
@@ -85,7 +86,8 @@ public final class ProjectBackups {
 			return opened.onHost() ? new SavedProject(project.name(), "", layout, opened.files()) : null;
 		}
 		catch (EngineException ex) {
-			// the archive has the folder, with the files that are too large or no text
+			// the backup still gets a file that is too large or no text, because it
+			// archives the whole folder
 			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
 				throw ex;
 			}
@@ -94,8 +96,8 @@ public final class ProjectBackups {
 	}
 
 	/**
-	 * Finds the files of a project at its home, or else the newest at any but some
-	 * others.
+	 * Finds the stored files of a project: those of its home, or else the newest of any
+	 * home that is not in {@code others}.
 	 */
 	private @Nullable StoredProject find(ProjectId project, Set<String> others) {
 		return this.store.of(project.owner())
@@ -131,9 +133,9 @@ public final class ProjectBackups {
 	}
 
 	/**
-	 * Lets the files of a project follow its restored data to this host, unless the
-	 * project still has a home elsewhere. The files of the backup win over the cluster's
-	 * if the project starts with them, or has them in its folder.
+	 * Makes this host the home of a restored project's files, unless the project still
+	 * has a home elsewhere. The files of the backup replace those of the cluster if the
+	 * restore starts the project, or if the project has them in its folder.
 	 */
 	public void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
 		ProjectId project = here(saved);
@@ -215,7 +217,10 @@ public final class ProjectBackups {
 			.toList();
 	}
 
-	/** Anybody can have written the manifest. */
+	/**
+	 * Returns the id that a saved project gets on this host. Checks its names and paths
+	 * first, because anybody can have written the manifest.
+	 */
 	private ProjectId here(SavedProject saved) {
 		ProjectDraft.check(saved.files());
 		String folder = saved.layout().folder();

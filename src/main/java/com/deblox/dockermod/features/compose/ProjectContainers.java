@@ -47,8 +47,8 @@ final class ProjectContainers {
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	/**
-	 * The field of a listed container that names its node. A cloned host has the ids of
-	 * its original.
+	 * The field that this class adds to a listed container to name its node. The id is
+	 * not enough, because a cloned host has the ids of its original.
 	 */
 	private static final String NODE = "dockermod.node";
 
@@ -155,8 +155,8 @@ final class ProjectContainers {
 	}
 
 	/**
-	 * Whether a project has only one home, and came to it by a failover, or as the heir
-	 * of the former one.
+	 * Whether a project has only one home, and came there by a failover or because the
+	 * cluster no longer knows its former home.
 	 */
 	boolean hasFailedOver(ProjectId project, StoredProject former, RequestContext context) {
 		return homes(project.name(), context.caller()).equals(List.of(project.node())) && list(project, context)
@@ -170,7 +170,10 @@ final class ProjectContainers {
 									&& !isKnown(new NodeName(former.project().node()))));
 	}
 
-	/** The label can name a node that has another name now, or is gone for good. */
+	/**
+	 * Returns the home of a container, or its own node if the label names a node that was
+	 * renamed or is gone for good.
+	 */
 	private String homeOf(ContainerEntry entry) {
 		return (isKnown(entry.home()) ? entry.home() : entry.node()).value();
 	}
@@ -307,7 +310,10 @@ final class ProjectContainers {
 			.toList();
 	}
 
-	/** Compose does not see the containers of such a host either. */
+	/**
+	 * Whether another host is unavailable. The lists skip it, because compose does not
+	 * see its containers either.
+	 */
 	private boolean isUnavailable(NodeResponse response) {
 		return !this.cluster.self().equals(response.node()) && response instanceof NodeResponse.Failed failed
 				&& failed.failure().errorCode().isHostUnavailable();
@@ -333,7 +339,10 @@ final class ProjectContainers {
 				new ImageDetails(find(node, DockerPath.of("images", row.imageId(), "json"), context)));
 	}
 
-	/** Asks the daemons, and returns the test whether a container mounts a file. */
+	/**
+	 * Asks the daemons, and returns a predicate for the files that containers still
+	 * mount.
+	 */
 	Predicate<MountedFile> mounts(ProjectId project, RequestContext context) {
 		List<JsonNode> inspected = list(project, context).values()
 			.stream()
@@ -344,7 +353,8 @@ final class ProjectContainers {
 			.flatMap((container) -> container.at("/HostConfig/Mounts").valueStream())
 			.map((mount) -> mount.at("/VolumeOptions/Subpath").asString(""))
 			.collect(Collectors.toSet());
-		// a container whose host does not answer can mount any file, and fail over
+		// keep all files if a host does not answer, because its containers may mount any
+		// of them, and need it after a failover
 		boolean isKnown = inspected.stream().noneMatch(JsonNode::isMissingNode)
 				&& !isPartlyUnavailable(project, context);
 		return (file) -> !isKnown || paths.contains(file.subpath());
@@ -367,7 +377,7 @@ final class ProjectContainers {
 		return EngineRequest.of("GET", path, context, Deadline.in(PATIENCE));
 	}
 
-	/** The JSON of each is a missing node if Docker does not show it. */
+	/** A container and its image. Either is missing if Docker does not show it. */
 	record Inspected(ContainerDetails container, ImageDetails image) {
 	}
 

@@ -39,7 +39,10 @@ final class ProjectFiles {
 
 	private static final long PRIVATE = 0b110_000_000;
 
-	/** Stands for a file that is too large, or no text. No draft can have it. */
+	/**
+	 * The text that stands for a file which is too large or binary. It equals no sent
+	 * file, because a draft cannot contain this character.
+	 */
 	private static final String UNREADABLE = "\0";
 
 	private static final String REJECTED = ".dockermod-rejected/";
@@ -69,7 +72,8 @@ final class ProjectFiles {
 			.stream()
 			.flatMap(List::stream)
 			.filter((container) -> isOfUser || !container.hasLabel(Caller.OWNER))
-			// an update copies the labels of the container that it replaces
+			// skip a container from an update, because it only has the labels of the one
+			// that it replaced
 			.filter((container) -> stored == null
 					|| (container.json().path("Created").asLong() > changed && !container.hasLabel(Labels.REPLACES)))
 			.sorted(Comparator.comparingLong((container) -> -container.json().path("Created").asLong()))
@@ -94,7 +98,8 @@ final class ProjectFiles {
 				Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"), more)
 					.flatMap(Collection::stream)
 					.forEach((name) -> read(folder, name, files));
-				// a service can have filled such a file with its data
+				// a service may have filled such a file with its data, so skip one that
+				// is too large or no text
 				kept.keySet().forEach((name) -> tryRead(folder, name, files));
 				// an included file can name further ones
 				int known = 0;
@@ -104,7 +109,8 @@ final class ProjectFiles {
 				}
 			}
 		}
-		// only the cluster has the options, and the others until the next run writes them
+		// the folder never has the options, and gets the files that a restore has set
+		// aside only with the next run
 		kept.forEach((name, text) -> {
 			if (name.endsWith(ProjectBackups.REPLACED) || name.equals(DeployOptions.FILE)) {
 				files.putIfAbsent(name, text);
@@ -139,7 +145,8 @@ final class ProjectFiles {
 			.distinct()
 			.limit(Math.max(0, ProjectDraft.MOST_FILES - files.size()))
 			.toList();
-		// if compose needs a file that is too large or no text, it names this file
+		// skip a file that is too large or no text; if compose needs it, its error names
+		// the file
 		names.forEach((name) -> tryRead(folder, name, files));
 	}
 
@@ -203,7 +210,7 @@ final class ProjectFiles {
 	}
 
 	/**
-	 * Takes back a save.
+	 * Reverts {@link #save}.
 	 * @param before what the cluster had, or {@code null}
 	 * @param replaced the former texts of the files in the folder on the host
 	 */
@@ -285,8 +292,8 @@ final class ProjectFiles {
 						.map((own) -> own.mode() & MountedFiles.PERMISSIONS)
 						.orElse(isSecret.test(name) ? PRIVATE : DeployOptions.READABLE));
 			Map<String, String> before = new HashMap<>(current);
-			// a new file stays in the folder, and compose reads .env without being told
-			// to
+			// a rollback must empty a new .env, because the file stays in the folder, and
+			// compose always reads it
 			if (changed.containsKey(".env")) {
 				before.putIfAbsent(".env", "");
 			}

@@ -34,7 +34,10 @@ public record ProjectLayout(String folder, List<String> composeFiles, List<Strin
 						names(labels.path(Labels.PROJECT + ".environment_file"), folder));
 	}
 
-	/** A project from the web UI has the file "-", which is the standard input. */
+	/**
+	 * Reads the file names in a label. Skips "-", the standard input, which a project
+	 * from the web UI has there.
+	 */
 	private static List<String> names(JsonNode label, String folder) {
 		return Stream.of(label.asString("").split(",", -1))
 			.filter((path) -> !path.isEmpty() && !path.equals("-") && !path.contains("\0"))

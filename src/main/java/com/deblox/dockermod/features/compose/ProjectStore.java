@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the files of all projects on all nodes, and limits their size. Thread-safe.
  * <p>
- * The key for the stored files comes from the cluster's secret, and a running node
- * follows a new secret within a minute. A new node gets the files from the others.
+ * The key that encrypts the stored files comes from the cluster's secret, and a running
+ * node follows a new secret within a minute. A new node gets the files from the others.
  */
 final class ProjectStore {
 
@@ -124,7 +124,8 @@ final class ProjectStore {
 			Collection<MountedFile> mounted) {
 		if (!Objects.equals(previous, stored.previous())
 				|| !Set.copyOf(mounted).equals(Set.copyOf(stored.mountedFiles()))) {
-			// the time still tells which containers are younger than the files
+			// add only a millisecond, because ProjectFiles compares this time with the
+			// age of the containers
 			this.map.put(new StoredProject(stored.project(), stored.layout(), stored.files(), stored.changed() + 1,
 					stored.by(), previous, null)
 				.withMounted(mounted));

@@ -37,7 +37,10 @@ public final class Projects {
 	/** Names the operation in the message that refuses a viewer. */
 	static final String USE = "use the files of compose projects";
 
-	/** JSON needs two characters for a quote or a line break. */
+	/**
+	 * Twice the size of the files and more, because JSON needs two characters for a quote
+	 * or a line break.
+	 */
 	private static final int LONGEST_BODY = 2 * ProjectDraft.MOST_BYTES + 60_000;
 
 	private static final String NO_DEPLOYS = "cannot deploy a project";
@@ -77,8 +80,8 @@ public final class Projects {
 		Predicate<String> hasFiles = (
 				owner) -> this.store.of(owner).stream().anyMatch((stored) -> stored.project().name().equals(name));
 		Predicate<String> hasObjects = (owner) -> this.containers.exists(name, owner);
-		// files come first: a label in the files of a user can give the objects to a
-		// group
+		// prefer the owner of the files, because a label in a user's files can give the
+		// containers to a group
 		String owner = Stream.of(hasFiles.and(hasObjects), hasFiles, hasObjects)
 			.flatMap((has) -> ownersOf(caller).filter(has))
 			.findFirst()
@@ -166,7 +169,7 @@ public final class Projects {
 		}
 		StoredProject stored = this.store.find(project);
 		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
-			// an older home would ignore the options
+			// refuse an older home, which would ignore the options
 			send(project, DockerPath.of("host", "compose", "folders"), null, target.context(), NO_DEPLOYS).close();
 		}
 		return send(project, DockerPath.of("host", "compose", verb).with("to", to), (draft.length > 0) ? draft : null,
@@ -199,7 +202,7 @@ public final class Projects {
 	}
 
 	/**
-	 * Lets the files of a project follow it to its new home.
+	 * Moves the stored files of a project to its new home.
 	 * @param project the project, as the index names it
 	 */
 	public void moved(String project, NodeName from, NodeName to) {
@@ -234,7 +237,10 @@ public final class Projects {
 		return project;
 	}
 
-	/** A failover can give a project a new home, while its files name the lost one. */
+	/**
+	 * Moves the stored files to the new home of a project that has failed over, because
+	 * they still name the lost host.
+	 */
 	void followFailover(ProjectId project, RequestContext context) {
 		if (this.store.find(project) != null) {
 			return;

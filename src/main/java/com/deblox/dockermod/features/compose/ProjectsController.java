@@ -133,7 +133,8 @@ class ProjectsController {
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
 		Projects.Target target = this.projects.target(name, node, ObservedRequests.context(request));
-		// compose sends requests of its own, which name the containers
+		// name only the project in the audit log, because compose's own requests name the
+		// containers
 		String owner = Objects.requireNonNullElse(target.context().caller().ownerOfNew(null), "");
 		ObservedRequests.about(request,
 				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));

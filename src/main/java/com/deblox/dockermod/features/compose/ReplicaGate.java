@@ -38,10 +38,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stands between compose and the cluster while compose creates and starts some replicas
- * of one service. Compose sees none of the service's containers, and so changes none.
- * Each new one gets the number and the anonymous volumes of the one that it replaces, and
- * a temporary name as in compose's own recreate. Thread-safe.
+ * Filters the requests of compose while it creates and starts some replicas of one
+ * service. Compose sees none of the service's containers, and so changes none. Each new
+ * one gets the number and the anonymous volumes of the one that it replaces, and a
+ * temporary name as in compose's own recreate. Thread-safe.
  */
 final class ReplicaGate implements UnaryOperator<Engine> {
 
@@ -55,7 +55,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 	private final List<Created> created = new CopyOnWriteArrayList<>();
 
-	/** Runs once, and again only after it has failed. */
+	/** Runs before the first start. A later start repeats it only if it has failed. */
 	private final SingletonSupplier<Boolean> preparation;
 
 	/**
@@ -110,7 +110,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		String name = this.template.hasFixedName() ? given : given.replaceFirst("\\d+$", String.valueOf(slot.number()));
 		labels.put(Labels.NUMBER, String.valueOf(slot.number()))
 
-			// compose forgets them if it starts one service alone
+			// compose leaves out the dependencies if it starts one service alone
 			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
 		for (JsonNode endpoint : spec.path("NetworkingConfig").path("EndpointsConfig")) {
 			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
@@ -133,7 +133,10 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		return EngineResponse.of(response.node(), response.status(), response.headers(), response.body());
 	}
 
-	/** As in compose, a path that would get a new volume keeps the one that it had. */
+	/**
+	 * Gives a new replica the anonymous volumes of the old one, as compose's own recreate
+	 * does.
+	 */
 	private void inheritVolumes(ContainerDetails old, ObjectNode spec) {
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		Set<String> open = Stream.of(this.template.image().config(), spec)

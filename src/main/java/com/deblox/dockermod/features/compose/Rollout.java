@@ -38,7 +38,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 final class Rollout {
 
-	/** Compose counts the new replicas from 1, so it prints other names than they get. */
+	/**
+	 * Matches the lines of compose that the rollout hides. They have wrong names, because
+	 * compose counts the new replicas from 1.
+	 */
 	private static final Pattern PROGRESS = Pattern.compile("\\s*Container \\S+\\s+(Creat|Start)(ing|ed)\\s*");
 
 	private final Deployer.Run run;
@@ -51,12 +54,12 @@ final class Rollout {
 
 	private final EngineClient client;
 
-	/** The ids of the old containers that have lost their names. */
+	/** The ids of the old containers that this run has renamed. */
 	private final Set<String> retired = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * The ids of the containers that this run has started, and of those that have proved
-	 * themselves.
+	 * The ids of the containers that this run has started, and of those that have passed
+	 * their startup check.
 	 */
 	private final Set<String> started = ConcurrentHashMap.newKeySet();
 
@@ -65,10 +68,16 @@ final class Rollout {
 	/** The hosts of the new containers, which the index may not show yet. */
 	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
 
-	/** Two calls of compose would both create a missing network. */
+	/**
+	 * Allows one call of compose at a time, because two would both create a missing
+	 * network.
+	 */
 	private final Lock compose = new ReentrantLock();
 
-	/** After the first failure, no further old container stops. */
+	/**
+	 * The first failure of any service. After it, the rollout stops no further old
+	 * container.
+	 */
 	private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
 	Rollout(Deployer.Run run, Project before, Deploy.Journal journal) {
@@ -80,13 +89,14 @@ final class Rollout {
 	}
 
 	/**
-	 * Does the steps.
+	 * Executes the steps of a plan.
 	 * @throws DaemonError if a service does not run
 	 */
 	void run(List<ComposePlan.Step> plan) {
 		Map<String, ComposePlan.Step> steps = plan.stream()
 			.collect(Collectors.toMap(ComposePlan.Step::service, Function.identity()));
-		// another service can need their ports and volumes
+		// stop these containers first, because another service may need their ports and
+		// volumes
 		retire(plan.stream()
 			.filter((step) -> step.is("remove") || (step.is("recreate")
 					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
@@ -152,7 +162,10 @@ final class Rollout {
 		return Set.copyOf(this.retired);
 	}
 
-	/** Lets compose bring one service to some number of visible containers. */
+	/**
+	 * Lets compose scale one service. Compose counts only the containers that the gate
+	 * shows.
+	 */
 	void up(String service, int scale, ReplicaGate gate) {
 		this.compose.lock();
 		try {
@@ -186,9 +199,9 @@ final class Rollout {
 	}
 
 	/**
-	 * Gives the names of old containers to their successors, and stops the old ones when
-	 * they have left the traffic. The new name is the sign that a container may have
-	 * stopped.
+	 * Gives the names of old containers to their successors, and stops the old ones once
+	 * they get no new requests. It renames them first, because a rollback brings back
+	 * only the containers with a retired name.
 	 * @param isReplaced whether their successors serve already
 	 */
 	void retire(List<ContainerDetails> containers, List<ReplicaGate.Created> successors, boolean isReplaced) {
@@ -203,7 +216,8 @@ final class Rollout {
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopping the old one"));
 		Runnable stop = () -> Concurrently.forEach(old, (one) -> {
 			this.client.stop(one);
-			// a daemon that starts again would run both
+			// clear the restart policy, or a restart of the daemon would run the old
+			// container beside the new one
 			this.client.setRestartPolicy(one.id(), JsonNodeFactory.instance.objectNode().put("Name", "no"));
 		});
 		Traffic traffic = this.run.parts().lifecycle().traffic();

@@ -8,8 +8,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.projects.Deploys;
 
 /**
- * Finds the deploys that run in the history, which all nodes have. A deploy whose home is
- * away blocks nothing, since that host may never return.
+ * Finds the running deploys in the history, which all nodes have. A deploy whose home is
+ * unavailable blocks nothing, because that host may never return.
  */
 record RunningDeploys(ProjectContainers containers, DeployHistory history) implements Deploys {
 

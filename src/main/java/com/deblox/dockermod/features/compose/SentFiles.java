@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The files of a deploy, beside those that the folder on the host has. A deploy has not
- * seen these, so it replaces only what the cluster has put there.
+ * Compares the files of a deploy with those in the folder on the host. The client has not
+ * seen the host's files, so a deploy may replace only the texts that the cluster has put
+ * there.
  *
  * @param files the files of the deploy
  * @param onHost the texts that the folder on the host has under their names, and under
@@ -32,7 +33,7 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 			.collect(Collectors.toSet());
 	}
 
-	/** Returns the former texts of the files that the host gets anew. */
+	/** Returns the current texts of the host's files that the deploy replaces. */
 	Map<String, String> replaced(ComposeModel model) {
 		Map<String, String> replaced = new TreeMap<>(this.onHost);
 		replaced.keySet().retainAll(this.files.keySet());
@@ -41,7 +42,10 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 		return replaced;
 	}
 
-	/** Objects to the loss of each text that only the host has. */
+	/**
+	 * Objects if the deploy would overwrite a text that only the host has, or leave a
+	 * dropped file where a service sees it.
+	 */
 	void check(ProjectId project, ComposeModel model, ComposeWarnings findings) {
 		replaced(model).forEach((name, text) -> {
 			if (!text.equals(this.stored.get(name))) {
@@ -49,7 +53,7 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
 			}
 		});
-		// Docker's API cannot delete a file
+		// the user must delete a dropped file, because Docker's API cannot
 		Map<String, String> dropped = new TreeMap<>(this.onHost);
 		dropped.keySet().removeIf((name) -> this.files.containsKey(name) || model.mayWrite(name) || this.isSameFolder);
 		model.services()
@@ -63,7 +67,10 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 		checkData(model, findings);
 	}
 
-	/** A file with another mode is another file, without what its service has written. */
+	/**
+	 * Objects to a new mode or owner of a file that a service writes to. The service
+	 * would get a fresh copy, and lose what it has written.
+	 */
 	private void checkData(ComposeModel model, ComposeWarnings findings) {
 		for (MountedFile file : model.files()) {
 			if (!file.isPortable() && file.text().equals(this.stored.get(file.name()))

@@ -31,7 +31,7 @@ import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the containers of a project have proved that they run, as an update does.
+ * Waits until the containers of a project pass the same startup check as in an update.
  * Each instance serves one run of compose.
  */
 final class ServiceHealth {
@@ -42,7 +42,10 @@ final class ServiceHealth {
 	 */
 	static final Duration LIMIT = Duration.ofMinutes(10);
 
-	/** Many services exit until their database is ready, and let Docker restart them. */
+	/**
+	 * The time in which a container may restart, because many services exit until their
+	 * database is ready.
+	 */
 	static final Duration RESTARTS = Duration.ofSeconds(30);
 
 	/** Extra time for the last requests to the daemons. */
@@ -168,7 +171,7 @@ final class ServiceHealth {
 					return (failure != null) ? error + ". " + describe(failure) : error;
 				}
 				catch (DaemonError | EngineException ex) {
-					// the lines only help to understand the error
+					// the log only explains the error, so report the error without it
 					return error;
 				}
 			}
@@ -191,11 +194,12 @@ final class ServiceHealth {
 		return container.status().equals("exited") && container.state().path("ExitCode").asInt(1) == 0;
 	}
 
-	/** The first line has the reason, and the further ones the log. */
+	/** Describes a failure: the reason on the first line, and then the end of the log. */
 	private String describe(StartupCheck.Failure failure) {
 		ContainerDetails container = failure.container();
 		String failed = "The container " + TemporaryName.withoutComposePrefix(container.name()) + " has failed";
-		// all members of a group read the progress, and a label can name another owner
+		// hide the log of another owner's container, because all members of the group can
+		// read this output
 		if (this.project.owner().startsWith(Caller.GROUP) && !container.owner().equals(this.project.owner())) {
 			return failed + ": read its log";
 		}

@@ -20,7 +20,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Does the step of one service in a {@link Rollout}.
+ * Executes the step of one service in a {@link Rollout}.
  */
 final class ServiceRollout {
 
@@ -114,7 +114,10 @@ final class ServiceRollout {
 		}
 	}
 
-	/** A service must not end where the old one ran, not even with the exit code 0. */
+	/**
+	 * Watches new replicas for some time. One that replaces a working replica fails the
+	 * deploy if it exits, even with the code 0.
+	 */
 	private void monitor(List<ReplicaGate.Created> created, Duration time) {
 		List<ContainerDetails> watched = created.stream()
 			.filter((one) -> !this.isJob && Stream.ofNullable(one.old()).anyMatch(ContainerDetails::isWell))
@@ -192,7 +195,10 @@ final class ServiceRollout {
 		}
 	}
 
-	/** The others prove themselves at the end, because they can need a later service. */
+	/**
+	 * Waits only for a job, or for a service that others need healthy. The rollout checks
+	 * the rest at its end, because they may need a service that starts later.
+	 */
 	private void awaitIfNeeded(List<String> ids) {
 		if (this.isJob || this.model.isNeeded(this.name, Dependency.HEALTHY)) {
 			await(ids);

@@ -46,7 +46,8 @@ record UpdateConfig(String order, int parallelism, Duration delay, Duration moni
 	}
 
 	/**
-	 * Without a choice, all new replicas start at once, but only one old one stops first.
+	 * Returns how many replicas to replace at once. The default is all if the new ones
+	 * start first, and otherwise one.
 	 */
 	int groupSize(boolean startsFirst) {
 		return (this.parallelism > 0) ? this.parallelism

@@ -27,8 +27,8 @@ final class VolumeWriter {
 
 	/**
 	 * Serializes the writes, because compose creates many containers at once. A second
-	 * write would replace a file that the first container has mounted, and a host has few
-	 * helpers.
+	 * write would replace a file that the first container has mounted, and a host allows
+	 * only a few helper containers.
 	 */
 	private final Lock turn = new ReentrantLock(true);
 
@@ -37,7 +37,10 @@ final class VolumeWriter {
 		this.clock = clock;
 	}
 
-	/** Writes the files that a volume lacks. A container may have changed the others. */
+	/**
+	 * Writes only the files that a volume lacks, because a container may have changed the
+	 * others.
+	 */
 	void write(String volume, Collection<MountedFile> files, RequestContext context) {
 		awaitTurn(volume);
 		try (HostFolders.Folder folder = this.folders.openVolume(volume, context.privileged())) {

@@ -33,12 +33,12 @@ final class Workspace implements AutoCloseable {
 		return this.root.resolve("docker.sock");
 	}
 
-	/** Returns the path here that stands for a path of the host. */
+	/** Maps a path of the host to its place in the workspace. */
 	String inside(String path) {
 		return this.root.resolve("host") + path;
 	}
 
-	/** Replaces all such paths in a text by those of the host. */
+	/** Maps all paths of the workspace in a text back to those of the host. */
 	String outside(String text) {
 		return text.replace(inside("/"), "/").replace(inside(""), "/");
 	}

@@ -37,7 +37,8 @@ record ClusterFailovers(Rescheduler rescheduler, Nodes nodes, FanOut fanOut, Rol
 		Map<String, String> waits = visible.isEmpty() ? Map.of() : readWaits();
 		return visible.stream().map((copy) -> {
 			String wait = copy.runs() ? waits.get(copy.lineage()) : null;
-			// a reason can name other users' containers
+			// only administrators see the reason, because it can name other users'
+			// containers
 			return copy.toStatus()
 				.withWaiting((wait == null || context.caller().isAdmin()) ? wait
 						: "An administrator sees the reason with 'dockermod failover'");

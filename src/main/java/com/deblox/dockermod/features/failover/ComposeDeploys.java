@@ -86,8 +86,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * A deploy reads its networks before it stops anything, so any earlier stops came
-	 * from a {@code compose stop} and must not be rolled back.
+	 * Starts a new command when compose reads its networks. A deploy does that before it
+	 * stops anything, so any earlier stops came from a {@code compose stop} and must not
+	 * be rolled back.
 	 */
 	private EngineResponse readNetworks(EngineRequest request, Engine next) {
 		if (request.operation().name().equals(INSPECT_NETWORK)) {
@@ -119,14 +120,18 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * A tool that recreates a container, such as Watchtower, also copies its home label.
+	 * Whether compose itself creates a replica. A spec with the home label comes from a
+	 * tool such as Watchtower, which copies the labels of an existing container.
 	 */
 	private static boolean isNewReplica(JsonNode spec) {
 		JsonNode labels = spec.path("Labels");
 		return labels.path(Labels.ONE_OFF).asString("").equals("False") && !labels.has(Labels.HOME);
 	}
 
-	/** Compose can have listed a container just before its host was lost. */
+	/**
+	 * Answers a stop or a removal of a leftover with success, because compose may have
+	 * listed the container just before its host was lost.
+	 */
 	private EngineResponse stopOrRemove(EngineRequest request, Engine next) {
 		return this.leftovers.isGone(request.path().containerReference(), request.caller())
 				? EngineResponse.of(this.missing.cluster().self(), 204, Map.of(), new byte[0])
@@ -134,8 +139,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * If a network has changed, compose stops and disconnects its containers before any
-	 * create. They could not run again without the network.
+	 * Refuses a deploy that cannot succeed already at its first disconnect. If a network
+	 * has changed, compose stops and disconnects its containers before any create, and a
+	 * rollback could not run them without the network.
 	 */
 	private EngineResponse disconnect(EngineRequest request, Engine next) {
 		List<ResourceEntry> found = networks(request);
@@ -152,9 +158,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * Compose has stopped the containers that it sees, for {@code down} or because the
-	 * network has changed. The missing replicas must not block the removal of the
-	 * network, or keep its name in use.
+	 * Removes a network, for {@code down} or because it has changed. Compose has stopped
+	 * only the containers that it sees, and the missing replicas must neither block the
+	 * removal nor keep the network's name in use.
 	 */
 	private EngineResponse removeNetwork(EngineRequest request, Engine next) {
 		List<ResourceEntry> found = networks(request);

@@ -23,7 +23,10 @@ final class CopyReconciler {
 
 	private static final Logger logger = LoggerFactory.getLogger(CopyReconciler.class);
 
-	/** A host that shuts down can stop its containers just before its node. */
+	/**
+	 * The wait before an exit counts, because a host that shuts down can stop its
+	 * containers just before its node.
+	 */
 	private static final Duration SHUTDOWN = Duration.ofSeconds(2);
 
 	private final LocalCopies local;
@@ -40,8 +43,8 @@ final class CopyReconciler {
 
 	/**
 	 * The containers that this node has seen running since the daemon's last start, with
-	 * the terms in which they ran. If one of them stops within that term, it has exited
-	 * by itself.
+	 * the lease terms in which they ran. If one of them stops within that term, it has
+	 * exited by itself.
 	 */
 	private final Map<String, String> watched = new ConcurrentHashMap<>();
 
@@ -93,7 +96,8 @@ final class CopyReconciler {
 	CopyRecord takeOver(CopyRecord old, Rescheduler.Order order) {
 		String before = this.guarded.lease().openTerm();
 		CopyRecord copy = this.takeover.takeOver(old, order);
-		// if the term has changed, the guard can have killed it
+		// use the term from before the start: if it has ended since, the guard may have
+		// killed the container
 		this.watched.put(copy.id(), copy.mark().needsLease() ? Objects.requireNonNullElse(before, "") : "");
 		this.pending.end(old.lineage());
 		return copy;
@@ -112,7 +116,7 @@ final class CopyReconciler {
 			.toList();
 		forbidden.forEach(this.guarded::kill);
 		if (!forbidden.isEmpty() || !Objects.equals(term, this.guarded.lease().openTerm())) {
-			// the states are out of date
+			// a kill or a new term has changed the containers, so read them again
 			return false;
 		}
 		CopyRecord own = this.copies.own(lineage);
@@ -132,9 +136,9 @@ final class CopyReconciler {
 
 	/**
 	 * Makes this host's copy the current one again if a minority has replaced it while
-	 * this node was running. The minority was cut off then, and clients have used this
-	 * copy. This copy also wins against a record with this daemon's id under another node
-	 * name: a clone has written it, or this host itself.
+	 * this node was running, because clients have used this copy while the minority was
+	 * cut off. This copy also wins against a record with this daemon's id and another
+	 * node name, which comes from a clone or from this host under a former name.
 	 */
 	private void prevail(String lineage, boolean hasContainer) {
 		CopyRecord own = this.copies.ownOrEnded(lineage);
@@ -155,7 +159,8 @@ final class CopyReconciler {
 		CopyRecord current = this.copies.current(mark.lineage());
 		CopyRecord ended = this.copies.ownOrEnded(mark.lineage());
 		if (current != null && !current.isEnded() && container.hasStatus("created")) {
-			// it may lack networks and files
+			// remove a container whose create was interrupted, because it may lack
+			// networks and files
 			this.local.remove(container);
 			return null;
 		}
@@ -195,7 +200,7 @@ final class CopyReconciler {
 	}
 
 	private boolean follow(CopyRecord own, List<Local> found, @Nullable String openTerm) {
-		// an update gives the name to a new container
+		// also search by name, because an update gives the name to a new container
 		Local container = Stream
 			.concat(found.stream().filter((one) -> one.id().equals(own.id())),
 					found.stream().filter((one) -> one.name().equals(own.name())))
@@ -210,7 +215,8 @@ final class CopyReconciler {
 		}
 		String term = container.mark().needsLease() ? openTerm : "";
 		if (container.hasStatus("restarting")) {
-			// the guard can have killed it, and can refuse this start
+			// look again later, because the guard may have killed the container, and may
+			// refuse Docker's restart
 			this.copies.put(own.with(CopyRecord.State.RUNNING));
 			return false;
 		}

@@ -41,7 +41,7 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 		.thenComparingLong(CopyRecord::born)
 		.thenComparing(CopyRecord::node);
 
-	/** Stands for the node of a record that no host has written. */
+	/** The node name in the record of a container that was given up. */
 	private static final String NO_NODE = "forgotten.invalid";
 
 	@Override
@@ -75,7 +75,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 	}
 
 	/**
-	 * Whether this record marks a container that was given up, and so belongs to no host.
+	 * Whether this record stands for a container that was given up, and so belongs to no
+	 * host.
 	 */
 	boolean isForgotten() {
 		return this.node.equals(NO_NODE);

@@ -89,7 +89,7 @@ final class DeployRollbacks {
 	}
 
 	/**
-	 * Marks the start of a new compose command, so that the stops of earlier ones are not
+	 * Notes the start of a new compose command, so that the stops of earlier ones are not
 	 * rolled back.
 	 */
 	synchronized void begin(String project, EngineRequest request) {
@@ -105,7 +105,8 @@ final class DeployRollbacks {
 		if (found.isEmpty()) {
 			return next.execute(request);
 		}
-		// a clone has the same id, name and project
+		// any match will do, because the container of a cloned host has the same id, name
+		// and project
 		ContainerEntry container = found.getFirst();
 		RollbackSteps deploy = deploy(container.labels().getOrDefault(Labels.PROJECT, ""), request);
 		return deploy.during(() -> switch (request.operation().name()) {
@@ -115,7 +116,10 @@ final class DeployRollbacks {
 		});
 	}
 
-	/** Only the daemon's answer proves that the container ran. */
+	/**
+	 * Stops a container, and notes how to undo that. Only the daemon's answer proves that
+	 * the container ran, so a stop without an answer relies on the index.
+	 */
 	private static EngineResponse stop(RollbackSteps deploy, ContainerEntry container, boolean isUnique,
 			EngineRequest request, Engine next) {
 		Step unanswered = new Step(Action.RESTART, container.node(), container.id(), container.name());
@@ -138,7 +142,10 @@ final class DeployRollbacks {
 		}
 	}
 
-	/** Compose 1 renames the old container before it creates the new one. */
+	/**
+	 * Notes the former name of a container, because compose 1 renames the old container
+	 * before it creates the new one.
+	 */
 	private static EngineResponse rename(RollbackSteps deploy, ContainerEntry container, EngineRequest request,
 			Engine next) {
 		EngineResponse response = next.execute(request);
@@ -188,7 +195,8 @@ final class DeployRollbacks {
 				client.executeIfFound("POST", DockerPath.of("containers", old, "rename").with("name", step.name()));
 				return null;
 			}
-			// compose starts a replacement only at the end of a deploy
+			// if the old container is gone, start its replacement, which compose would
+			// start only at the end of the deploy
 			if (start(step.action(), old, client) || start(Action.START, step.name(), client)) {
 				logger.info("{} runs again after its deploy failed", step.name());
 				return "These containers run again: %s";
@@ -206,14 +214,15 @@ final class DeployRollbacks {
 		}
 	}
 
-	/** Returns whether the container exists. */
+	/** Starts or restarts a container, and returns whether it exists. */
 	private static boolean start(Action action, String reference, EngineClient client) {
 		try {
 			return client.executeIfFound("POST",
 					DockerPath.of("containers", reference, (action == Action.RESTART) ? "restart" : "start")) != null;
 		}
 		catch (EngineException ex) {
-			// the lost host was not asked, and had no part in this deploy
+			// count the container as missing: the lost host could not be asked, but had
+			// no part in this deploy
 			if (ex.errorCode() == ErrorCode.NOT_FOUND || ex.errorCode() == ErrorCode.NOT_ALL_ASKED) {
 				return false;
 			}

@@ -39,7 +39,8 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 		String owner = Provenance.ownerOf(spec);
 		this.local.copies().checkRoom(owner);
 		CopyRecord named = this.local.copies().current(labels.path(Labels.LINEAGE).asString(""));
-		// also in the work of an administrator, the spec has the labels of its owner
+		// compare the owners and not the callers, because an administrator who updates a
+		// user's container also sends that user's labels
 		CopyRecord earlier = (named != null && named.owner().equals(owner)) ? named : null;
 		String id = labels.path(RequestId.LABEL).asString(request.id().value());
 		FailoverLabel mark = (earlier != null && isUpdate(earlier, policy, request))
@@ -72,7 +73,10 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 				false);
 	}
 
-	/** Removes a new container whose label this host could not tell from a forged one. */
+	/**
+	 * Removes and refuses a new container if this host cannot verify its failover label,
+	 * because the node would ignore the label as forged.
+	 */
 	void confirm(String id) {
 		ContainerDetails container = this.local.client().find(id);
 		if (container != null && this.local.markOf(container) == null) {

@@ -101,7 +101,10 @@ class FailoverConfiguration {
 				new LostContainers(takeover.local().self(), notices));
 	}
 
-	/** Its start can wait for the daemon, and the lease must be renewed meanwhile. */
+	/**
+	 * Starts after the lease renewer, because the trigger can wait for the daemon, and
+	 * the lease must not expire meanwhile.
+	 */
 	@Bean(initMethod = "start")
 	@DependsOn("leaseRenewer")
 	ReconcileTrigger reconcileTrigger(CopyReconciler reconciler, Takeover takeover, LineageLocks locks,

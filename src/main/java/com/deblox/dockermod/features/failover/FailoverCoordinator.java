@@ -17,8 +17,8 @@ import com.deblox.dockermod.features.leases.LeaseAcquirer;
 
 /**
  * Runs a {@link NodeFailover} for each lost node whose containers should run, while this
- * node is the first serving member. If two nodes do so for a moment, the newer copy
- * stays.
+ * node is the first serving member. If two nodes coordinate for a moment and both create
+ * a copy, the newer one stays.
  */
 final class FailoverCoordinator implements ShutdownParticipant, AutoCloseable {
 

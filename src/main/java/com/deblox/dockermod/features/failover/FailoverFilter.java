@@ -188,9 +188,7 @@ public final class FailoverFilter implements EngineFilter {
 		}
 	}
 
-	/**
-	 * The collaborators of the filter, which it resolves lazily.
-	 */
+	/** The beans that the filter resolves lazily. */
 	record Services(LocalCopies local, FailoverAdmission admission, GuardedCopies guarded, Takeover takeover,
 			CopyReconciler reconciler, ReconcileTrigger trigger, LineageLocks locks, PendingReasons pending) {
 	}

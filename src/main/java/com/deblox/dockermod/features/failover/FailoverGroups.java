@@ -14,8 +14,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finds the containers that must fail over to the same host, because they reach each
- * other through a network that does not span hosts, or are one compose project without
- * such a network.
+ * other through a network that does not span hosts, or belong to one compose project and
+ * have no network that spans hosts.
  */
 final class FailoverGroups {
 

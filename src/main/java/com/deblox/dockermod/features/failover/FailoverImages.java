@@ -62,8 +62,8 @@ record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 			if (!holders.isEmpty()) {
 				String known = this.sources.copies()
 					.bring(reference, holders.getFirst(), target, RequestContext.ofNode());
-				// a name can move to another image meanwhile; the other kind of image
-				// store has its own id
+				// use the id if the name has moved to another image meanwhile; a copy by
+				// id can get another id in the other kind of image store
 				boolean isSame = !reference.equals(name) || !holders(known, copy, List.of(target)).isEmpty();
 				return isSame ? known : copy.summary().imageId();
 			}
@@ -93,7 +93,8 @@ record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 			return (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull;
 		}
 		catch (EngineException ex) {
-			// a mistake in the file must not stop the failover of a public image
+			// a mistake in the file of logins must not stop the failover of a public
+			// image
 			return pull;
 		}
 	}

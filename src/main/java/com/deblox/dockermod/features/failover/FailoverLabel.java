@@ -36,7 +36,10 @@ record FailoverLabel(String lineage, int generation, ReschedulePolicy policy, Li
 
 	private static final Pattern LINEAGE = Pattern.compile("[\\w-]{1,64}");
 
-	/** Makes a bad label or record unreadable, so that nothing else meets its values. */
+	/**
+	 * Refuses invalid values, so that a forged label or a damaged record fails to parse,
+	 * and no other code has to check them.
+	 */
 	FailoverLabel {
 		Objects.requireNonNull(policy);
 		Objects.requireNonNull(engine);

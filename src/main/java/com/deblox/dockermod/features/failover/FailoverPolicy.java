@@ -27,8 +27,8 @@ final class FailoverPolicy {
 	static final Duration DOUBTFUL = Duration.ofSeconds(60);
 
 	/**
-	 * The base delay after repeated failovers: a container can be the reason why its
-	 * hosts fail.
+	 * The base delay after repeated failovers, because the container itself may be what
+	 * makes its hosts fail.
 	 */
 	private static final Duration BACKOFF = Duration.ofSeconds(30);
 
@@ -105,7 +105,7 @@ final class FailoverPolicy {
 			.count();
 	}
 
-	/** The answers to a probe. */
+	/** What answers a probe: the node, only its host, or nothing. */
 	enum Answer {
 
 		/** The node serves requests, so the cluster is split, or about to merge. */

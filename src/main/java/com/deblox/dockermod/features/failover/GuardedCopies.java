@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Acquires the right to run containers with the policy {@code on-node-failure} on this
- * host. The guard lets all of them run or none, so each lease term starts with a claim of
- * all that the host has. Thread-safe.
+ * host. The guard lets all of them run or none, so the host claims all its containers at
+ * the start of each lease term. Thread-safe.
  */
 final class GuardedCopies {
 
@@ -86,8 +86,9 @@ final class GuardedCopies {
 	}
 
 	/**
-	 * Acquires the next copy of a container. If a forced failover has given it other
-	 * witnesses, only the old ones know of the old host.
+	 * Acquires the next copy of a container. If a forced failover has changed the
+	 * witnesses, it first asks the old ones, because only they know whether the old host
+	 * still has a lease.
 	 */
 	void takeOver(CopyRecord old, FailoverLabel next) {
 		boolean hasOtherWitnesses = !next.witnesses().equals(old.mark().witnesses());
@@ -106,12 +107,15 @@ final class GuardedCopies {
 			return this.acquirer.holders(copy.mark().witnesses()).containsKey(copy.node());
 		}
 		catch (EngineException ex) {
-			// without most of its witnesses, no host has one
+			// no host can hold a lease while most witnesses do not answer
 			return false;
 		}
 	}
 
-	/** Acquires or removes the other guarded containers, and lets the guard open. */
+	/**
+	 * Claims or removes the other guarded containers of this host, and then tells the
+	 * guard to let containers run.
+	 */
 	private void open(String term) {
 		if (term.equals(this.lease.openTerm())) {
 			this.lease.open(term);
@@ -126,7 +130,8 @@ final class GuardedCopies {
 				}
 				if (current != null && current.mark().generation() > mark.generation()
 						&& !current.host().equals(this.local.self())) {
-					// a claim could take it from a host that is between two terms
+					// do not claim it: the claim could succeed while the host with the
+					// newer copy is between two terms
 					giveUp(mark.lineage(), current.node());
 				}
 				else {
@@ -160,7 +165,8 @@ final class GuardedCopies {
 	void confine(ObjectNode spec) {
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		String asked = hostConfig.path(PARENT).asString("");
-		// a client can have copied the settings of such a container
+		// accept the guard's own group, because a client may have copied the settings of
+		// a guarded container
 		if (!asked.isEmpty() && !asked.contains("guarded")) {
 			throw PortabilityCheck.refusal("the guard could not stop it in another control group",
 					"leave out --cgroup-parent");
@@ -195,7 +201,7 @@ final class GuardedCopies {
 		return Files.exists(folder.resolve(id)) || Files.exists(folder.resolve("docker-" + id + ".scope"));
 	}
 
-	/** Does the work of the guard through Docker, in case the guard has failed. */
+	/** Kills a container through Docker, in case the guard has failed to do so. */
 	void kill(LocalCopies.Local container) {
 		this.local.client().executeIfFound("POST", DockerPath.of("containers", container.id(), "stop").with("t", 0));
 	}

@@ -38,7 +38,8 @@ record HostProbes(Nodes nodes, PeerStreams streams) {
 			socket.connect(address, (int) TIMEOUT.toMillis());
 		}
 		catch (IOException ex) {
-			// a missing route or host has another exception
+			// only a host that is up refuses a connection; a missing route or host throws
+			// another exception
 			return (ex instanceof ConnectException) ? FailoverPolicy.Answer.HOST : FailoverPolicy.Answer.NONE;
 		}
 		EngineRequest request = FailoverFilter.request(FailoverFilter.WAITS, Map.of(), TIMEOUT)
@@ -57,7 +58,7 @@ record HostProbes(Nodes nodes, PeerStreams streams) {
 		if (node == null) {
 			return this.nodes.isGone(name) ? FailoverPolicy.Loss.UNREGISTERED : FailoverPolicy.Loss.PLANNED;
 		}
-		// after a stop of all nodes, it may still be booting
+		// a node that is only remembered may still be booting after a stop of all nodes
 		return (node.leaving() || this.nodes.isRemembered(name)) ? FailoverPolicy.Loss.PLANNED
 				: FailoverPolicy.Loss.SUDDEN;
 	}

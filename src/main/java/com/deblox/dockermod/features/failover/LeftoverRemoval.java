@@ -44,7 +44,7 @@ final class LeftoverRemoval implements AutoCloseable {
 		this.task.start();
 	}
 
-	/** Returns whether all are gone. */
+	/** Removes the leftovers of this host, and returns whether all are gone. */
 	boolean run() {
 		for (Leftover leftover : this.due.values().stream().sorted(Comparator.comparing(Leftover::kind)).toList()) {
 			try {

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leftovers {
 
-	/** A host that returns later keeps its containers until the next deploy. */
+	/**
+	 * How long a record lasts. A host that returns later keeps its containers until the
+	 * next deploy.
+	 */
 	private static final Duration KEPT = Duration.ofDays(30);
 
 	private final DurableMap<Leftover> map;
@@ -37,7 +40,7 @@ final class Leftovers {
 
 	private final ResourceIndex resources;
 
-	/** Each container, once for each running create that replaces it. */
+	/** The containers that running creates replace, with one entry for each create. */
 	private final Collection<ContainerEntry> replacing = new ConcurrentLinkedQueue<>();
 
 	Leftovers(DurableMap<Leftover> map, CopyRecords copies, ContainerIndex containers, ResourceIndex resources) {
@@ -116,7 +119,7 @@ final class Leftovers {
 	private void addContainer(ContainerEntry container) {
 		CopyRecord copy = this.copies.find(container.node(), container.id());
 		if (copy != null && this.copies.isCurrent(copy)) {
-			// or its policy would bring it back
+			// give the container up, or its reschedule policy would bring it back
 			this.copies.put(copy.forgotten(this.copies.now()));
 		}
 		this.map.put(new Leftover(Leftover.Kind.CONTAINER, container.id(), String.join(", ", container.names()),

@@ -43,7 +43,7 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 		return known.isEmpty() ? readEngineId() : known;
 	}
 
-	/** The daemon can have lost its disk, and with it its id. */
+	/** Asks the daemon for its id, which changes if the daemon loses its disk. */
 	String readEngineId() {
 		String id = this.client.get(DockerPath.of("info")).path("ID").asString("");
 		this.engine.set(id);
@@ -72,10 +72,10 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 	}
 
 	/**
-	 * Returns the failover label that a node has given a listed or inspected container,
-	 * or {@code null}. It is also {@code null} for a container with the labels or the id
-	 * of one on another host, as on a clone. The record of another node counts only if
-	 * that is this host under its former name.
+	 * Returns the failover label of a listed or inspected container, or {@code null}
+	 * unless a node has written it for this host. So it ignores a container that has the
+	 * labels or the id of one on another host, as on a clone. It accepts the record of
+	 * another node only if that node is this host under a former name.
 	 */
 	@Nullable FailoverLabel markOf(ContainerView container) {
 		FailoverLabel mark = FailoverLabel.of(container.labels());
@@ -91,7 +91,10 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 		return (inspected != null && mark.engine().equals(engineId()) && isGenuine(mark, inspected)) ? mark : null;
 	}
 
-	/** An image can have any label, and a lineage has one owner. */
+	/**
+	 * Whether a node has written a label. A user could forge one through the labels of an
+	 * image, or name the lineage of another owner.
+	 */
 	private boolean isGenuine(FailoverLabel mark, ContainerDetails container) {
 		String owner = container.owner();
 		return !Provenance.isOfNode(container.name(), owner)
@@ -120,8 +123,8 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 			.distinct()
 			.toList();
 		PortableSpec blueprint = PortableSpec.of(local.details(), this.client);
-		// within a generation, a newly discovered container never wins against that of
-		// another daemon
+		// date the record before another daemon's copy of the same generation, so that a
+		// newly discovered container never replaces that copy
 		long born = (before != null && before.lineage().equals(mark.lineage()) && !before.host().equals(this.self)
 				&& before.mark().generation() == mark.generation() && !isOfThisEngine(before)) ? before.born() - 1
 						: this.copies.now();
@@ -147,7 +150,8 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 		List<Local> found = of(lineage);
 		CopyRecord own = this.copies.own(lineage);
 		if (own != null && this.copies.isCurrent(own)) {
-			// otherwise, the removal would look intentional
+			// clear the id first, or the reconciler would take the removal for a user's,
+			// and end the record
 			this.copies.put(own.withoutContainer());
 		}
 		found.forEach(this::remove);
@@ -166,14 +170,12 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 		return !this.client.get(path).isMissingNode();
 	}
 
-	/** Never removes a volume. */
+	/** Removes a container, but none of its volumes. */
 	void remove(Local local) {
 		this.client.remove(local.id(), false);
 	}
 
-	/**
-	 * A container of this host.
-	 */
+	/** A container of this host, with its verified label. */
 	record Local(ContainerDetails details, FailoverLabel mark) {
 
 		String id() {

@@ -26,8 +26,9 @@ final class LostContainers {
 
 	/**
 	 * Reports a container.
-	 * @param isRolledBack whether the node's own files are older than the container, too.
-	 * Only then is it certain that nobody has removed it, and the node creates it again
+	 * @param isRolledBack whether the node's own files are also older than the container.
+	 * Only that proves that nobody has removed it, so only then does the node create it
+	 * again
 	 */
 	synchronized void report(String name, boolean isRolledBack) {
 		if (!isRolledBack) {

@@ -57,15 +57,18 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 		return (own.isEmpty() || shares(files, traits)) ? null : "mounts " + own.getFirst();
 	}
 
-	/** A failover would take the name between compose's list and its create. */
+	/**
+	 * Whether the replica is about to fail over. Its new copy could then take the name
+	 * between compose's list and its create.
+	 */
 	private boolean failsOver() {
 		return this.isLost && this.copy != null && this.copy.runs();
 	}
 
 	/**
 	 * Whether other hosts have the files, and the program tolerates a second process that
-	 * uses them. Without a constraint or an affinity, only shared files let the replicas
-	 * of a service spread.
+	 * uses them. A reschedule policy promises that. So does a sibling with the same
+	 * files, unless a constraint or an affinity has put it on another host.
 	 */
 	private boolean shares(List<String> files, Set<ReplicaTrait> traits) {
 		return this.copy != null
@@ -86,7 +89,8 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 		if (traits.contains(ReplicaTrait.FIXED_ADDRESS)) {
 			return "has a fixed address";
 		}
-		// a daemon lists only the ports of running containers
+		// assume that a stopped container publishes ports, because a daemon lists only
+		// those of running ones
 		boolean mayPublish = traits.contains(ReplicaTrait.PUBLISHED_PORT) || !this.container.isRunning();
 		if (traits.contains(ReplicaTrait.AFFINITY)
 				|| (traits.contains(ReplicaTrait.CONSTRAINT) && (this.siblings.isEmpty() || mayPublish))) {

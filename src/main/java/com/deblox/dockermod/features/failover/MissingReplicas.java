@@ -40,7 +40,8 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 		if (unavailable.isEmpty()) {
 			return new Found(List.of(), false);
 		}
-		// the wait for a host can be long enough for a failover
+		// read the index again, because a container may have failed over during the wait
+		// for the hosts
 		List<ContainerEntry> replicas = replicas(project, request);
 		List<ContainerEntry> present = replicas.stream().filter((one) -> !unavailable.containsKey(one.node())).toList();
 		return new Found(replicas.stream()
@@ -62,8 +63,8 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 	}
 
 	/**
-	 * Asks the hosts, because the cluster needs seconds to notice a loss. This waits as
-	 * long as compose's own list would.
+	 * Finds the unavailable hosts of some replicas. Pings them, because the cluster needs
+	 * seconds to notice a loss, and waits as long as compose's own list would.
 	 */
 	private Map<NodeName, NodeState> unavailable(List<ContainerEntry> replicas, EngineRequest request) {
 		List<NodeName> hosts = replicas.stream().map(ContainerEntry::node).distinct().toList();
@@ -95,7 +96,10 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 				present.stream().filter((other) -> MissingReplica.serviceOf(other).equals(service)).toList());
 	}
 
-	/** A failover gives a stopped node the same time to come back. */
+	/**
+	 * Whether a node was stopped so recently that it may come back. A failover waits for
+	 * the same time.
+	 */
 	private boolean isRestarting(NodeName name) {
 		return this.cluster.nodes()
 			.stream()
@@ -121,8 +125,8 @@ record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex
 		 * @param hasStopped whether the deploy has stopped containers
 		 */
 		void check(boolean hasStopped) {
-			// a failing deploy also gives up missing containers, and starts no
-			// replacement
+			// a replaceable replica is at risk, too: a failing deploy would give it up
+			// without starting its replacement
 			boolean isAtRisk = this.othersRun || hasStopped
 					|| this.replicas.stream().anyMatch((one) -> one.hazard() == null);
 			for (MissingReplica replica : this.replicas) {

@@ -53,7 +53,10 @@ final class NodeFailover {
 
 	private final BackgroundTask task = BackgroundTask.of("failover", this::run).every(INTERVAL);
 
-	/** A probe of a silent host takes long, and a lease must not wait for it. */
+	/**
+	 * Probes on a task of its own, because a probe of a silent host takes long, and must
+	 * not delay a failover whose lease has expired.
+	 */
 	private final BackgroundTask probing = BackgroundTask.of("probe", this::probe).every(INTERVAL);
 
 	private volatile FailoverPolicy.Answer answer = FailoverPolicy.Answer.NONE;
@@ -88,7 +91,8 @@ final class NodeFailover {
 
 	private void run() {
 		FailoverPolicy.Side side = side();
-		// a link that comes back restarts each wait
+		// while this node is cut off, count the lost node as answering, so that each wait
+		// starts anew when the link is back
 		this.policy.note((side == FailoverPolicy.Side.APART) ? FailoverPolicy.Answer.NODE : this.answer, now());
 		List<CopyRecord> stranded = this.rescheduler.copies()
 			.living()
@@ -129,8 +133,8 @@ final class NodeFailover {
 	/**
 	 * Returns the orders for the containers of a group whose failover is due. If the
 	 * group has an {@code on-node-failure} container, the lease decides for all, so that
-	 * they stay together. Without an answer of the witnesses, only that container waits
-	 * for them.
+	 * they stay together. If the witnesses do not answer, only that container waits for
+	 * them.
 	 * @param leases the answers so far, by witnesses
 	 */
 	private Map<String, Rescheduler.Order> findDue(List<CopyRecord> group, FailoverPolicy.Side side,
@@ -161,7 +165,10 @@ final class NodeFailover {
 		return due;
 	}
 
-	/** Only saves attempts: the new host asks the witnesses itself. */
+	/**
+	 * Asks the witnesses whether the lost node has a lease. This only avoids useless
+	 * takeovers: the new host asks them again before it starts a container.
+	 */
 	private Leased findLease(List<String> witnesses) {
 		try {
 			return this.acquirer.holders(witnesses).containsKey(this.lost.value()) ? Leased.YES : Leased.NO;
@@ -203,8 +210,8 @@ final class NodeFailover {
 	}
 
 	/**
-	 * Whether the lost node has a lease. Of several answers, the one declared last
-	 * counts.
+	 * Whether the lost node has a lease. If the answers for a group differ, the constant
+	 * that is declared last counts.
 	 */
 	private enum Leased {
 

@@ -16,7 +16,7 @@ final class PendingReasons {
 
 	private static final Logger logger = LoggerFactory.getLogger(PendingReasons.class);
 
-	/** Each attempt repeats its reason. */
+	/** A reason expires after this time, unless a new attempt notes it again. */
 	private static final Duration VALID = Duration.ofSeconds(30);
 
 	private final Map<String, Wait> waits = new ConcurrentHashMap<>();

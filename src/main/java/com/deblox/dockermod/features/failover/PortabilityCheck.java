@@ -58,7 +58,8 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 	}
 
 	private static void checkCompanions(JsonNode hostConfig) {
-		// in any other network, a link is only a name
+		// a link needs the other container only in a predefined network; elsewhere, it is
+		// just an alias
 		boolean hasLinks = !hostConfig.path("Links").isEmpty()
 				&& ContainerEntry.PREDEFINED_NETWORKS.contains(hostConfig.path("NetworkMode").asString(""));
 		if (hasLinks || !hostConfig.path("VolumesFrom").isEmpty()) {
@@ -120,7 +121,10 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 		}
 	}
 
-	/** A mount can describe a volume that the daemon will create. */
+	/**
+	 * Refuses a volume that hosts do not share. If it does not exist yet, checks the
+	 * driver with which the daemon will create it.
+	 */
 	private void checkVolume(String name, JsonNode driver) {
 		JsonNode volume = this.daemon.apply(DockerPath.of("volumes", name));
 		if (volume == null) {

@@ -41,7 +41,10 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 		List<JsonNode> volumes, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String chosenPlatform,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObjectNode doubts) {
 
-	/** These fields of a network change with each container. */
+	/**
+	 * The spec leaves out these fields of a network, because they change with each
+	 * container that joins it.
+	 */
 	private static final List<String> USE = List.of("Containers", "Status", "Peers", "Services");
 
 	static PortableSpec of(ContainerDetails container, EngineClient client) {

@@ -27,7 +27,10 @@ final class ReconcileTrigger implements EventListener, ShutdownParticipant, Auto
 
 	private static final Duration AGAIN = Duration.ofMillis(500);
 
-	/** A start can fail for a long time, as that of a container whose port is taken. */
+	/**
+	 * The pause after a failure. It is longer, because a start can keep failing, as when
+	 * a port is taken.
+	 */
 	private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
 	private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -85,7 +88,8 @@ final class ReconcileTrigger implements EventListener, ShutdownParticipant, Auto
 			this.task.wake();
 		});
 		copies.addListener((key, before, now) -> {
-			// this host can also learn of its own copies, as after a new installation
+			// a new record of this host counts, too, because other nodes send it its own
+			// records after a new installation
 			if (now != null && !(now.isEnded() && copies.own(now.lineage()) == null)
 					&& copies.ownOrEnded(now.lineage()) != null
 					&& (before == null || !now.host().equals(this.local.self()))) {
@@ -138,7 +142,8 @@ final class ReconcileTrigger implements EventListener, ShutdownParticipant, Auto
 					.forEach((lineage) -> this.due.put(lineage, Deadline.in(Duration.ZERO)));
 			}
 			catch (RuntimeException ex) {
-				// a host without records waits for the next subscription
+				// try again only if this host has records; otherwise, the next
+				// subscription to the events triggers the search
 				this.isAllDue.compareAndSet(false, !this.local.copies().ownLineages().isEmpty());
 				throw ex;
 			}
@@ -167,7 +172,7 @@ final class ReconcileTrigger implements EventListener, ShutdownParticipant, Auto
 	private void reconcile(String lineage, Duration patience) {
 		try (LineageLocks.Lock lock = this.locks.tryLock(lineage, patience)) {
 			if (!this.identity.verify()) {
-				// the records under this name are those of another host
+				// another host has this node's name, so the records are not this host's
 				return;
 			}
 			if (lock == null || (!(this.isStopping && patience.isZero()) && !this.reconciler.reconcile(lineage))) {
@@ -215,7 +220,10 @@ final class ReconcileTrigger implements EventListener, ShutdownParticipant, Auto
 		this.reconciler.forgetDaemon();
 	}
 
-	/** The host may shut down, and its containers must not count as stopped then. */
+	/**
+	 * Stops reconciling in the background, because the host may be shutting down, and its
+	 * containers must not be recorded as stopped.
+	 */
 	@Override
 	public void refuseRequests() {
 		this.isStopping = true;

@@ -70,8 +70,8 @@ record Rescheduler(CopyRecords copies, FailoverTargets targets, FailoverImages i
 	}
 
 	/**
-	 * A container follows those of its group. The first one prefers a host with its
-	 * image.
+	 * Returns the hosts to try. A container goes where the others of its group have gone,
+	 * and the first of a group prefers a host that has its image.
 	 */
 	private List<NodeName> choose(CopyRecord copy, List<NodeName> candidates) {
 		List<NodeName> followed = this.copies.living()
@@ -86,7 +86,8 @@ record Rescheduler(CopyRecords copies, FailoverTargets targets, FailoverImages i
 		List<NodeName> holders = this.images.holders(copy, candidates);
 		List<NodeName> nodes = new ArrayList<>(candidates);
 		nodes.sort(Comparator.comparing((node) -> !holders.contains(node)));
-		// the placement does not know each obstacle, so each host gets its turn
+		// shuffle the other hosts, so that retries reach each of them, because a takeover
+		// can fail for reasons that the placement does not know
 		Collections.shuffle(nodes.subList(Math.min(1, nodes.size()), nodes.size()));
 		return nodes;
 	}

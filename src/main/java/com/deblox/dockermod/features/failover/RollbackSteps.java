@@ -111,9 +111,10 @@ final class RollbackSteps {
 	}
 
 	/**
-	 * Rolls the command back, from within one of its requests. Compose sends requests in
-	 * parallel until it gets an error. So this waits until all of them have finished or
-	 * wait here, too. A stop after the error then belongs to another command.
+	 * Rolls the command back, from within one of its requests. Compose keeps sending
+	 * requests in parallel until it gets an error, so this method first waits until all
+	 * others have finished or wait here, too. Any stop that arrives after the error then
+	 * belongs to another command.
 	 * @param execute executes a step, and returns its result or {@code null}
 	 * @return the results of the whole command, as sentences that follow an error
 	 */
@@ -144,7 +145,7 @@ final class RollbackSteps {
 		finally {
 			this.waiting--;
 		}
-		// compose stops a container before those that it depends on
+		// reverse the steps, so that each container starts after those that it depends on
 		List<Step> due = List.copyOf(this.steps.reversed());
 		this.steps.clear();
 		return due;

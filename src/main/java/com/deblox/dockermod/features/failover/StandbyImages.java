@@ -23,7 +23,10 @@ final class StandbyImages implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(StandbyImages.class);
 
-	/** A prune removes an image that no container uses. */
+	/**
+	 * How often the node checks the second host again, because a prune there removes the
+	 * unused image.
+	 */
 	private static final Duration INTERVAL = Duration.ofMinutes(1);
 
 	private final CopyRecords copies;

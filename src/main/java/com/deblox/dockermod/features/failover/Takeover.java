@@ -113,8 +113,9 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	}
 
 	/**
-	 * Makes way for the old copy of a move that is rolled back. The new copy has another
-	 * lineage, so no lease keeps the two apart.
+	 * Checks that the old copy of a move may start again after a rollback, and gives up
+	 * the new copy if its host is lost. No lease keeps the two apart, because the new
+	 * copy has another lineage.
 	 * @throws EngineException if the new copy runs
 	 */
 	void checkSuccessors(String lineage) {
@@ -176,7 +177,8 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			files.write(id, client);
 			new ContainerBuilder(client).complete(id, record, files);
 			check(old);
-			// a term that started after the first claim did not find this container
+			// claim the container again, because a term that began after the first claim
+			// does not cover it
 			this.guarded.acquire(mark, false);
 			client.start(id);
 			LocalCopies.Local container = new LocalCopies.Local(client.inspect(id), mark);
@@ -202,7 +204,10 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 					.allMatch((entry) -> this.local.copies().find(entry.node(), entry.id()) != null);
 	}
 
-	/** Keeps the nodes from taking the old host for the home of a second project. */
+	/**
+	 * Tells the nodes the new home of a project, so that they do not mistake what is left
+	 * on the old host for a second project.
+	 */
 	void settleProject(CopyRecord old) {
 		CopyRecord current = this.local.copies().current(old.lineage());
 		if (current != null && !old.summary().project().isEmpty()) {

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 final class Aliases {
 
-	/** Containers keep it, so it cannot change. */
+	/** Existing containers store this suffix, so it must never change. */
 	static final String SUFFIX = ".dockermod-alias";
 
 	private static final BytePattern IN_JSON = new BytePattern(SUFFIX + '"');

@@ -38,7 +38,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		DnsSettings dns = new DnsSettings(this.resolvers);
 		List<String> warnings = new ArrayList<>(changeOptions(dns, hostConfig, networks));
-		// only the name server of an overlay that is not internal forwards queries
+		// put internal overlays last, because their name servers forward no queries
 		List<LocalNetwork> ordered = networks.stream()
 			.sorted(Comparator.comparing(LocalNetwork::isInternal)
 				.thenComparing((network) -> NetworkRank.of(network, endpoints.path(network.name()))))
@@ -55,8 +55,10 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	}
 
 	/**
-	 * A recreation is never refused, because a failover has nobody to change the spec. It
-	 * keeps its own {@code ndots}, and does not get that of its new host.
+	 * Removes the DNS option {@code ndots}, or refuses a container that needs it. It
+	 * never refuses a recreation, because nobody could change the spec in a failover. A
+	 * recreated container keeps its own {@code ndots}, and does not get that of its new
+	 * host.
 	 * @return the warnings for the client
 	 */
 	private List<String> changeOptions(DnsSettings dns, ObjectNode hostConfig, List<LocalNetwork> networks) {
@@ -104,7 +106,10 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		}
 	}
 
-	/** Docker 20.10 stores any string for a container that does not run. */
+	/**
+	 * Refuses a fixed address outside the network. The node must check this itself,
+	 * because Docker 20.10 accepts any string for a container that does not run.
+	 */
 	private void checkAddresses(JsonNode endpoint, LocalNetwork network) {
 		Overlay overlay = network.overlay();
 		String address = Segment.Endpoint.fixedAddress(endpoint);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A DNS message with one question (<a href="https://www.rfc-editor.org/rfc/rfc1035">RFC
- * 1035</a>), and the answers to it. Containers send it, so it can be anything.
+ * 1035</a>), and the answers to it. Containers send it, so the parser must expect any
+ * bytes.
  *
  * @param name the name, in lower case, without a dot at its end
  * @param type the type of the records
@@ -41,7 +42,7 @@ record DnsQuestion(String name, int type, byte[] message) {
 
 	private static final int LONGEST_NAME = 255;
 
-	/** The bits of an answer, and of each operation but a query. */
+	/** The flags that are set in an answer, and in any operation other than a query. */
 	private static final int NO_QUERY = 0xf800;
 
 	private static final int RECURSION_DESIRED = 0x0100;
@@ -108,7 +109,7 @@ record DnsQuestion(String name, int type, byte[] message) {
 		}
 		short flags = ByteBuffer.wrap(message).getShort(2);
 		int code = flags & RESPONSE_CODE;
-		// the highest bit marks an answer
+		// the highest bit is set in an answer
 		return flags < 0 && code != SERVER_FAILURE && code != REFUSED;
 	}
 
@@ -117,7 +118,7 @@ record DnsQuestion(String name, int type, byte[] message) {
 		return ByteBuffer.allocate(Short.BYTES + message.length).putShort((short) message.length).put(message).array();
 	}
 
-	/** Returns the answer after which Docker asks its next server. */
+	/** Returns a refusal, after which Docker asks its next server. */
 	byte[] refuse() {
 		return write(REFUSED, List.of(), 0);
 	}

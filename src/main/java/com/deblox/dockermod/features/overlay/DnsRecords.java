@@ -28,12 +28,16 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 
 	private static final String REVERSE = ".in-addr.arpa";
 
-	/** A container can ask before the daemon has finished its start. */
+	/**
+	 * The longest wait for the node to learn of a new container, which can send a query
+	 * before the daemon has reported its start.
+	 */
 	private static final Duration START_TIME = Duration.ofSeconds(1);
 
 	@Override
 	public @Nullable List<byte[]> find(DnsQuestion question, String client) {
-		// containers of other networks can reach each address of their host
+		// answer only this overlay, because containers of other networks can reach each
+		// address of their host
 		if (!this.network.overlay().subnet().contains(client)) {
 			return null;
 		}
@@ -59,8 +63,9 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 	}
 
 	/**
-	 * An internal overlay gets none, also for a container with a second network: the
-	 * others could use its address.
+	 * Returns the host's name servers for a container that needs them. An internal
+	 * overlay forwards nothing, even for a container with a second network, because the
+	 * other containers could send queries with its address.
 	 */
 	@Override
 	public List<InetSocketAddress> forwarders(String client) {
@@ -74,7 +79,11 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 			.toList();
 	}
 
-	/** A question that a neighbour passes on comes from its gateway. */
+	/**
+	 * Resolves a name through the links of the container that asks. A query that a
+	 * neighbour passes on comes from its gateway, so the links of all its containers
+	 * count.
+	 */
 	private String resolveLink(String name, Collection<Segment.Endpoint> own, String client) {
 		Stream<Segment.Endpoint> askers = own.isEmpty()
 				? segments(this.network).filter((segment) -> segment.gateway().equals(client))
@@ -90,7 +99,8 @@ record DnsRecords(LocalNetwork network, LocalSegments local, Neighbours neighbou
 			.filter((endpoint) -> endpoint.names().contains(name) || endpoint.names().contains(plain))
 			.filter((endpoint) -> !this.neighbours.isSuperseded(endpoint))
 			.collect(Collectors.toCollection(ArrayList::new));
-		// one that leaves still answers, unlike one that starts
+		// filter by readiness first, because a departing container still answers
+		// requests, and one that is starting does not
 		prefer(found, (endpoint) -> endpoint.state() == null);
 		prefer(found, (endpoint) -> endpoint.names().stream().noneMatch(this.departures::has));
 		Collections.shuffle(found);

@@ -26,15 +26,19 @@ record DnsSettings(HostResolvers host) {
 
 	private static final Pattern SEARCHES_FIRST = Pattern.compile("ndots:0*[1-9]\\d*");
 
-	/** A default of all resolvers. An empty list would bring the host's options back. */
+	/**
+	 * An option that changes nothing, because it is the default of all resolvers. It
+	 * fills an empty list, for which Docker would use the host's options.
+	 */
 	private static final String NEUTRAL_OPTION = "attempts:2";
 
 	/** Docker asks three servers at most, and the last one is for all other names. */
 	private static final int MOST_GATEWAYS = 2;
 
 	/**
-	 * Whether the servers after a container's gateways are those of its host. The list
-	 * then ends with its first gateway, where Docker does not mind it.
+	 * Whether the servers after a container's gateways are those of its host. The node
+	 * notes this by repeating the first gateway at the end of the list, where it does no
+	 * harm.
 	 */
 	static boolean usesHostServers(JsonNode hostConfig) {
 		List<String> servers = texts(hostConfig.path(SERVERS));
@@ -87,7 +91,8 @@ record DnsSettings(HostResolvers host) {
 	}
 
 	/**
-	 * Removes {@code ndots}. With any value, the daemon passes on no name without a dot.
+	 * Removes {@code ndots}, because with any value of it, the daemon does not pass a
+	 * name without a dot on to the overlay's name server.
 	 */
 	void writeOptions(ObjectNode hostConfig) {
 		List<String> options = options(hostConfig);

@@ -36,13 +36,19 @@ record DroppedPackets(Path lists) {
 
 	private static final Logger logger = LoggerFactory.getLogger(DroppedPackets.class);
 
-	/** The rules without an interface need the address of another host. */
+	/**
+	 * The packets that a firewall must accept. A rule without an interface applies to the
+	 * address of each other host.
+	 */
 	private static final List<FirewallRule> NEEDED = List.of(rule("", "udp", KernelState.WIREGUARD_PORT),
 			rule("", "udp", KernelState.PLAIN_PORT), rule(KernelReconciler.TUNNEL, "udp", KernelState.INNER_PORT),
 			rule(FirewallRule.BRIDGES, "tcp", Neighbour.PROBE_PORT), rule(FirewallRule.BRIDGES, "udp", NameServer.PORT),
 			rule(FirewallRule.BRIDGES, "tcp", NameServer.PORT));
 
-	/** A packet that passes has a note for a moment, so one look is not enough. */
+	/**
+	 * The check looks several times, because a packet that passes also has a note for a
+	 * moment.
+	 */
 	private static final int LOOKS = 4;
 
 	private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
@@ -51,20 +57,24 @@ record DroppedPackets(Path lists) {
 		return FirewallRule.on(link, protocol, Integer.toString(port));
 	}
 
-	/** The rules for {@code mangle INPUT}. Only these packets pass the table nat. */
+	/**
+	 * Returns the rules for {@code mangle INPUT}. They note only the first packet of a
+	 * connection, because only that one reaches the table nat, which removes the note.
+	 */
 	static Stream<String> before(List<String> gateways) {
 		return matches(gateways, " -m conntrack ! --ctstatus CONFIRMED").map((match) -> match + " --set");
 	}
 
-	/** The rules for {@code nat INPUT}. */
+	/** Returns the rules for {@code nat INPUT}, which remove the notes. */
 	static List<String> after(List<String> gateways) {
 		return matches(gateways, "").map((match) -> match + " --remove").toList();
 	}
 
 	/**
-	 * Containers come and go, so all senders inside the host share one note.
-	 * @param gateways a match for the packets to the gateway of each overlay. Those from
-	 * other bridges are dropped rightly
+	 * Returns a match for each needed rule. All senders on one link share a note, because
+	 * the note of a removed container would stay forever.
+	 * @param gateways a match for the packets to the gateway of each overlay. A firewall
+	 * may drop those from other bridges
 	 */
 	private static Stream<String> matches(List<String> gateways, String condition) {
 		return NEEDED.stream().flatMap((rule) -> {
@@ -83,8 +93,9 @@ record DroppedPackets(Path lists) {
 	}
 
 	/**
-	 * Brings the notes of another host up to date, with packets that it ignores. An
-	 * ordinary packet of WireGuard can pass as the reply to one of that host.
+	 * Refreshes the notes of another host by sending it packets that it ignores.
+	 * WireGuard's own packets are not enough, because a firewall can accept them as
+	 * replies.
 	 * @param gateway its address in an overlay
 	 */
 	static void knock(InetSocketAddress host, String gateway) {
@@ -103,7 +114,8 @@ record DroppedPackets(Path lists) {
 
 	/**
 	 * Returns the rules that the firewall lacks.
-	 * @param hosts the addresses of the other hosts. Strangers are dropped rightly
+	 * @param hosts the addresses of the other hosts. A firewall may drop the packets of
+	 * all others
 	 */
 	List<FirewallRule> findMissingRules(Collection<String> hosts) {
 		List<FirewallRule> missing = new ArrayList<>(look(hosts));

@@ -58,7 +58,8 @@ final class Firewall {
 		List<String> gateways = kernelState.networks().stream().map(Firewall::toGateway).toList();
 		List<String> script = new ArrayList<>();
 		for (Chain chain : List.of(new Chain("mangle", "PREROUTING", arriving(kernelState)),
-				// the tables change in this order, and no note must lack its removal
+				// iptables changes the tables in this order, so the rules that remove
+				// notes must come before those that write them
 				new Chain("nat", "INPUT", DroppedPackets.after(gateways)),
 				new Chain("mangle", "INPUT",
 						Stream.concat(DroppedPackets.before(gateways), findClosed(kernelState)).toList()),
@@ -67,7 +68,7 @@ final class Firewall {
 				new Chain("nat", "POSTROUTING", fromGateway(kernelState)),
 				new Chain("filter", "OUTPUT", answers(kernelState)),
 				new Chain("raw", "PREROUTING", inOtherZone(kernelState, ifClosed)),
-				// older nodes leave rules here
+				// empty this chain, in which older nodes have left rules
 				new Chain("raw", "OUTPUT", List.of()))) {
 			String name = PREFIX + chain.hook();
 			String jump = chain.hook() + " -j " + name;
@@ -88,11 +89,14 @@ final class Firewall {
 		return script;
 	}
 
-	/** VXLAN trusts each packet, so strangers and containers must not reach its ports. */
+	/**
+	 * Keeps strangers and containers away from the ports of VXLAN, because VXLAN trusts
+	 * each packet.
+	 */
 	private static List<String> arriving(KernelState kernelState) {
 		String inner = "-p udp --dport " + KernelState.INNER_PORT;
 		String plain = "-p udp --dport " + KernelState.PLAIN_PORT;
-		// its sockets also get broadcasts
+		// match broadcasts, too, because the sockets of VXLAN receive them
 		String local = " -m addrtype ! --dst-type UNICAST";
 		List<String> rules = new ArrayList<>(
 				List.of("-i " + KernelReconciler.TUNNEL + " " + inner + local + " -j RETURN",
@@ -100,26 +104,34 @@ final class Firewall {
 						inner + " -d " + KernelState.TUNNEL_ADDRESSES + " -j DROP",
 						"-i br-+ " + plain + local + " -j DROP", "-i docker0 " + plain + local + " -j DROP"));
 		for (KernelState.Host host : kernelState.hosts(false)) {
-			// a container's packet would arrive there with the address of this host
+			// drop a container's packet to that host, where it would arrive with the
+			// trusted address of this one
 			rules.add(plain + " -d " + host.address() + " -j DROP");
 		}
 		kernelState.hosts(false).forEach((host) -> rules.add(plain + " -s " + host.address() + " -j RETURN"));
 		rules.add(plain + local + " -j DROP");
 		rules.add("-i lo -j RETURN");
-		// a name server trusts the source address, and forwards queries to the outside
+		// accept queries only from the overlay's own bridge, because a name server trusts
+		// the source address, and forwards queries to the outside
 		kernelState.networks()
 			.forEach((network) -> rules
 				.add("! " + toGateway(network) + " -p udp --dport " + NameServer.PORT + " -j DROP"));
 		return rules;
 	}
 
-	/** Without its route, a packet for the tunnel would leave in plain text. */
+	/**
+	 * Drops a packet for the tunnel if its route is missing, because it would leave the
+	 * host in plain text.
+	 */
 	private static List<String> leaving() {
 		return List.of("! -o " + KernelReconciler.TUNNEL + " -d " + KernelState.TUNNEL_ADDRESSES + " -p udp --dport "
 				+ KernelState.INNER_PORT + " -j DROP");
 	}
 
-	/** A firewall in the same table, as ufw, need not know the links inside the host. */
+	/**
+	 * Accepts the packets on the links inside the host, so that a firewall in the same
+	 * table, such as ufw, needs no rules for them.
+	 */
 	private static List<String> accepted(KernelState kernelState) {
 		List<String> rules = new ArrayList<>(
 				List.of("-i " + KernelReconciler.TUNNEL + " -p udp --dport " + KernelState.INNER_PORT + " -j ACCEPT"));
@@ -132,8 +144,9 @@ final class Firewall {
 	}
 
 	/**
-	 * The kernel can look for the socket only after it has chosen the destination. So
-	 * each datagram for a name server notes for the next one whether it found a socket.
+	 * Notes whether each name server is closed. The kernel can look for a socket only
+	 * after it has chosen the destination, so each datagram records the result for the
+	 * next one.
 	 */
 	private static Stream<String> findClosed(KernelState kernelState) {
 		return kernelState.networks()
@@ -164,9 +177,10 @@ final class Firewall {
 	}
 
 	/**
-	 * Connection tracking remembers the destination of a query by its source port, so a
-	 * later query from the same port would miss the substitute. Another zone does not
-	 * have these entries. Answers need no rule, because the zone is for one direction.
+	 * Moves the queries for a closed name server to another zone of connection tracking.
+	 * The usual zone remembers the destination by the source port, so a query from a port
+	 * that was used before would miss the substitute. Answers need no rule, because the
+	 * zone applies to one direction.
 	 */
 	private static List<String> inOtherZone(KernelState kernelState, String ifClosed) {
 		return kernelState.networks()
@@ -182,7 +196,10 @@ final class Firewall {
 			.toList();
 	}
 
-	/** The answer of the substitute must come back through this host's rules. */
+	/**
+	 * Gives a query for the substitute this host's gateway as its source, so that the
+	 * answer comes back through this host's rules.
+	 */
 	private static List<String> fromGateway(KernelState kernelState) {
 		return kernelState.networks()
 			.stream()

@@ -14,13 +14,17 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Finds a forward chain of iptables that drops the packets of containers. With its
- * nftables backend, Docker accepts them in a table of its own, which overrules no other.
+ * nftables backend, Docker accepts them in a table of its own, which cannot overrule a
+ * drop in iptables.
  */
 final class ForwardPolicy {
 
 	private static final Duration TIME = Duration.ofSeconds(1);
 
-	/** A rule for some sources can be meant for the bridges, too. */
+	/**
+	 * Matches a rule that may accept the packets of containers. A rule for some source
+	 * addresses counts, because it may be meant for the bridges.
+	 */
 	private static final Pattern ACCEPTS = Pattern
 		.compile("(?m)^-A (FORWARD|DOCKER-USER|\\S*-forward) (.* )?(-i br-|-s ).*-j ACCEPT$");
 

@@ -14,8 +14,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the DNS settings that the daemon would give a container: those of its
- * {@code daemon.json}, or else of the host. It gives no servers to a container that names
- * one itself, as those in overlays do.
+ * {@code daemon.json}, or else of the host. The node must add these servers itself,
+ * because the daemon adds none to a container that names a server, as each one in an
+ * overlay does.
  *
  * @param root the root of the host's files
  */
@@ -25,7 +26,7 @@ record HostResolvers(Path root) {
 
 	private static final Pattern SPACE = Pattern.compile("\\s+");
 
-	/** Docker asks no more servers. */
+	/** Docker asks at most this many servers. */
 	private static final int MOST_SERVERS = 3;
 
 	/** Returns the servers that a container reaches: none on the host's loopback. */
@@ -83,7 +84,10 @@ record HostResolvers(Path root) {
 		return lines(file, "nameserver").stream().map(List::getFirst).filter(HostResolvers::isAddress).toList();
 	}
 
-	/** An address with a zone is on a link that no container has. */
+	/**
+	 * Whether a text is an address without a zone. A zone names a link of the host, which
+	 * no container has.
+	 */
 	private static boolean isAddress(String text) {
 		try {
 			InetAddress.ofLiteral(text);

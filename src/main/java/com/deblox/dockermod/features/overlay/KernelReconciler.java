@@ -71,7 +71,10 @@ final class KernelReconciler {
 		}
 	}
 
-	/** Changes what differs. A network that fails does not stop the others. */
+	/**
+	 * Changes the links and rules that differ from a state. If one network fails, the
+	 * others are still applied.
+	 */
 	Result apply(KernelState kernelState) throws IOException {
 		JsonNode all = links();
 		Map<String, JsonNode> links = new TreeMap<>();
@@ -201,7 +204,8 @@ final class KernelReconciler {
 			String address = KernelState.inTunnel(host.address());
 			commands.add("route replace " + address + "/32 dev " + TUNNEL + " src " + own);
 			if (host.key().isEmpty()) {
-				// its node is down, and the kernel still has its key
+				// keep the peer: its node has sent no key, but the kernel may still have
+				// the right one
 				unused.values().remove(address);
 			}
 			else if (!address.equals(unused.remove(host.key()))) {

@@ -33,7 +33,7 @@ record KernelState(String address, List<Network> networks) {
 
 	private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
-	/** Whether a string is one IPv4 address. */
+	/** Whether a string is a single IPv4 address. */
 	static boolean isAddress(String text) {
 		return new Subnet(0, 0).hasAddress(text);
 	}

@@ -20,7 +20,6 @@ import tools.jackson.databind.JsonNode;
  */
 record LocalContainer(String name, String hostname, boolean usesHostServers, Map<String, Segment.Endpoint> endpoints) {
 
-	/** Reads an inspected container. */
 	static LocalContainer of(JsonNode container, List<LocalNetwork> networks) {
 		JsonNode all = container.path("NetworkSettings").path("Networks");
 		Map<String, Segment.Endpoint> endpoints = new LinkedHashMap<>();

@@ -52,19 +52,22 @@ final class LocalSegments implements EventListener {
 	/** The containers that are in an overlay, by their ids. */
 	private final Map<String, LocalContainer> containers = new ConcurrentSkipListMap<>();
 
-	/** Containers with an event that nobody has started to inspect since then. */
+	/** The containers that have had an event, and whose inspection has not begun yet. */
 	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
 	private final AtomicInteger inspections = new AtomicInteger();
 
-	/** An older answer of the daemon must not replace a newer one. */
+	/**
+	 * Serializes the inspections of each container, so that an older answer of the daemon
+	 * cannot replace a newer one.
+	 */
 	private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
 
 	private final ReentrantLock listLock = new ReentrantLock();
 
 	private final AtomicBoolean isOutdated = new AtomicBoolean();
 
-	/** Containers that the daemon did not show. */
+	/** The containers whose inspection has failed, and must be repeated. */
 	private final Set<String> failed = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean hasListFailed;
@@ -154,7 +157,8 @@ final class LocalSegments implements EventListener {
 					.forEach((container) -> ids.add(container.path("Id").asString("")));
 			}
 			ids.forEach(this::refreshSoon);
-			// the first report must have the names, but one container can hang
+			// wait for the inspections, so that the first report has all names, but not
+			// forever, because the daemon can hang on one container
 			this.signal.await(() -> this.isLoaded || !isLate(), CALL_TIME);
 			this.isLoaded = true;
 			this.hasListFailed = false;
@@ -175,7 +179,6 @@ final class LocalSegments implements EventListener {
 		}
 	}
 
-	/** Asks the daemon for its networks. */
 	void readNetworks() {
 		this.listLock.lock();
 		try {

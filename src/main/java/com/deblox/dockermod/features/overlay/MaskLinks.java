@@ -15,17 +15,19 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes {@link NameMasks} as the links of an endpoint. The daemon does not look a link's
- * alias up in that endpoint's network, so a link to no container hides a name there. It
- * hides {@code NAME.NETWORK}, too, which a second link brings back. Clients see neither.
+ * Writes {@link NameMasks} as the links of an endpoint. If a name is the alias of a link,
+ * the daemon looks up the link's target instead. So a link to a container that does not
+ * exist hides the name in that network. It also hides {@code NAME.NETWORK}, which a
+ * second link restores. Clients see neither link.
  * <p>
- * In an overlay, the second link is for an older node after a rollback, which would
- * follow the mask. It ignores the case of an alias and takes the last link, while the
- * daemon compares exactly.
+ * In an overlay, the second link has another purpose: after a downgrade, an older node
+ * would follow the mask and find nothing. So the link repeats the name in upper case. The
+ * older node ignores the case and takes the last link, while the daemon compares exactly
+ * and sees only the mask.
  */
 final class MaskLinks {
 
-	/** The start of a mask. Containers keep it, so it cannot change. */
+	/** The prefix of a mask. Existing containers store it, so it must never change. */
 	private static final String MASK = "dockermod-mask.invalid:";
 
 	private static final String LINKS = "Links";
@@ -48,8 +50,8 @@ final class MaskLinks {
 
 	/**
 	 * Adds masks to an endpoint.
-	 * @param isOverlay whether the network is one, whose name server knows qualified
-	 * names
+	 * @param isOverlay whether the network is an overlay, whose name server knows
+	 * qualified names
 	 */
 	static void add(ObjectNode endpoint, String network, boolean isOverlay, Collection<String> names) {
 		for (String name : names) {

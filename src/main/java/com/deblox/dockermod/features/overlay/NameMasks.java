@@ -33,11 +33,11 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps the daemon from answering a name that belongs to an overlay. It asks our name
- * server only for names that none of a container's networks has on this host. So it would
- * answer with a container of a network that comes later ({@link NetworkRank}), or with
- * only the local ones of several containers that share a host name. A <em>mask</em> hides
- * a name in one network from one container ({@link MaskLinks}). Thread-safe.
+ * Keeps the daemon from answering a name that belongs to an overlay. The daemon asks our
+ * name server only for names that none of a container's networks has on this host. So it
+ * would answer with a container of a network that comes later ({@link NetworkRank}), or
+ * with only the local ones of several containers that share a host name. A <em>mask</em>
+ * hides a name in one network from one container ({@link MaskLinks}). Thread-safe.
  * <p>
  * Masks cannot change while a container runs. They are written at its first start,
  * because compose has then created the whole project. A later start cannot renew them:
@@ -53,7 +53,7 @@ final class NameMasks {
 
 	private static final Duration CALL_TIME = Duration.ofSeconds(15);
 
-	/** The names that fit into a link. Short ids need no mask. */
+	/** Matches the names that a link can hold, except short ids, which need no mask. */
 	private static final Pattern NAME = Pattern.compile("(?![0-9a-f]{12}$)[a-z0-9_.-]+");
 
 	private final Attachments attachments;
@@ -62,7 +62,10 @@ final class NameMasks {
 
 	private final Engine daemon;
 
-	/** A second start must not pass while the first has disconnected the container. */
+	/**
+	 * Serializes the starts of each container, so that a second one waits while the first
+	 * has disconnected the container to add masks.
+	 */
 	private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
 
 	NameMasks(Attachments attachments, Engine daemon) {
@@ -71,7 +74,7 @@ final class NameMasks {
 		this.daemon = daemon;
 	}
 
-	/** Gives a container that has never run its masks. */
+	/** Adds the masks to a container before its first start. */
 	void beforeStart(String reference, Engine next) {
 		if (!canBeInOverlay(reference)) {
 			return;
@@ -95,11 +98,13 @@ final class NameMasks {
 				container.path("Id").asString(""));
 		reconnection.finish(endpoints(container));
 		if (!container.path("State").path("Error").asString("").isEmpty()) {
-			// a start that fails hides a chosen MAC address, as a stop does
+			// after a failed start, the daemon no longer shows a chosen MAC address, so a
+			// reconnection could lose it
 			return;
 		}
 		for (Missing missing : findMissing(container, (name) -> network(client, name))) {
-			// the daemon keeps a chosen MAC address only from the create
+			// reconnect only an endpoint without a chosen MAC address, because the daemon
+			// accepts one only at the create
 			if (missing.endpoint().path("MacAddress").asString("").isEmpty()) {
 				ObjectNode endpoint = missing.endpoint()
 					.deepCopy()
@@ -251,11 +256,13 @@ final class NameMasks {
 			.filter(Objects::nonNull)
 			.toList();
 		if (!DnsSettings.asksOneOf(container.path("HostConfig"), overlays)) {
-			// nobody would answer a masked name
+			// the container does not ask our name server, so nobody would answer a masked
+			// name
 			return List.of();
 		}
 		List<Missing> all = new ArrayList<>();
-		// the names of earlier overlays; true if only our name server answers one
+		// the names of the overlays that rank higher, each with whether only our name
+		// server can answer it
 		Map<String, Boolean> earlier = new HashMap<>();
 		List<String> ordered = inOrder(endpoints, networks);
 		for (String name : ordered) {
@@ -288,15 +295,16 @@ final class NameMasks {
 						: NetworkRank.of(networks.apply(name), endpoint), name);
 			}
 		});
-		// a network that is gone has no name, and the start then fails with the daemon's
-		// words
+		// skip a network that is gone, so that the start fails with the daemon's own
+		// error
 		ordered.keySet().removeIf((rank) -> rank.name().isEmpty());
 		return List.copyOf(ordered.values());
 	}
 
 	/**
-	 * In an overlay, the daemon knows the names and host names of this host's containers.
-	 * A chosen host name always gets a mask, because its other replicas can start later.
+	 * Adds the masks for the names and host names of this host's containers in an
+	 * overlay, which the daemon would answer itself. A chosen host name always gets a
+	 * mask, because replicas with the same host name can start later.
 	 * @return the names that the daemon may answer
 	 */
 	private Set<String> addNamesOfDaemon(Missing missing, LocalNetwork overlay, Map<String, Boolean> earlier) {
@@ -328,7 +336,10 @@ final class NameMasks {
 			.flatMap(Function.identity());
 	}
 
-	/** Includes lost hosts, because they can return. */
+	/**
+	 * Returns the endpoints of an overlay on all hosts. Lost hosts count, because they
+	 * can return.
+	 */
 	private Stream<Segment.Endpoint> running(LocalNetwork overlay) {
 		return Stream.concat(this.local.endpoints(overlay.id()).stream(),
 				this.attachments.neighbours()

@@ -15,7 +15,7 @@ import org.springframework.core.io.ClassPathResource;
 /**
  * Keeps a small process beside the node that shares the sockets of its name servers
  * ({@code name-relay.pl}). The {@link Firewall} asks a substitute only after a socket has
- * closed. The relay does so for the queries that wait in an open one: while the node
+ * closed. The relay forwards the queries that wait in an open socket: while the node
  * hangs, and in the 0.2 s that a killed Java needs to exit. Not thread-safe.
  * <p>
  * While the node hangs, a query takes up to 1 s, and one over TCP fails. A kill still

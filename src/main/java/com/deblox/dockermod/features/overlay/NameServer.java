@@ -22,13 +22,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers DNS queries at the gateway of one overlay, over UDP and TCP. Docker's own
- * server in each container asks it for the names that it does not know. It refuses other
- * names than those of containers, and Docker then asks the container's next server. Only
- * for servers that a container cannot reach does it forward the query itself.
+ * server in each container asks it for the names that it does not know. This server
+ * refuses all names except those of containers, and Docker then asks the container's next
+ * server. It forwards a query itself only if the container cannot reach the host's
+ * servers.
  */
 final class NameServer implements AutoCloseable {
 
-	/** The port that Docker and other nodes ask. It stays free for other programs. */
+	/**
+	 * The port that Docker and other nodes ask. The node does not bind it, so other
+	 * programs can.
+	 */
 	static final int DNS_PORT = 53;
 
 	/** The port of the sockets, to which the {@link Firewall} brings the queries. */
@@ -54,7 +58,10 @@ final class NameServer implements AutoCloseable {
 
 	private final Semaphore connections = new Semaphore(MOST / 8);
 
-	/** A slow server of the host must leave room for the names of containers. */
+	/**
+	 * Limits the forwarded queries, so that a slow server of the host cannot block the
+	 * lookups of containers' names.
+	 */
 	private final Semaphore forwards = new Semaphore(MOST / 2);
 
 	private NameServer(DatagramSocket udp, ServerSocket tcp, Zone zone) {
@@ -64,7 +71,7 @@ final class NameServer implements AutoCloseable {
 	}
 
 	static NameServer open(InetSocketAddress address, Zone zone) throws IOException {
-		// the relay knows only sockets of this family
+		// open an IPv4 socket, because the relay finds no others
 		DatagramSocket udp = DatagramChannel.open(StandardProtocolFamily.INET).socket();
 		NameServer server = new NameServer(udp, new ServerSocket(), zone);
 		try {
@@ -95,7 +102,8 @@ final class NameServer implements AutoCloseable {
 	private void repeat(Step step) {
 		while (!this.tcp.isClosed()) {
 			if (!attempt(step)) {
-				// for example, no file descriptor is free
+				// pause, because a failure such as a lack of file descriptors would
+				// repeat at once
 				LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
 			}
 		}
@@ -197,7 +205,7 @@ final class NameServer implements AutoCloseable {
 
 	}
 
-	/** A step of the server. */
+	/** Work on a socket, which can fail. */
 	private interface Step {
 
 		void run() throws IOException;

@@ -27,7 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  * if the node is silent, the thread asks the kernel there, through the overlay.
  * Thread-safe.
  * <p>
- * Containers that start or stop there while the node is down count when it is back.
+ * While that node is down, this one does not learn of containers that start or stop
+ * there.
  */
 final class Neighbour implements AutoCloseable {
 
@@ -37,8 +38,8 @@ final class Neighbour implements AutoCloseable {
 	static final int PROBE_PORT = 5703;
 
 	/**
-	 * Short, because TCP backs off during a network split, and a new attempt notices
-	 * sooner that it has healed.
+	 * The time for one connect. It is short, because TCP backs off during a network
+	 * split, and a new attempt notices sooner that the split has healed.
 	 */
 	static final Duration CONNECT_TIME = Duration.ofMillis(400);
 
@@ -127,8 +128,8 @@ final class Neighbour implements AutoCloseable {
 		try {
 			while (!Thread.currentThread().isInterrupted()) {
 				Deadline pause = Deadline.in(PAUSE);
-				// the probe comes first and counts last: old names must not come back
-				// just before the new ones
+				// probe first, but use the result only if the node sends no report, or
+				// the old names would come back just before the new ones arrive
 				boolean answers = false;
 				if (this.state != State.FOLLOWED && probe.isExpired()) {
 					probe = Deadline.in(PROBE_INTERVAL);
@@ -185,7 +186,7 @@ final class Neighbour implements AutoCloseable {
 
 	@Override
 	public void close() {
-		// it also closes the socket on which a virtual thread waits
+		// the interrupt also closes the socket on which the virtual thread waits
 		this.thread.interrupt();
 	}
 

@@ -54,7 +54,8 @@ record NeighbourClient(PeerStreams streams) implements Neighbour.Transport {
 			return true;
 		}
 		catch (IOException | IllegalArgumentException ex) {
-			// a missing route or host has another exception
+			// only a host that is up refuses a connection; a missing route or host throws
+			// another exception
 			return ex instanceof ConnectException;
 		}
 	}

@@ -41,10 +41,10 @@ public final class OverlayCheck {
 
 	private static final Pattern EFFECTIVE = Pattern.compile("CapEff:\\s*(\\p{XDigit}+)");
 
-	/** WireGuard needs some time for its first packet. */
+	/** The time for a probe, which includes the handshake of WireGuard. */
 	private static final Duration PROBE_TIME = Duration.ofSeconds(2);
 
-	/** The other hosts probe this one at about the same time. */
+	/** The wait for the probes of the other hosts, which check at about the same time. */
 	private static final Duration OTHER_PROBES = Duration.ofMillis(500);
 
 	private final FreeSubnets subnets;
@@ -59,7 +59,10 @@ public final class OverlayCheck {
 
 	private final NameMasks masks;
 
-	/** Whether somebody has asked for an overlay. Other hosts need none of this. */
+	/**
+	 * Whether somebody has asked this host for an overlay. Until then, a cluster without
+	 * overlays skips the check.
+	 */
 	private volatile boolean isWanted;
 
 	OverlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments, Overlays overlays,
@@ -196,7 +199,10 @@ public final class OverlayCheck {
 			.toList();
 	}
 
-	/** Only a neighbour whose node answers has brought its notes up to date. */
+	/**
+	 * Reports the rules that the firewall lacks. Checks only the neighbours whose nodes
+	 * answer, because only they have sent fresh packets.
+	 */
 	private List<String> findMissingRules() {
 		List<String> hosts = this.attachments.neighbours()
 			.all()

@@ -65,7 +65,10 @@ public final class OverlayFilter implements EngineFilter {
 
 	private final NodeName self;
 
-	/** The daemon shows a new overlay before this node knows that it is one. */
+	/**
+	 * Held while this node creates an overlay, because the daemon shows the network
+	 * before the node knows that it is an overlay.
+	 */
 	private final ReentrantLock creation = new ReentrantLock();
 
 	OverlayFilter(Overlays overlays, Attachments attachments, OverlayCheck check, OverlayProperties properties,
@@ -136,7 +139,7 @@ public final class OverlayFilter implements EngineFilter {
 					this.self + " cannot have the network " + name + ", which spans hosts: " + failure);
 		}
 		catch (EngineException ex) {
-			// the daemon may have created it
+			// read the networks again, because the daemon may have created this one
 			this.local.missed();
 			throw ex;
 		}
@@ -145,7 +148,11 @@ public final class OverlayFilter implements EngineFilter {
 		}
 	}
 
-	/** A node of an older version passes on each label, also one that a user wrote. */
+	/**
+	 * Returns the reason why this host cannot have an overlay, or {@code null}. Checks
+	 * the addresses again, because an older node passes on any label, even one that a
+	 * user wrote.
+	 */
 	private @Nullable String refuse(Overlay overlay, String name, EngineRequest request) {
 		if (!request.caller().isAdmin()
 				&& this.properties.ranges().stream().noneMatch((range) -> range.contains(overlay.subnet()))) {
@@ -197,7 +204,8 @@ public final class OverlayFilter implements EngineFilter {
 					spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames().stream())
 			.toList());
 		if (networks.isEmpty() && ApiVersion.connectsLater(request.path().version())) {
-			// the container can get its name servers only now
+			// this client connects its networks later, but only a create can set name
+			// servers, so use all overlays of the project
 			String project = LocalNetwork.projectOf(spec);
 			networks = this.local.networks()
 				.stream()

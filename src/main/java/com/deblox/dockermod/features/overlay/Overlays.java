@@ -37,7 +37,10 @@ final class Overlays implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(Overlays.class);
 
-	/** Other programs can remove links and rules, as a firewall does when it reloads. */
+	/**
+	 * How often the node applies its state again, because other programs can remove links
+	 * and rules, as a firewall does when it reloads.
+	 */
 	private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(10);
 
 	/** The longest wait for neighbours, which are then most likely down. */
@@ -57,7 +60,10 @@ final class Overlays implements AutoCloseable {
 
 	private final Departures departures;
 
-	/** Signals the changes of {@link #state}, which must not wake the thread itself. */
+	/**
+	 * Signals the changes of {@link #state}. It is a separate signal, so that the thread
+	 * does not wake itself.
+	 */
 	private final ChangeSignal published = new ChangeSignal();
 
 	private final KernelReconciler kernel = new KernelReconciler();
@@ -141,7 +147,7 @@ final class Overlays implements AutoCloseable {
 			}
 			this.signal.await(() -> this.signal.count() != changes, repair.remaining());
 		}
-		// the interrupt has only ended the loop
+		// clear the interrupt, which has ended the loop, so that the handover can run
 		Thread.interrupted();
 		handOver();
 		this.relay.close();
@@ -177,7 +183,8 @@ final class Overlays implements AutoCloseable {
 		List<LocalNetwork> networks = isDuplicate.getOrDefault(false, List.of());
 		this.neighbours.update(networks);
 		if (isFirst) {
-			// a substitute answers until this node knows the names
+			// wait for the neighbours' names before the name servers open; a substitute
+			// answers meanwhile
 			this.signal.await(
 					() -> this.neighbours.all().stream().allMatch((other) -> other.state() != Neighbour.State.NEW),
 					PATIENCE);
@@ -223,7 +230,8 @@ final class Overlays implements AutoCloseable {
 
 	private KernelState.Network wire(LocalNetwork network) {
 		List<Neighbour> others = this.neighbours.of(network);
-		// each host takes the next name, so that no host is the substitute of all
+		// each host prefers the neighbour whose name follows its own, so that no host is
+		// the substitute of all
 		String substitute = others.stream()
 			.sorted(Comparator.comparing((Neighbour other) -> other.state() != Neighbour.State.FOLLOWED)
 				.thenComparing((other) -> other.name().compareTo(this.directory.self()) < 0))

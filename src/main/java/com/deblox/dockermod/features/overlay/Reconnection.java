@@ -21,7 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Reconnection(EngineClient client, NodeName self, String id) {
 
-	/** The daemon shows it in its error. */
+	/**
+	 * The prefix of a placeholder. Users see it in the daemon's error if they start such
+	 * a container.
+	 */
 	private static final String PLACEHOLDER = "dockermod-interrupted-start.";
 
 	void replace(String network, ObjectNode endpoint) {
@@ -34,7 +37,8 @@ record Reconnection(EngineClient client, NodeName self, String id) {
 
 	/**
 	 * Removes a placeholder that is left, if the container has the real network. It never
-	 * connects the container, because a user can choose the name of an endpoint.
+	 * connects the container, because a user could forge a placeholder to get into
+	 * another network.
 	 * @param endpoints the inspected networks of the container, which lose the
 	 * placeholder
 	 * @throws EngineException if the container lacks the real network
@@ -51,7 +55,10 @@ record Reconnection(EngineClient client, NodeName self, String id) {
 		}
 	}
 
-	/** Nobody can create a network of this name in advance. */
+	/**
+	 * Returns the name of a placeholder. It contains the container's id, so nobody can
+	 * create such a network in advance.
+	 */
 	private String placeholder(String network) {
 		return PLACEHOLDER + this.id + "." + network;
 	}

@@ -17,7 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class ReportStream extends ProducedStream {
 
 	/**
-	 * Follows the report. The parameter {@link OverlayHost#NETWORKS} selects segments.
+	 * The path at which a neighbour follows the report. The parameter
+	 * {@link OverlayHost#NETWORKS} selects segments.
 	 */
 	static final DockerPath PATH = DockerPath.of("networks", "overlay", "report");
 

@@ -8,21 +8,22 @@
  * swarm mode. A port is published only on the container's host: otherwise, the server
  * would not see its client's address, and one project would take a port of all hosts.
  * <p>
- * Nobody assigns addresses in the tunnel: a host has its own address there, with the
- * first four bits set, which lies in the reserved range 240.0.0.0/4. Its key is on no
- * disk, and does not follow from the cluster's secret, because a peer has only one key,
- * and a new secret would break the tunnels. Hosts are asked whether they can have an
- * overlay, so a cluster without overlays loads no module and runs no program. If two
- * sides of a network split choose the same slice, the later host stays outside the
- * network, and the doctor reports it.
+ * Nobody assigns addresses in the tunnel: each host takes its own address and sets the
+ * first four bits, which puts it into the reserved range 240.0.0.0/4. A host's key is on
+ * no disk. It is not derived from the cluster's secret, because WireGuard accepts only
+ * one key for a peer, so a new secret would break the tunnels. A node checks whether its
+ * host can have an overlay only when it is asked for one, so a cluster without overlays
+ * loads no module and runs no program. If two sides of a network split choose the same
+ * slice, the later host stays outside the network, and the doctor reports it.
  * <p>
  * To find out whether a silent host is up, a node connects to a closed port of its
- * gateway. After a reboot no link answers there, so the old names stay away. Aliases are
- * hidden by a suffix, because a label cannot change when a container joins a network
- * later. The name server stands behind the daemon's, because the node has no right to
- * enter a container's namespace, and the daemon restarts containers without it. The relay
- * reads only the queries that the node leaves unread, for which Docker would wait 4 s. A
- * copy of each query for the substitute would double the traffic.
+ * gateway. After a reboot, the host has no link that could answer there, so the names of
+ * its old containers do not come back. Aliases are hidden by a suffix, because a label
+ * cannot change when a container joins a network later. Containers ask the daemon's name
+ * server first and ours second, because the node has no right to enter a container's
+ * namespace, and the daemon restarts containers without it. The relay reads only the
+ * queries that the node leaves unread, for which Docker would wait 4 s. A copy of each
+ * query for the substitute would double the traffic.
  */
 @ApplicationModule(id = "overlay",
 		allowedDependencies = { "traffic", "index", "networks", "discovery", "membership", "peer", "client", "docker",
