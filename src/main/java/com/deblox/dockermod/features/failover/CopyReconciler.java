@@ -98,7 +98,7 @@ final class CopyReconciler {
 		CopyRecord copy = this.takeover.takeOver(old, order);
 		// use the term from before the start: if it has ended since, the guard may have
 		// killed the container
-		this.watched.put(copy.id(), copy.mark().needsLease() ? Objects.requireNonNullElse(before, "") : "");
+		this.watched.put(copy.id(), copy.label().needsLease() ? Objects.requireNonNullElse(before, "") : "");
 		this.pending.end(old.lineage());
 		return copy;
 	}
@@ -112,7 +112,7 @@ final class CopyReconciler {
 		List<Local> found = this.local.of(lineage);
 		prevail(lineage, !found.isEmpty());
 		List<Local> forbidden = found.stream()
-			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark()))
+			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.label()))
 			.toList();
 		forbidden.forEach(this.guarded::kill);
 		if (!forbidden.isEmpty() || !Objects.equals(term, this.guarded.lease().openTerm())) {
@@ -146,30 +146,30 @@ final class CopyReconciler {
 		if (own == null || current == null || current.host().equals(own.host())) {
 			return;
 		}
-		boolean isOfMinority = current.mark().minority() && !current.isEnded() && current.born() > this.began
-				&& current.mark().generation() == own.mark().generation() + 1;
+		boolean isOfMinority = current.label().minority() && !current.isEnded() && current.born() > this.began
+				&& current.label().generation() == own.label().generation() + 1;
 		if (isOfMinority || (hasContainer && !current.isForgotten() && this.local.isOfThisEngine(current))) {
-			this.copies.put(own.with(own.mark().after(current.mark())));
+			this.copies.put(own.with(own.label().after(current.label())));
 		}
 	}
 
 	/** Records a container that has no record yet, as after a crash of this node. */
 	private @Nullable CopyRecord discover(Local container) {
-		FailoverLabel mark = container.mark();
-		CopyRecord current = this.copies.current(mark.lineage());
-		CopyRecord ended = this.copies.ownOrEnded(mark.lineage());
+		FailoverLabel label = container.label();
+		CopyRecord current = this.copies.current(label.lineage());
+		CopyRecord ended = this.copies.ownOrEnded(label.lineage());
 		if (current != null && !current.isEnded() && container.hasStatus("created")) {
 			// remove a container whose create was interrupted, because it may lack
 			// networks and files
 			this.local.remove(container);
 			return null;
 		}
-		if (ended != null && ended.mark().generation() >= mark.generation()) {
+		if (ended != null && ended.label().generation() >= label.generation()) {
 			// a tool has removed the container directly at the daemon, and created it
 			// again
-			return this.copies.isCurrent(ended) ? this.local.record(container, ended.mark(), state(container)) : ended;
+			return this.copies.isCurrent(ended) ? this.local.record(container, ended.label(), state(container)) : ended;
 		}
-		return this.local.record(container, mark,
+		return this.local.record(container, label,
 				(current != null && current.runs()) ? current.state() : state(container));
 	}
 
@@ -213,7 +213,7 @@ final class CopyReconciler {
 		if (container.hasStatus("removing")) {
 			return false;
 		}
-		String term = container.mark().needsLease() ? openTerm : "";
+		String term = container.label().needsLease() ? openTerm : "";
 		if (container.hasStatus("restarting")) {
 			// look again later, because the guard may have killed the container, and may
 			// refuse Docker's restart
@@ -240,7 +240,7 @@ final class CopyReconciler {
 	 */
 	private void replace(CopyRecord own) {
 		boolean isLost = own.id().isEmpty() || this.waiting.contains(own.id())
-				|| !own.mark().engine().equals(this.local.readEngineId());
+				|| !own.label().engine().equals(this.local.readEngineId());
 		boolean shouldRun = own.runs() && !this.stopped.contains(own.id());
 		if (shouldRun && !isLost && !this.watched.containsKey(own.id()) && !this.local.hasSeenRemoval(own.id())) {
 			isLost = this.copies.isNewerThanDisk(own);
@@ -274,8 +274,8 @@ final class CopyReconciler {
 
 	private boolean start(CopyRecord own, Local container) {
 		this.waiting.add(container.id());
-		this.guarded.acquire(container.mark(), false);
-		String term = container.mark().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
+		this.guarded.acquire(container.label(), false);
+		String term = container.label().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 		this.local.client().start(container.id());
 		this.guarded.verify(container);
 		logger.info("{} should run, so this node has started it again", own.name());

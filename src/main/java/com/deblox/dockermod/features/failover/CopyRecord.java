@@ -49,6 +49,11 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 		return lineage() + "/" + this.node;
 	}
 
+	/** Returns the failover label, which the stored format calls {@code mark}. */
+	FailoverLabel label() {
+		return this.mark;
+	}
+
 	String lineage() {
 		return this.mark.lineage();
 	}
@@ -88,9 +93,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 				this.relocations, isEnd ? "" : this.blueprint, isEnd ? "" : this.files);
 	}
 
-	CopyRecord withContainer(String id, Summary summary, String blueprint) {
-		return new CopyRecord(this.node, this.mark, this.born, this.changed, this.state, id, summary, this.relocations,
-				blueprint, this.files);
+	CopyRecord withContainer(String id, Summary summary, String packedSpec) {
+		return new CopyRecord(this.node, this.mark, this.born, this.changed, this.state, id, summary, this.relocations, packedSpec, this.files);
 	}
 
 	CopyRecord withoutContainer() {
@@ -103,8 +107,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 				"", "");
 	}
 
-	CopyRecord with(FailoverLabel mark) {
-		return new CopyRecord(this.node, mark, this.born, this.changed, this.state, this.id, this.summary,
+	CopyRecord with(FailoverLabel label) {
+		return new CopyRecord(this.node, label, this.born, this.changed, this.state, this.id, this.summary,
 				this.relocations, this.blueprint, this.files);
 	}
 

@@ -6,7 +6,6 @@ import java.util.UUID;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.Provenance;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -43,14 +42,14 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 		// user's container also sends that user's labels
 		CopyRecord earlier = (named != null && named.owner().equals(owner)) ? named : null;
 		String id = labels.path(RequestId.LABEL).asString(request.id().value());
-		FailoverLabel mark = (earlier != null && isUpdate(earlier, policy, request))
-				? earlier.mark().createdBy(id).on(this.local.engineId())
+		FailoverLabel label = (earlier != null && isUpdate(earlier, policy, request))
+				? earlier.label().createdBy(id).on(this.local.engineId())
 				: begin(policy, request.caller().isAdmin() ? earlier : null, id);
-		if (mark.needsLease()) {
+		if (label.needsLease()) {
 			this.guarded.confine(spec);
 		}
-		mark.write(spec);
-		return mark;
+		label.write(spec);
+		return label;
 	}
 
 	/**
@@ -58,7 +57,7 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	 * this temporary name.
 	 */
 	private boolean isUpdate(CopyRecord earlier, ReschedulePolicy policy, EngineRequest request) {
-		return !earlier.isEnded() && earlier.host().equals(this.local.self()) && earlier.mark().policy() == policy
+		return !earlier.isEnded() && earlier.host().equals(this.local.self()) && earlier.label().policy() == policy
 				&& TemporaryName.NEW.of(earlier.name()).equals(request.path().parameter("name"));
 	}
 
@@ -79,7 +78,7 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	 */
 	void confirm(String id) {
 		ContainerDetails container = this.local.client().find(id);
-		if (container != null && this.local.markOf(container) == null) {
+		if (container != null && this.local.labelOf(container) == null) {
 			this.local.client().remove(id, true);
 			throw PortabilityCheck.refusal(
 					this.local.self() + " has no record of its create, and cannot read its image",
@@ -92,9 +91,9 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	 * start.
 	 */
 	void keepFiles(LocalCopies.Local container) {
-		CopyRecord own = this.local.copies().own(container.mark().lineage());
+		CopyRecord own = this.local.copies().own(container.label().lineage());
 		if (own != null && own.id().equals(container.id()) && container.hasStatus("created")
-				&& container.mark().previous() == null) {
+				&& container.label().previous() == null) {
 			String files = InitialFiles.read(container.details(), this.local.client());
 			if (!files.isEmpty()) {
 				this.local.copies().checkRoom(own.owner());

@@ -49,7 +49,7 @@ public final class FailoverFilter implements EngineFilter {
 	private static final Set<String> OTHERS = Set.of(CREATE, OWN, "POST /containers/{id}/rename",
 			"POST /containers/{id}/update");
 
-	private static final BytePattern MARK = new BytePattern('"' + Labels.FAILOVER + '"');
+	private static final BytePattern LABEL = new BytePattern('"' + Labels.FAILOVER + '"');
 
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -98,7 +98,7 @@ public final class FailoverFilter implements EngineFilter {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
-		if (body == null || MARK.find(body, 0, body.length) < 0
+		if (body == null || LABEL.find(body, 0, body.length) < 0
 				|| !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
@@ -109,10 +109,10 @@ public final class FailoverFilter implements EngineFilter {
 			return next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
 		}
 		Services services = this.services.get();
-		FailoverLabel mark = services.admission()
+		FailoverLabel label = services.admission()
 			.admit(spec, policy, services.local().client().image(spec.path("Image").asString("")), request);
-		try (LineageLocks.Lock _ = services.locks().share(mark.lineage())) {
-			services.guarded().acquire(mark, this.copies.own(mark.lineage()) == null);
+		try (LineageLocks.Lock _ = services.locks().share(label.lineage())) {
+			services.guarded().acquire(label, this.copies.own(label.lineage()) == null);
 			NodeResponse.Answered created = NodeResponse.Answered
 				.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 			String id = created.createdId();
@@ -122,7 +122,7 @@ public final class FailoverFilter implements EngineFilter {
 			return EngineResponse.of(created.node(), created.status(), created.headers(), created.body());
 		}
 		finally {
-			services.trigger().reconcileNow(mark.lineage());
+			services.trigger().reconcileNow(label.lineage());
 		}
 	}
 
@@ -131,7 +131,7 @@ public final class FailoverFilter implements EngineFilter {
 		if (container == null) {
 			return next.execute(request);
 		}
-		String lineage = container.mark().lineage();
+		String lineage = container.label().lineage();
 		try (LineageLocks.Lock _ = services.locks().share(lineage)) {
 			if (STARTS.contains(request.operation().name())) {
 				return start(container, () -> next.execute(request), services);
@@ -148,14 +148,14 @@ public final class FailoverFilter implements EngineFilter {
 	}
 
 	private EngineResponse start(LocalCopies.Local container, Supplier<EngineResponse> start, Services services) {
-		CopyRecord current = this.copies.current(container.mark().lineage());
+		CopyRecord current = this.copies.current(container.label().lineage());
 		if (current != null && !current.host().equals(services.local().self())) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "This copy of " + container.name()
 					+ " is outdated, and its node is about to remove it: use the name instead of the id");
 		}
-		services.takeover().checkSuccessors(container.mark().lineage());
+		services.takeover().checkSuccessors(container.label().lineage());
 		services.admission().keepFiles(container);
-		services.guarded().acquire(container.mark(), false);
+		services.guarded().acquire(container.label(), false);
 		EngineResponse response = start.get();
 		try {
 			services.guarded().verify(container);

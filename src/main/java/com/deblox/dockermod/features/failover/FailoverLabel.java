@@ -57,15 +57,15 @@ record FailoverLabel(String lineage, int generation, ReschedulePolicy policy, Li
 
 	/**
 	 * Parses the failover label among the labels of a container. Only
-	 * {@link LocalCopies#markOf} tells whether a node has written it.
+	 * {@link LocalCopies#labelOf} tells whether a node has written it.
 	 * @return the label, or {@code null} if there is no valid one
 	 */
 	static @Nullable FailoverLabel of(JsonNode labels) {
 		try {
-			FailoverLabel mark = JsonMapper.shared()
+			FailoverLabel label = JsonMapper.shared()
 				.readValue(labels.path(Labels.FAILOVER).asString(""), FailoverLabel.class);
-			return (mark != null && labels.path(Labels.LINEAGE).asString("").equals(mark.lineage)
-					&& labels.path(RequestId.LABEL).asString("").equals(mark.request)) ? mark : null;
+			return (label != null && labels.path(Labels.LINEAGE).asString("").equals(label.lineage)
+					&& labels.path(RequestId.LABEL).asString("").equals(label.request)) ? label : null;
 		}
 		catch (JacksonException ex) {
 			return null;

@@ -57,8 +57,8 @@ final class GuardedCopies {
 	}
 
 	/** Whether a container may run now. */
-	boolean mayRun(FailoverLabel mark) {
-		return !mark.needsLease() || (this.lease.openTerm() != null && this.lease.holds(mark.lineage()));
+	boolean mayRun(FailoverLabel label) {
+		return !label.needsLease() || (this.lease.openTerm() != null && this.lease.holds(label.lineage()));
 	}
 
 	/**
@@ -67,16 +67,16 @@ final class GuardedCopies {
 	 * @param isNew whether no other host can have it
 	 * @throws EngineException if it may not run here now
 	 */
-	void acquire(FailoverLabel mark, boolean isNew) {
-		if (!mark.needsLease()) {
+	void acquire(FailoverLabel label, boolean isNew) {
+		if (!label.needsLease()) {
 			return;
 		}
 		String term = this.lease.begin();
 		if (isNew) {
-			this.acquirer.take(term, mark.lineage(), mark.witnesses());
+			this.acquirer.take(term, label.lineage(), label.witnesses());
 		}
-		else if (!this.lease.holds(mark.lineage())) {
-			String holder = this.acquirer.claim(term, Set.of(mark.lineage()), mark.witnesses()).get(mark.lineage());
+		else if (!this.lease.holds(label.lineage())) {
+			String holder = this.acquirer.claim(term, Set.of(label.lineage()), label.witnesses()).get(label.lineage());
 			if (holder != null) {
 				throw new EngineException(ErrorCode.CONFLICT, this.local.self(),
 						"The container is on " + holder + " now, and must never run twice: use that copy");
@@ -91,7 +91,7 @@ final class GuardedCopies {
 	 * still has a lease.
 	 */
 	void takeOver(CopyRecord old, FailoverLabel next) {
-		boolean hasOtherWitnesses = !next.witnesses().equals(old.mark().witnesses());
+		boolean hasOtherWitnesses = !next.witnesses().equals(old.label().witnesses());
 		if (hasOtherWitnesses) {
 			if (!old.host().equals(this.local.self()) && hasLease(old)) {
 				throw new EngineException(ErrorCode.CONFLICT, old.host(),
@@ -104,7 +104,7 @@ final class GuardedCopies {
 
 	private boolean hasLease(CopyRecord copy) {
 		try {
-			return this.acquirer.holders(copy.mark().witnesses()).containsKey(copy.node());
+			return this.acquirer.holders(copy.label().witnesses()).containsKey(copy.node());
 		}
 		catch (EngineException ex) {
 			// no host can hold a lease while most witnesses do not answer
@@ -123,19 +123,19 @@ final class GuardedCopies {
 		}
 		try (LineageLocks.Lock _ = this.locks.lock(OPENING, OPENING_TIME)) {
 			Map<List<String>, Set<String>> lineages = new HashMap<>();
-			for (FailoverLabel mark : guarded()) {
-				CopyRecord current = this.local.copies().current(mark.lineage());
-				if (this.lease.holds(mark.lineage())) {
+			for (FailoverLabel label : guarded()) {
+				CopyRecord current = this.local.copies().current(label.lineage());
+				if (this.lease.holds(label.lineage())) {
 					continue;
 				}
-				if (current != null && current.mark().generation() > mark.generation()
+				if (current != null && current.label().generation() > label.generation()
 						&& !current.host().equals(this.local.self())) {
 					// do not claim it: the claim could succeed while the host with the
 					// newer copy is between two terms
-					giveUp(mark.lineage(), current.node());
+					giveUp(label.lineage(), current.node());
 				}
 				else {
-					lineages.computeIfAbsent(mark.witnesses(), (witnesses) -> new HashSet<>()).add(mark.lineage());
+					lineages.computeIfAbsent(label.witnesses(), (witnesses) -> new HashSet<>()).add(label.lineage());
 				}
 			}
 			lineages.forEach((witnesses, some) -> this.acquirer.claim(term, some, witnesses).forEach(this::giveUp));
@@ -146,7 +146,7 @@ final class GuardedCopies {
 	private List<FailoverLabel> guarded() {
 		return this.local.list()
 			.stream()
-			.map(this.local::markOf)
+			.map(this.local::labelOf)
 			.filter(Objects::nonNull)
 			.filter(FailoverLabel::needsLease)
 			.toList();
@@ -185,7 +185,7 @@ final class GuardedCopies {
 	 * remote daemon.
 	 */
 	void verify(LocalCopies.Local container) {
-		if (!container.mark().needsLease() || isConfined(container.id())) {
+		if (!container.label().needsLease() || isConfined(container.id())) {
 			return;
 		}
 		if (this.local.client().inspect(container.id()).status().equals("running") && !isConfined(container.id())) {

@@ -67,8 +67,8 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 	/** Returns {@code null} if the container is missing, or has no failover label. */
 	@Nullable Local find(String reference) {
 		ContainerDetails container = this.client.find(reference);
-		FailoverLabel mark = (container != null) ? markOf(container) : null;
-		return (container != null && mark != null) ? new Local(container, mark) : null;
+		FailoverLabel label = (container != null) ? labelOf(container) : null;
+		return (container != null && label != null) ? new Local(container, label) : null;
 	}
 
 	/**
@@ -77,70 +77,70 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 	 * labels or the id of one on another host, as on a clone. It accepts the record of
 	 * another node only if that node is this host under a former name.
 	 */
-	@Nullable FailoverLabel markOf(ContainerView container) {
-		FailoverLabel mark = FailoverLabel.of(container.labels());
+	@Nullable FailoverLabel labelOf(ContainerView container) {
+		FailoverLabel label = FailoverLabel.of(container.labels());
 		String id = container.id();
-		if (mark == null || this.copies.findOwn(id) != null) {
-			return mark;
+		if (label == null || this.copies.findOwn(id) != null) {
+			return label;
 		}
 		CopyRecord other = this.copies.find(null, id);
 		if (other != null) {
-			return (isOfThisEngine(other) && this.nodes.member(other.host()) == null) ? mark : null;
+			return (isOfThisEngine(other) && this.nodes.member(other.host()) == null) ? label : null;
 		}
 		ContainerDetails inspected = (container instanceof ContainerDetails details) ? details : this.client.find(id);
-		return (inspected != null && mark.engine().equals(engineId()) && isGenuine(mark, inspected)) ? mark : null;
+		return (inspected != null && label.engine().equals(engineId()) && isGenuine(label, inspected)) ? label : null;
 	}
 
 	/**
 	 * Whether a node has written a label. A user could forge one through the labels of an
 	 * image, or name the lineage of another owner.
 	 */
-	private boolean isGenuine(FailoverLabel mark, ContainerDetails container) {
+	private boolean isGenuine(FailoverLabel label, ContainerDetails container) {
 		String owner = container.owner();
 		return !Provenance.isOfNode(container.name(), owner)
-				&& Stream.concat(Stream.of(mark.lineage()), Stream.ofNullable(mark.previous()))
+				&& Stream.concat(Stream.of(label.lineage()), Stream.ofNullable(label.previous()))
 					.map(this.copies::current)
 					.allMatch((copy) -> copy == null || copy.owner().equals(owner))
 				&& Provenance.isRequested(Labels.FAILOVER, container, this.client);
 	}
 
 	boolean isOfThisEngine(CopyRecord copy) {
-		return copy.mark().engine().equals(engineId());
+		return copy.label().engine().equals(engineId());
 	}
 
 	/**
 	 * Writes the first record of a container. It inherits the files and the history of
 	 * the copy before it.
 	 */
-	CopyRecord record(Local local, FailoverLabel mark, CopyRecord.State state) {
-		CopyRecord before = this.copies.current(mark.lineage());
-		if (before == null && mark.previous() != null) {
-			before = this.copies.current(mark.previous());
+	CopyRecord record(Local local, FailoverLabel label, CopyRecord.State state) {
+		CopyRecord before = this.copies.current(label.lineage());
+		if (before == null && label.previous() != null) {
+			before = this.copies.current(label.previous());
 		}
 		List<Relocation> relocations = Stream
 			.concat((before != null) ? before.relocations().stream() : Stream.empty(),
-					Stream.ofNullable(mark.relocation()))
+					Stream.ofNullable(label.relocation()))
 			.distinct()
 			.toList();
-		PortableSpec blueprint = PortableSpec.of(local.details(), this.client);
+		PortableSpec portable = PortableSpec.of(local.details(), this.client);
 		// date the record before another daemon's copy of the same generation, so that a
 		// newly discovered container never replaces that copy
-		long born = (before != null && before.lineage().equals(mark.lineage()) && !before.host().equals(this.self)
-				&& before.mark().generation() == mark.generation() && !isOfThisEngine(before)) ? before.born() - 1
+		long born = (before != null && before.lineage().equals(label.lineage()) && !before.host().equals(this.self)
+				&& before.label().generation() == label.generation() && !isOfThisEngine(before)) ? before.born() - 1
 						: this.copies.now();
-		CopyRecord copy = new CopyRecord(this.self.value(), mark.on(engineId()), born, 0, state, local.id(),
-				blueprint.summary(local.details()),
+		CopyRecord copy = new CopyRecord(this.self.value(), label.on(engineId()), born, 0, state, local.id(),
+				portable.summary(local.details()),
 				relocations.subList(Math.max(relocations.size() - MOST_RELOCATIONS, 0), relocations.size()),
-				RecordCompression.pack(blueprint), (before != null) ? before.files() : "");
+				RecordCompression.pack(portable), (before != null) ? before.files() : "");
 		this.copies.put(copy);
 		return copy;
 	}
 
 	void update(CopyRecord own, Local local, CopyRecord.State state) {
-		PortableSpec blueprint = PortableSpec.of(local.details(), this.client);
+		PortableSpec portable = PortableSpec.of(local.details(), this.client);
 		this.copies.put(own.with(state)
-			.with(own.mark().on(engineId()))
-			.withContainer(local.id(), blueprint.summary(local.details()), RecordCompression.pack(blueprint)));
+			.with(own.label().on(engineId()))
+			.withContainer(local.id(), portable.summary(local.details()), RecordCompression.pack(portable)));
 	}
 
 	/**
@@ -176,7 +176,7 @@ record LocalCopies(NodeName self, EngineClient client, AtomicReference<String> e
 	}
 
 	/** A container of this host, with its verified label. */
-	record Local(ContainerDetails details, FailoverLabel mark) {
+	record Local(ContainerDetails details, FailoverLabel label) {
 
 		String id() {
 			return this.details.id();

@@ -39,7 +39,7 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 		if (failsOver()) {
 			return "waits for its failover";
 		}
-		if (this.copy != null && this.copy.runs() && this.copy.mark().needsLease()) {
+		if (this.copy != null && this.copy.runs() && this.copy.label().needsLease()) {
 			return "may still run, and its policy forbids a second copy";
 		}
 		if (!this.spansHosts) {

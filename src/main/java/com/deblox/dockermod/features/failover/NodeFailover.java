@@ -115,7 +115,7 @@ final class NodeFailover {
 	 * the new copy until it has removed the old one.
 	 */
 	private boolean isOnTrial(CopyRecord copy) {
-		String previous = copy.mark().previous();
+		String previous = copy.label().previous();
 		CopyRecord source = (previous != null) ? this.rescheduler.copies().current(previous) : null;
 		return source != null && !source.isEnded() && this.probes.nodes().member(source.host()) != null;
 	}
@@ -145,13 +145,13 @@ final class NodeFailover {
 			.max()
 			.orElse(0);
 		Leased leased = group.stream()
-			.filter((copy) -> copy.mark().needsLease())
-			.map((copy) -> leases.computeIfAbsent(copy.mark().witnesses(), this::findLease))
+			.filter((copy) -> copy.label().needsLease())
+			.map((copy) -> leases.computeIfAbsent(copy.label().witnesses(), this::findLease))
 			.max(Comparator.naturalOrder())
 			.orElse(Leased.UNKNOWN);
 		Map<String, Rescheduler.Order> due = new HashMap<>();
 		for (CopyRecord copy : group) {
-			boolean byLease = copy.mark().needsLease() || leased != Leased.UNKNOWN;
+			boolean byLease = copy.label().needsLease() || leased != Leased.UNKNOWN;
 			FailoverPolicy.Verdict verdict = this.policy
 				.judge(byLease ? ReschedulePolicy.EXCLUSIVE : ReschedulePolicy.AVAILABLE, moves, loss, side, now());
 			if (verdict.isDue() && (!byLease || leased == Leased.NO)) {

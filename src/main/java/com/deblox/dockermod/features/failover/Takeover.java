@@ -42,19 +42,19 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 */
 	CopyRecord takeOver(CopyRecord old, Rescheduler.Order order) {
 		check(old);
-		PortableSpec blueprint = PortableSpec.of(old);
-		CreateRecord record = blueprint.toRecord();
+		PortableSpec portable = PortableSpec.of(old);
+		CreateRecord record = portable.toRecord();
 		ObjectNode spec = record.spec().put("Image", this.images.bring(old, this.local.self()));
-		provide(blueprint);
-		FailoverLabel mark = next(old, spec, order, order.reason());
-		mark.write(spec);
+		provide(portable);
+		FailoverLabel label = next(old, spec, order, order.reason());
+		label.write(spec);
 		if (movesProject(old)) {
 			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
 		}
-		if (mark.needsLease()) {
+		if (label.needsLease()) {
 			this.guarded.confine(spec);
 		}
-		this.guarded.takeOver(old, mark);
+		this.guarded.takeOver(old, label);
 		this.local.vacate(old.lineage());
 		ContainerBuilder builder = new ContainerBuilder(this.local.client());
 		String id = builder.create(old.name(), record);
@@ -62,11 +62,11 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		if (!reason.equals(order.reason())) {
 			// the reason is part of a label, which only a new container can get
 			this.local.client().remove(id, false);
-			mark = next(old, spec, order, reason);
-			mark.write(spec);
+			label = next(old, spec, order, reason);
+			label.write(spec);
 			id = builder.create(old.name(), record);
 		}
-		CopyRecord copy = this.local.record(run(old, id, record, mark), mark, CopyRecord.State.RUNNING);
+		CopyRecord copy = this.local.record(run(old, id, record, label), label, CopyRecord.State.RUNNING);
 		settleProject(old);
 		logger.info("{} of {} runs on this host now, because {}", old.name(), old.node(), reason);
 		return copy;
@@ -120,7 +120,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 */
 	void checkSuccessors(String lineage) {
 		CopyRecords copies = this.local.copies();
-		for (CopyRecord successor : copies.living().filter((copy) -> lineage.equals(copy.mark().previous())).toList()) {
+		for (CopyRecord successor : copies.living().filter((copy) -> lineage.equals(copy.label().previous())).toList()) {
 			if (this.witnesses.nodes().member(successor.host()) == null) {
 				copies.put(successor.forgotten(copies.now()));
 			}
@@ -136,11 +136,11 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	}
 
 	private FailoverLabel next(CopyRecord old, JsonNode spec, Rescheduler.Order order, String reason) {
-		FailoverLabel mark = old.mark();
+		FailoverLabel label = old.label();
 		String self = this.local.self().value();
-		return new FailoverLabel(mark.lineage(), mark.generation() + 1, mark.policy(),
-				(order.forced() && mark.needsLease()) ? this.witnesses.forForced() : mark.witnesses(),
-				this.local.engineId(), spec.path("Labels").path(RequestId.LABEL).asString(""), mark.previous(),
+		return new FailoverLabel(label.lineage(), label.generation() + 1, label.policy(),
+				(order.forced() && label.needsLease()) ? this.witnesses.forForced() : label.witnesses(),
+				this.local.engineId(), spec.path("Labels").path(RequestId.LABEL).asString(""), label.previous(),
 				old.node().equals(self) ? null
 						: new Relocation(old.node(), self, this.local.copies().now(), reason, false),
 				order.minority());
@@ -150,13 +150,13 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 * Creates the networks and volumes, and checks their owners: one of the same name can
 	 * belong to somebody else here.
 	 */
-	private void provide(PortableSpec blueprint) {
+	private void provide(PortableSpec portable) {
 		EngineClient client = this.local.client();
-		for (JsonNode network : blueprint.networks()) {
+		for (JsonNode network : portable.networks()) {
 			this.networks.ensure(new NetworkDetails(network).name(), this.local.self(), network,
 					RequestContext.ofNode());
 		}
-		for (JsonNode volume : blueprint.volumes()) {
+		for (JsonNode volume : portable.volumes()) {
 			// the daemon leaves an existing volume as it is
 			VolumeDetails own = client.createVolume(volume);
 			if (!own.owner().equals(Provenance.ownerOfResource(volume))) {
@@ -170,7 +170,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		}
 	}
 
-	private LocalCopies.Local run(CopyRecord old, String id, CreateRecord record, FailoverLabel mark) {
+	private LocalCopies.Local run(CopyRecord old, String id, CreateRecord record, FailoverLabel label) {
 		EngineClient client = this.local.client();
 		try {
 			CopiedFiles files = InitialFiles.unpack(old.files());
@@ -179,9 +179,9 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			check(old);
 			// claim the container again, because a term that began after the first claim
 			// does not cover it
-			this.guarded.acquire(mark, false);
+			this.guarded.acquire(label, false);
 			client.start(id);
-			LocalCopies.Local container = new LocalCopies.Local(client.inspect(id), mark);
+			LocalCopies.Local container = new LocalCopies.Local(client.inspect(id), label);
 			this.guarded.verify(container);
 			return container;
 		}

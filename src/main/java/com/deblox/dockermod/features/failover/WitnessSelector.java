@@ -49,7 +49,7 @@ record WitnessSelector(List<String> configured, Nodes nodes, CopyRecords copies)
 			return this.configured;
 		}
 		return this.copies.living()
-			.map((copy) -> copy.mark().witnesses())
+			.map((copy) -> copy.label().witnesses())
 			.filter((witnesses) -> witnesses.size() >= LEAST && witnesses.stream().allMatch(this::isMember))
 			.findFirst()
 			.orElseGet(() -> this.nodes.all()

@@ -74,16 +74,16 @@ final class CopyFixtures {
 		return new CopyRecord.Summary(name, "alpine", "sha256:1", labels, List.of(bridges), false);
 	}
 
-	static CopyRecord copy(FailoverLabel mark, String node, long born, CopyRecord.Summary summary) {
-		return new CopyRecord(node, mark, born, 0, CopyRecord.State.RUNNING,
-				Sha256.hex(mark.lineage() + mark.generation() + node), summary, List.of(), "spec", "");
+	static CopyRecord copy(FailoverLabel label, String node, long born, CopyRecord.Summary summary) {
+		return new CopyRecord(node, label, born, 0, CopyRecord.State.RUNNING,
+				Sha256.hex(label.lineage() + label.generation() + node), summary, List.of(), "spec", "");
 	}
 
 	/** Returns the copy that another host creates of a container. */
 	static CopyRecord next(CopyRecord old, String node) {
-		FailoverLabel mark = mark(old.lineage(), old.mark().generation() + 1,
-				old.mark().witnesses().toArray(String[]::new));
-		CopyRecord next = copy(mark.on("engine of " + node), node, old.born() + 1, old.summary());
+		FailoverLabel label = mark(old.lineage(), old.label().generation() + 1,
+				old.label().witnesses().toArray(String[]::new));
+		CopyRecord next = copy(label.on("engine of " + node), node, old.born() + 1, old.summary());
 		return next.withContainer(next.id(), old.summary(), old.blueprint()).withFiles(old.files());
 	}
 

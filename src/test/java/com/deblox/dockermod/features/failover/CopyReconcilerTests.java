@@ -32,7 +32,7 @@ class CopyReconcilerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { TestHost.SIMPLE, TestHost.STRONG })
-	void keepWhenProgramEndsByItselfLeavesItStopped(String policy) {
+	void reconcileWhenProgramEndsByItselfLeavesItStopped(String policy) {
 		CopyRecord web = this.host.run("web", policy);
 		this.daemon.exit("web");
 		assertThat(this.host.look(web)).as("the host may be shutting down").isFalse();
@@ -44,7 +44,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepAfterARestartOfTheDaemonStartsOnlyTheContainersThatRan() {
+	void reconcileAfterARestartOfTheDaemonStartsOnlyTheContainersThatRan() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		CopyRecord db = this.host.run("db", TestHost.SIMPLE);
 		this.host.post("db", "stop");
@@ -56,7 +56,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenStartFailsTriesAgainLater() {
+	void reconcileWhenStartFailsTriesAgainLater() {
 		CopyRecord web = waitForStart();
 		this.host.clock.goOn(Duration.ofSeconds(10));
 		this.host.look(web);
@@ -65,7 +65,7 @@ class CopyReconcilerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { TestHost.SIMPLE, TestHost.STRONG })
-	void keepWhenAnotherHostHasANewerCopyRemovesOnlyThisContainer(String policy) {
+	void reconcileWhenAnotherHostHasANewerCopyRemovesOnlyThisContainer(String policy) {
 		CopyRecord web = this.host.run("web", policy);
 		CopyRecord db = this.host.run("db", policy);
 		this.host.copies.put(CopyFixtures.next(web, "b"));
@@ -77,7 +77,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenNewerCopyIsRemovedAlreadyRemovesTheOldOneToo() {
+	void reconcileWhenNewerCopyIsRemovedAlreadyRemovesTheOldOneToo() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		this.host.copies.put(CopyFixtures.next(web, "b").with(CopyRecord.State.ENDED));
 		this.host.look(web);
@@ -86,7 +86,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepLeavesAContainerWithTheLabelsOfACommittedImage() {
+	void reconcileLeavesAContainerWithTheLabelsOfACommittedImage() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		ObjectNode clone = this.daemon.get("web").deepCopy().put("Id", "f".repeat(64)).put("Name", "/clone");
 		clone.withObject("/Config/Labels").put(RequestId.LABEL, "another");
@@ -97,7 +97,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenSomebodyRemovedItAtTheDaemonEndsTheRecord() {
+	void reconcileWhenSomebodyRemovedItAtTheDaemonEndsTheRecord() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		this.daemon.containers.clear();
 		this.host.look(web);
@@ -106,7 +106,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenHostIsBackAtASnapshotCreatesItAgain() {
+	void reconcileWhenHostIsBackAtASnapshotCreatesItAgain() {
 		CopyRecord web = vanish();
 		this.host.records.received.add(web.key());
 		this.host.look(web);
@@ -115,7 +115,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenNobodySawItsRemovalReportsIt() {
+	void reconcileWhenNobodySawItsRemovalReportsIt() {
 		CopyRecord web = vanish();
 		this.daemon.remembersRemovals = true;
 		this.host.records.received.add(web.key());
@@ -136,9 +136,9 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenACloneWithThisEngineHasRecordedItKeepsIt() {
+	void reconcileWhenACloneWithThisEngineHasRecordedItKeepsIt() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
-		this.host.copies.put(new CopyRecord("clone", web.mark(), web.born() + 1, 0, CopyRecord.State.ENDED, web.id(),
+		this.host.copies.put(new CopyRecord("clone", web.label(), web.born() + 1, 0, CopyRecord.State.ENDED, web.id(),
 				web.summary(), List.of(), "", ""));
 		this.host.look(web);
 		assertThat(this.daemon.changes).isEmpty();
@@ -146,12 +146,12 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepOnACloneLeavesTheRecordToTheOriginal() {
+	void reconcileOnACloneLeavesTheRecordToTheOriginal() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		this.host.copies.put(web.withoutContainer().with(CopyRecord.State.ENDED));
 		this.host.clock.goOn(Duration.ofDays(31));
 		this.host.records.tidy();
-		CopyRecord original = new CopyRecord("b", web.mark(), web.born(), 0, web.state(), web.id(), web.summary(),
+		CopyRecord original = new CopyRecord("b", web.label(), web.born(), 0, web.state(), web.id(), web.summary(),
 				List.of(), web.blueprint(), "");
 		this.host.copies.put(original);
 		this.daemon.id = "of the clone";
@@ -162,7 +162,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenDaemonLostItsDiskCreatesOnlyTheContainersThatRan() {
+	void reconcileWhenDaemonLostItsDiskCreatesOnlyTheContainersThatRan() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		CopyRecord db = this.host.run("db", TestHost.SIMPLE);
 		this.host.post("db", "stop");
@@ -176,7 +176,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenOnlyTheIdOfTheDaemonIsNewKeepsTheContainer() {
+	void reconcileWhenOnlyTheIdOfTheDaemonIsNewKeepsTheContainer() {
 		CopyRecord web = this.host.run("web", TestHost.STRONG);
 		this.daemon.exit("web");
 		this.daemon.id = "upgraded";
@@ -188,7 +188,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenAPruneTakesAContainerThatWaitsForItsStartCreatesItAgain() {
+	void reconcileWhenAPruneTakesAContainerThatWaitsForItsStartCreatesItAgain() {
 		CopyRecord web = waitForStart();
 		this.daemon.containers.clear();
 		this.host.look(web);
@@ -196,7 +196,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenACallerRemovesAContainerThatWaitsForItsStartEndsIt() {
+	void reconcileWhenACallerRemovesAContainerThatWaitsForItsStartEndsIt() {
 		CopyRecord web = waitForStart();
 		this.host.remove("web");
 		assertThat(this.host.current(web).isEnded()).isTrue();
@@ -214,7 +214,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenAMinorityHasMadeCopiesKeepsTheStateOfThisHost() {
+	void reconcileWhenAMinorityHasMadeCopiesKeepsTheStateOfThisHost() {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		CopyRecord db = this.host.run("db", TestHost.SIMPLE);
 		this.host.remove("db");
@@ -225,7 +225,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepWhenAMinorityMadeItsCopyBeforeThisNodeStartedGivesWay() {
+	void reconcileWhenAMinorityMadeItsCopyBeforeThisNodeStartedGivesWay() {
 		this.host.clock.goOn(Duration.ofHours(-1));
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		copyInMinority(web);
@@ -235,11 +235,11 @@ class CopyReconcilerTests {
 
 	private void copyInMinority(CopyRecord old) {
 		this.host.copies.put(CopyFixtures.next(old, "b")
-			.with(new FailoverLabel(old.lineage(), 1, old.mark().policy(), List.of(), "", "", null, null, true)));
+			.with(new FailoverLabel(old.lineage(), 1, old.label().policy(), List.of(), "", "", null, null, true)));
 	}
 
 	@Test
-	void keepWhenAllRecordsAreLostWritesOneFromTheLabel(RoutingCluster cluster, @TempDir Path group) {
+	void reconcileWhenAllRecordsAreLostWritesOneFromTheLabel(RoutingCluster cluster, @TempDir Path group) {
 		CopyRecord web = this.host.run("web", TestHost.SIMPLE);
 		TestHost restarted = new TestHost(cluster, group);
 		restarted.daemon.containers.putAll(this.daemon.containers);
@@ -249,7 +249,7 @@ class CopyReconcilerTests {
 	}
 
 	@Test
-	void keepAfterTheEndOfALeaseStopsTheContainerAndStartsItOnlyAfterAClaim() {
+	void reconcileAfterTheEndOfALeaseStopsTheContainerAndStartsItOnlyAfterAClaim() {
 		CopyRecord web = this.host.run("web", TestHost.STRONG);
 		this.host.endTerm();
 		this.host.holders.put(web.lineage(), "b");
@@ -264,7 +264,7 @@ class CopyReconcilerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "engine", "upgraded" })
-	void keepRemovesTheStrongContainersOfOtherHostsBeforeTheGuardOpens(String idOfDaemon) {
+	void reconcileRemovesTheStrongContainersOfOtherHostsBeforeTheGuardOpens(String idOfDaemon) {
 		CopyRecord web = this.host.run("web", TestHost.STRONG);
 		CopyRecord db = this.host.run("db", TestHost.STRONG);
 		this.host.endTerm();

@@ -96,7 +96,7 @@ class FailoverFilterTests {
 	@Test
 	void createWithTheStrongPromiseNamesWitnessesAndTheGroupOfTheGuard() {
 		CopyRecord web = this.host.run("web", TestHost.STRONG);
-		assertThat(web.mark().witnesses()).containsExactly("a", "b", "c");
+		assertThat(web.label().witnesses()).containsExactly("a", "b", "c");
 		assertThat(this.daemon.get("web").at("/HostConfig/CgroupParent").asString())
 			.isEqualTo("dockermod-guarded.slice");
 		assertThat(PortableSpec.of(web).spec().path("HostConfig").has("CgroupParent")).isFalse();
@@ -121,7 +121,7 @@ class FailoverFilterTests {
 
 		this.host.create("mine", spec, Requests.ORIGIN);
 
-		assertThat(this.host.copyOf("mine").mark().previous()).isNull();
+		assertThat(this.host.copyOf("mine").label().previous()).isNull();
 		assertThat(this.host.copyOf("mine").files()).isEmpty();
 	}
 
@@ -191,7 +191,7 @@ class FailoverFilterTests {
 	}
 
 	@Test
-	void updateThatRemovesThePolicyRemovesTheMark() {
+	void updateThatRemovesThePolicyRemovesTheLabel() {
 		this.host.run("web", TestHost.SIMPLE);
 		ObjectNode spec = specOfWeb();
 		spec.withObjectProperty("Labels").remove(ReschedulePolicy.LABEL);
@@ -237,8 +237,8 @@ class FailoverFilterTests {
 	private void moveTo(String node) {
 		CopyRecord web = this.host.run("web", TestHost.STRONG);
 		this.host.post("web", "stop");
-		this.host.copies.put(CopyFixtures.copy(new FailoverLabel("moved", 0, web.mark().policy(),
-				web.mark().witnesses(), "", "", web.lineage(), null, false), node, web.born(), web.summary()));
+		this.host.copies.put(CopyFixtures.copy(new FailoverLabel("moved", 0, web.label().policy(),
+				web.label().witnesses(), "", "", web.lineage(), null, false), node, web.born(), web.summary()));
 	}
 
 	@Test
@@ -259,7 +259,7 @@ class FailoverFilterTests {
 		assertThat(this.host.copies.living()).containsExactly(web);
 		assertThat(this.daemon.changes).containsExactly("create web", "start web");
 		assertThat(this.daemon.get("web").at("/Config/Env")).hasToString("[\"KEY=1\"]");
-		assertThat(web.mark().witnesses()).isEqualTo(old.mark().witnesses());
+		assertThat(web.label().witnesses()).isEqualTo(old.label().witnesses());
 		assertThat(web.relocations()).containsExactly(new Relocation("lost", "a", web.born(), "it was lost", false));
 	}
 

@@ -207,8 +207,8 @@ final class FailoverWriters {
 				assertThat(row.path("State").asString()).as(name + " on " + engine.name()).isEqualTo("running");
 				Role role = roles.get(name);
 				if (role != null) {
-					JsonNode mark = Http.JSON.readTree(row.at("/Labels/dockermod.restart").asString());
-					found.add(new Writer(name, role, engine.name(), id, mark.path("generation").asInt()));
+					JsonNode label = Http.JSON.readTree(row.at("/Labels/dockermod.restart").asString());
+					found.add(new Writer(name, role, engine.name(), id, label.path("generation").asInt()));
 				}
 				else {
 					others.add(id);

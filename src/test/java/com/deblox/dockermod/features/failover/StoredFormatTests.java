@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StoredFormatTests {
 
-	private static final String MARK = """
+	private static final String LABEL = """
 			{"lineage":"f00d","generation":2,"policy":"on-node-failure","witnesses":["a","b","c"],"engine":"e1",
 			"request":"r1","previous":"beef","minority":false,
 			"relocation":{"from":"a","to":"b","time":5,"reason":"a was lost","planned":false}}""";
@@ -32,7 +32,7 @@ class StoredFormatTests {
 			"relocations":[{"from":"a","to":"b","time":5,"reason":"a was lost","planned":false}],
 			"blueprint":"eJxVy70KwjAUhuF7+eaCULRDQHDpJLiLdDgmRw3NH0naCiH3bjo6P+9bkAJLiILRrRAPXMf7ObGMnDHVDkq/OeW0C5\
 			mgHV/Sh/rTIHpMHYKh/PLRQsBot3wPZNVwRAfHefNx3r+CG1luxZPkjNqu1ZvF8p8pytSs/gA6Di87",
-			"files":"eJyrVkosSs7ILEstVrKqVtLPTq1UslJKcXerVKqtBQCLsglo"}""".formatted(MARK);
+			"files":"eJyrVkosSs7ILEstVrKqVtLPTq1UslJKcXerVKqtBQCLsglo"}""".formatted(LABEL);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{", "{\"later\":[1]," })
@@ -43,7 +43,7 @@ class StoredFormatTests {
 				JsonMapper.shared().readTree(COPY));
 		assertThat(copy.key()).isEqualTo("f00d/b");
 		assertThat(copy.runs()).isTrue();
-		assertThat(copy.mark().needsLease()).isTrue();
+		assertThat(copy.label().needsLease()).isTrue();
 		assertThat(copy.summary().owner()).isEqualTo("ann");
 	}
 
@@ -73,12 +73,12 @@ class StoredFormatTests {
 	@Test
 	void packedPartsOfTheFirstFormatAreReadable() {
 		CopyRecord copy = JsonMapper.shared().readValue(COPY, CopyRecord.class);
-		PortableSpec blueprint = PortableSpec.of(copy);
-		assertThat(blueprint.spec()).hasToString("{\"Env\":[\"KEY=secret\"]}");
-		assertThat(blueprint.digests()).containsExactly("alpine@sha256:2");
-		assertThat(blueprint.platform()).isEqualTo("linux/amd64");
-		assertThat(blueprint.networks()).map(NetworkDetails::new).map(NetworkDetails::name).containsExactly("back");
-		assertThat(blueprint.volumes()).map(VolumeDetails::new).map(VolumeDetails::name).containsExactly("data");
+		PortableSpec portable = PortableSpec.of(copy);
+		assertThat(portable.spec()).hasToString("{\"Env\":[\"KEY=secret\"]}");
+		assertThat(portable.digests()).containsExactly("alpine@sha256:2");
+		assertThat(portable.platform()).isEqualTo("linux/amd64");
+		assertThat(portable.networks()).map(NetworkDetails::new).map(NetworkDetails::name).containsExactly("back");
+		assertThat(portable.volumes()).map(VolumeDetails::new).map(VolumeDetails::name).containsExactly("data");
 		assertThat(RecordCompression.unpack(copy.files(), InitialFiles.class).archives().get("/key")).asString()
 			.isEqualTo("tar");
 	}
@@ -92,29 +92,29 @@ class StoredFormatTests {
 	}
 
 	@Test
-	void markOfReadsTheFirstFormatAndItsOwnLabels() {
-		FailoverLabel mark = Objects.requireNonNull(FailoverLabel.of(labels(MARK)));
-		assertThat(mark.generation()).isEqualTo(2);
+	void labelOfReadsTheFirstFormatAndItsOwnLabels() {
+		FailoverLabel label = Objects.requireNonNull(FailoverLabel.of(labels(LABEL)));
+		assertThat(label.generation()).isEqualTo(2);
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
-		mark.write(spec);
-		assertThat(FailoverLabel.of(spec.path("Labels"))).isEqualTo(mark);
+		label.write(spec);
+		assertThat(FailoverLabel.of(spec.path("Labels"))).isEqualTo(label);
 	}
 
 	@Test
-	void markOfWhenLabelsComeFromACommittedImageIsNull() {
-		assertThat(FailoverLabel.of(labels(MARK).put("dockermod.request", "r2"))).isNull();
-		assertThat(FailoverLabel.of(labels(MARK).put("dockermod.restart.id", "beef"))).isNull();
+	void labelOfWhenLabelsComeFromACommittedImageIsNull() {
+		assertThat(FailoverLabel.of(labels(LABEL).put("dockermod.request", "r2"))).isNull();
+		assertThat(FailoverLabel.of(labels(LABEL).put("dockermod.restart.id", "beef"))).isNull();
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "{}", "null", "[]", "7", "{\"lineage\":", "{\"policy\":\"always\"}" })
-	void markOfWhenLabelIsGarbageIsNull(String label) {
+	void labelOfWhenLabelIsGarbageIsNull(String label) {
 		assertThat(FailoverLabel.of(labels(label))).isNull();
 	}
 
-	private static ObjectNode labels(String mark) {
+	private static ObjectNode labels(String label) {
 		return JsonNodeFactory.instance.objectNode()
-			.put("dockermod.restart", mark)
+			.put("dockermod.restart", label)
 			.put("dockermod.restart.id", "f00d")
 			.put("dockermod.request", "r1");
 	}
