@@ -22,6 +22,10 @@ public enum TemporaryName {
 
 	private static final Pattern OLD_ID = Pattern.compile("^[0-9a-f]{12}_");
 
+	private static final String RETIRED = ".old-";
+
+	private static final Pattern RETIRED_SUFFIX = Pattern.compile(Pattern.quote(RETIRED) + "[0-9a-f]{12}$");
+
 	private final String suffix;
 
 	TemporaryName(String suffix) {
@@ -53,6 +57,27 @@ public enum TemporaryName {
 	 */
 	public static String withoutComposePrefix(String name) {
 		return OLD_ID.matcher(name).replaceFirst("");
+	}
+
+	/**
+	 * Returns the name that a deploy gives to a container that it replaces or removes.
+	 */
+	public static String retired(String name, String deployId) {
+		return name + RETIRED + deployId.substring(0, DockerFormat.SHORT_ID);
+	}
+
+	/**
+	 * Whether any deploy has given a container this name.
+	 */
+	public static boolean isRetired(String name) {
+		return !withoutRetiredSuffix(name).equals(name);
+	}
+
+	/**
+	 * Removes the suffix that a deploy gives to an old container.
+	 */
+	public static String withoutRetiredSuffix(String name) {
+		return RETIRED_SUFFIX.matcher(name).replaceFirst("");
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -97,7 +98,7 @@ final class ComposePlan {
 			if (containersOf(name).stream()
 				.anyMatch((container) -> !container.label(Labels.CONFIG_HASH).equals(hashes.get(name))
 						|| !(image.isEmpty() || container.imageId().equals(image)) || lacksResource(container, service)
-						|| Deploy.Journal.isRetired(container.name()))) {
+						|| TemporaryName.isRetired(container.name()))) {
 				changed.add(name);
 			}
 		});

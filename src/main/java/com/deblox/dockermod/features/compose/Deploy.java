@@ -3,10 +3,9 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -97,15 +96,8 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	 */
 	record Journal(String id, String caller, List<Replica> replicas) {
 
-		private static final String RETIRED = ".old-";
-
 		String retiredName(String name) {
-			return name + RETIRED + this.id.substring(0, DockerFormat.SHORT_ID);
-		}
-
-		/** Whether any deploy has given a container this name. */
-		static boolean isRetired(String name) {
-			return name.matches(".*" + Pattern.quote(RETIRED) + "[0-9a-f]{12}");
+			return TemporaryName.retired(name, this.id);
 		}
 
 	}

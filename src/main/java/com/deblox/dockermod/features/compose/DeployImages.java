@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.ImageReference;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -125,7 +126,7 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 		Map<List<String>, Deploy.Image> known = new HashMap<>();
 		named.forEach((service, name) -> containers.getOrDefault(service, List.of())
 			.stream()
-			.filter((row) -> !Deploy.Journal.isRetired(row.name()))
+			.filter((row) -> !TemporaryName.isRetired(row.name()))
 			.findFirst()
 			.ifPresent((row) -> images.put(service,
 					known.computeIfAbsent(List.of(name, row.imageId()), (same) -> new Deploy.Image(name, row.imageId(),

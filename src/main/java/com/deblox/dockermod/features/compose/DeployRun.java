@@ -90,7 +90,7 @@ final class DeployRun {
 			.stream()
 			.filter((service) -> this.run.model().services().containsKey(service.getKey()))
 			.flatMap((service) -> service.getValue().stream())
-			.filter((row) -> !Deploy.Journal.isRetired(row.name()))
+			.filter((row) -> !TemporaryName.isRetired(row.name()))
 			.toList();
 	}
 
@@ -212,7 +212,7 @@ final class DeployRun {
 		model.services().forEach((name, service) -> {
 			List<ContainerSummary> rows = now.getOrDefault(name, List.of())
 				.stream()
-				.filter((row) -> !Deploy.Journal.isRetired(row.name()))
+				.filter((row) -> !TemporaryName.isRetired(row.name()))
 				.toList();
 			if (!rows.isEmpty() && Obstacle
 				.find(service, this.parts.containers().inspect(rows.getFirst(), this.run.context()).image(), rows,

@@ -26,6 +26,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.traffic.Traffic;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +150,7 @@ final class Rollout {
 		return this.before.containers()
 			.stream()
 			.filter((one) -> one.label(Labels.SERVICE).equals(service))
-			.sorted(Comparator.comparing((ContainerDetails one) -> Deploy.Journal.isRetired(one.name()))
+			.sorted(Comparator.comparing((ContainerDetails one) -> TemporaryName.isRetired(one.name()))
 				.thenComparingInt(Rollout::numberOf))
 			.toList();
 	}

@@ -6,17 +6,15 @@ import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.core.index.ResourceIndex;
-import com.deblox.dockermod.core.networks.FreeSubnets;
-import com.deblox.dockermod.core.networks.OverlayProperties;
 import com.deblox.dockermod.core.traffic.Departures;
+
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ OverlayDirectory.class, OverlayFilter.class })
+@Import({ OverlayDirectory.class, OverlayFilter.class, NeighbourClient.class, Attachments.class, OverlayCheck.class })
 class OverlayConfiguration {
 
 	@Bean
@@ -32,11 +30,6 @@ class OverlayConfiguration {
 		LocalSegments local = new LocalSegments(daemon, signal);
 		events.addListener(local);
 		return local;
-	}
-
-	@Bean
-	NeighbourClient neighbourClient(PeerStreams streams) {
-		return new NeighbourClient(streams);
 	}
 
 	@Bean
@@ -57,20 +50,8 @@ class OverlayConfiguration {
 	}
 
 	@Bean
-	Attachments attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory directory,
-			HostResolvers resolvers) {
-		return new Attachments(local, neighbours, directory, resolvers);
-	}
-
-	@Bean
 	NameMasks nameMasks(Attachments attachments, DockerEngine daemon) {
 		return new NameMasks(attachments, daemon);
-	}
-
-	@Bean
-	OverlayCheck overlayCheck(FreeSubnets subnets, OverlayProperties properties, Attachments attachments,
-			Overlays overlays, NeighbourClient wire, NameMasks masks) {
-		return new OverlayCheck(subnets, properties, attachments, overlays, wire, masks);
 	}
 
 }
