@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ComposeRuns {
 
+	/** The longest wait for a whole run, which can call compose many times. */
+	static final Duration LONGEST_WAIT = Duration.ofHours(6);
+
 	private static final Logger logger = LoggerFactory.getLogger(ComposeRuns.class);
 
 	private static final Duration LIMIT = Duration.ofMinutes(30);
@@ -132,7 +135,8 @@ final class ComposeRuns {
 		catch (DaemonError | EngineException ex) {
 			return ex.getMessage();
 		}
-		catch (IOException | InterruptedException | RuntimeException ex) {
+		catch (IOException | InterruptedException | RuntimeException | Error ex) {
+			// end the run even after an Error, or its project would stay busy forever
 			logger.warn("Compose did not run to its end [{}]", context.id(), ex);
 			return "Compose did not run to its end: " + ex.getMessage();
 		}

@@ -44,7 +44,7 @@ record Deployer(Parts parts, DraftChecker checks, DeployPlanner planner, FileVol
 			if (deploy.project().equals(project)) {
 				this.parts.runs().start(project, context, (progress) -> {
 				}, (progress) -> new DeploySettlement(this.parts, deploy, context.id(), progress).run(true))
-					.awaitError();
+					.awaitError(ComposeRuns.LONGEST_WAIT);
 			}
 		}
 	}

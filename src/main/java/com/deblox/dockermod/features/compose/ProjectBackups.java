@@ -197,7 +197,7 @@ public final class ProjectBackups {
 		try {
 			DeployOrder order = this.local.orders().apply(project, draft, images, context);
 			this.local.deployer().check(project, order, context).warnings().forEach(warn);
-			return this.local.deployer().start(project, () -> order, context).awaitError();
+			return this.local.deployer().start(project, () -> order, context).awaitError(ComposeRuns.LONGEST_WAIT);
 		}
 		catch (IOException ex) {
 			return "Compose could not run: " + ex.getMessage();

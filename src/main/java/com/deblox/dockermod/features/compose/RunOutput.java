@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.ProducedStream;
 import com.deblox.dockermod.base.engine.TemporaryName;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +68,14 @@ final class RunOutput {
 		add((error != null) ? Map.of("done", true, "error", error) : Map.of("done", true));
 	}
 
-	/** Waits for the end, which the time limits of the run bring. */
-	synchronized @Nullable String awaitError() throws InterruptedException {
-		while (!this.isOver) {
-			wait();
+	/** Waits for the end of the run, and returns its error or {@code null}. */
+	synchronized @Nullable String awaitError(Duration limit) throws InterruptedException {
+		Deadline deadline = Deadline.in(limit);
+		while (!this.isOver && !deadline.isExpired()) {
+			wait(deadline.remaining().toMillis() + 1);
 		}
-		return this.error;
+		return this.isOver ? this.error
+				: "Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end";
 	}
 
 	synchronized boolean isOver() {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.compose;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,6 +11,7 @@ import com.deblox.dockermod.base.engine.Requests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
@@ -46,6 +48,22 @@ class ComposeRunsTests {
 		List.of("ada", "bob", "eve", "dan").forEach((user) -> start("a", user, Requests.ofUser(user)));
 		assertIsBusy("b", "ada", ADA);
 		start("a", "", Requests.ORIGIN);
+	}
+
+	@Test
+	void startWhenWorkThrowsAnErrorEndsTheRun() throws InterruptedException {
+		ProjectId project = new ProjectId("a", "ada", "node1");
+		RunOutput run = this.runs.start(project, ADA, (progress) -> {
+		}, (progress) -> {
+			throw new StackOverflowError("too deep");
+		});
+		assertThat(run.awaitError(Duration.ofSeconds(30))).endsWith("too deep");
+		assertThat(this.runs.isIdle(project)).isTrue();
+	}
+
+	@Test
+	void awaitErrorWhenRunGoesOnReturnsAfterTheLimit() throws InterruptedException {
+		assertThat(start("a", "ada", ADA).awaitError(Duration.ofMillis(10))).startsWith("Compose has not ended");
 	}
 
 	private RunOutput start(String name, String owner, RequestContext context) {
