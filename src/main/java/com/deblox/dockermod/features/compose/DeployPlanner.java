@@ -175,7 +175,7 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 			if (step.is("start") && model.isNeeded(service, Dependency.COMPLETED)) {
 				boolean hasSucceeded = existing.getOrDefault(service, List.of())
 					.stream()
-					.allMatch((row) -> row.json().path("Status").asString("").startsWith("Exited (0)"));
+					.allMatch((row) -> row.statusText().startsWith("Exited (0)"));
 				step = step.with((hasSucceeded && !needed.contains(service)) ? "keep" : "run", null, null);
 				steps.put(service, step);
 			}

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.BytePattern;
@@ -75,9 +77,10 @@ public final class FileSupplyFilter implements EngineFilter {
 	 */
 	private Map<String, List<MountedFile>> findFiles(JsonNode spec) {
 		Map<String, List<MountedFile>> files = new TreeMap<>();
-		for (JsonNode mount : spec.path("HostConfig").path("Mounts")) {
-			String volume = mount.path("Source").asString("");
-			String path = mount.path("VolumeOptions").path("Subpath").asString("");
+		CreateRequest request = new CreateRequest(spec);
+		for (MountRequest mount : request.settings().mounts()) {
+			String volume = mount.source();
+			String path = mount.subpath();
 			if (!FileVolume.isName(volume) || path.isEmpty()) {
 				continue;
 			}
@@ -86,9 +89,9 @@ public final class FileSupplyFilter implements EngineFilter {
 			if (stored.stream().anyMatch((file) -> file.subpath().equals(path))) {
 				files.put(volume, stored);
 			}
-			else if (spec.path("Labels").has(Labels.FAILOVER)) {
+			else if (request.hasLabel(Labels.FAILOVER)) {
 				throw new DaemonError(ErrorCode.CONFLICT.status(),
-						"The cluster does not have the file for " + mount.path("Target").asString("")
+						"The cluster does not have the file for " + mount.target()
 								+ ", which another host would need: apply the project again in the web UI");
 			}
 		}

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.Provenance;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -79,7 +80,7 @@ record FileVolumes(Cluster cluster, VolumeWriter writer) {
 		// volume has this name
 		JsonNode volume = send(self, request("GET", DockerPath.of("volumes", name), context)).json();
 		if (volume == null || !Provenance.ownerOfResource(volume).equals(owner)
-				|| !volume.path("Labels").path(Labels.PROJECT).asString(project.name()).equals(project.name())) {
+				|| !new VolumeDetails(volume).labels().path(Labels.PROJECT).asString(project.name()).equals(project.name())) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project needs the volume " + name
 					+ " for its mounted files, and another one has this name: remove that one, or rename the project");
 		}

@@ -45,9 +45,9 @@ final class HostConflicts {
 		Set<Integer> published = containers.values()
 			.stream()
 			.flatMap(List::stream)
-			.flatMap((row) -> row.json().path("Ports").valueStream())
-			.filter((port) -> port.path("Type").asString("").equals("tcp"))
-			.map((port) -> port.path("PublicPort").asInt(0))
+			.flatMap((row) -> row.ports().stream())
+			.filter((port) -> port.type().equals("tcp"))
+			.map(ContainerSummary.Port::publicPort)
 			.collect(Collectors.toSet());
 		this.model.services().forEach((name, service) -> {
 			boolean publishes = ComposeModel.replicas(service) > 0
@@ -103,7 +103,7 @@ final class HostConflicts {
 		for (JsonNode wanted : this.model.volumes()) {
 			String name = ComposeModel.text(wanted.path("name"));
 			for (VolumeDetails volume : existing) {
-				String change = volume.json().path("Name").asString("").equals(name) ? changeOf(wanted, volume) : "";
+				String change = volume.exactName().equals(name) ? changeOf(wanted, volume) : "";
 				if (!change.isEmpty()) {
 					this.findings.add(volume.hasLabel(Labels.CONFIG_HASH), "The volume " + name + " exists with "
 							+ change
@@ -116,11 +116,11 @@ final class HostConflicts {
 
 	private static String changeOf(JsonNode wanted, VolumeDetails volume) {
 		if (!plugin(wanted.path("driver").asString("local"))
-			.equals(plugin(volume.json().path("Driver").asString("")))) {
+			.equals(plugin(volume.driver()))) {
 			return "another driver";
 		}
 		if (!texts(wanted.path("driver_opts"), ComposeModel::text)
-			.equals(texts(volume.json().path("Options"), JsonNode::asString))) {
+			.equals(texts(volume.options(), JsonNode::asString))) {
 			return "other driver_opts";
 		}
 		return texts(wanted.path("labels"), ComposeModel::text).equals(texts(volume.labels(), JsonNode::asString)) ? ""

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -38,8 +39,8 @@ final class MissingVariables {
 	MissingVariables(String service, JsonNode settings, ContainerDetails container, ImageDetails image) {
 		this.service = service;
 		this.wanted = variablesOf(settings);
-		List<String> ofImage = envOf(image.config());
-		for (String entry : envOf(container.config())) {
+		List<String> ofImage = new CreateRequest(image.config()).env();
+		for (String entry : new CreateRequest(container.config()).env()) {
 			String[] parts = entry.split("=", 2);
 			boolean isOwn = image.isMissing() ? this.wanted.containsKey(parts[0]) : !ofImage.contains(entry);
 			String value = this.wanted.getOrDefault(parts[0], "");
@@ -47,10 +48,6 @@ final class MissingVariables {
 				(value.isEmpty() ? this.missing : this.different).add(parts[0]);
 			}
 		}
-	}
-
-	private static List<String> envOf(JsonNode config) {
-		return config.path("Env").valueStream().map((entry) -> entry.asString("")).toList();
 	}
 
 	private static Map<String, String> variablesOf(JsonNode settings) {

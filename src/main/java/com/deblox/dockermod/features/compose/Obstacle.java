@@ -68,7 +68,7 @@ record Obstacle(String reason, String remedy) {
 
 	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image) {
 		Map<String, Boolean> isWritten = new TreeMap<>();
-		image.config().path("Volumes").propertyNames().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
+		image.volumePaths().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
 		service.path("tmpfs")
 			.forEach((path) -> isWritten.put(UnixPaths.clean(ComposeModel.text(path).split(":", 2)[0]), false));
 		service.path("volumes")
@@ -110,7 +110,7 @@ record Obstacle(String reason, String remedy) {
 			return false;
 		}
 		if (!check.has("test") && image.isMissing()) {
-			return replicas.stream().anyMatch((row) -> row.json().path("Status").asString("").contains("health"));
+			return replicas.stream().anyMatch((row) -> row.statusText().contains("health"));
 		}
 		JsonNode test = check.has("test") ? check.path("test") : image.config().path("Healthcheck").path("Test");
 		return !test.path(0).asString("NONE").equals("NONE");

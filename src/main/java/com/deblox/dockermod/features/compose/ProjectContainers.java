@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
@@ -297,8 +298,7 @@ final class ProjectContainers {
 		return this.cluster.executeOn(nodesOf(project, context), list)
 			.stream()
 			.filter((response) -> !isUnavailable(response))
-			.flatMap((response) -> json(response).path("Volumes").valueStream())
-			.map(VolumeDetails::new)
+			.flatMap((response) -> VolumeDetails.allOf(json(response)).stream())
 			.toList();
 	}
 
@@ -350,8 +350,8 @@ final class ProjectContainers {
 			.map((row) -> inspectOn(nodeOf(row), row, context))
 			.toList();
 		Set<String> paths = inspected.stream()
-			.flatMap((container) -> container.at("/HostConfig/Mounts").valueStream())
-			.map((mount) -> mount.at("/VolumeOptions/Subpath").asString(""))
+			.flatMap((container) -> new ContainerDetails(container).settings().mounts().stream())
+			.map(MountRequest::subpath)
 			.collect(Collectors.toSet());
 		// keep all files if a host does not answer, because its containers may mount any
 		// of them, and need it after a failover

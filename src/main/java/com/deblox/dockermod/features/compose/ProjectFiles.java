@@ -75,8 +75,8 @@ final class ProjectFiles {
 			// skip a container from an update, because it only has the labels of the one
 			// that it replaced
 			.filter((container) -> stored == null
-					|| (container.json().path("Created").asLong() > changed && !container.hasLabel(Labels.REPLACES)))
-			.sorted(Comparator.comparingLong((container) -> -container.json().path("Created").asLong()))
+					|| (container.created() > changed && !container.hasLabel(Labels.REPLACES)))
+			.sorted(Comparator.comparingLong((container) -> -container.created()))
 			.flatMap((container) -> Stream.ofNullable(ProjectLayout.ofLabels(container.labels())))
 			.filter((labelled) -> stored == null || labelled.hasFilesOnHost())
 			.findFirst()

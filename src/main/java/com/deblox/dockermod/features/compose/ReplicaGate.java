@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -31,11 +33,12 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Filters the requests of compose while it creates and starts some replicas of one
@@ -44,8 +47,6 @@ import tools.jackson.databind.node.ObjectNode;
  * temporary name as in compose's own recreate. Thread-safe.
  */
 final class ReplicaGate implements UnaryOperator<Engine> {
-
-	private static final String MOUNTS = "Mounts";
 
 	private final Template template;
 
@@ -112,7 +113,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 			// compose leaves out the dependencies if it starts one service alone
 			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
-		for (JsonNode endpoint : spec.path("NetworkingConfig").path("EndpointsConfig")) {
+		for (JsonNode endpoint : new CreateRequest(spec).endpoints()) {
 			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
 			}
@@ -139,28 +140,27 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 */
 	private void inheritVolumes(ContainerDetails old, ObjectNode spec) {
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
-		Set<String> open = Stream.of(this.template.image().config(), spec)
-			.flatMap((config) -> config.path("Volumes").propertyNames().stream())
+		CreateRequest request = new CreateRequest(spec);
+		Set<String> open = Stream.concat(this.template.image().volumePaths().stream(), request.volumePaths().stream())
 			.map(UnixPaths::clean)
 			.collect(Collectors.toSet());
-		hostConfig.path("Tmpfs").propertyNames().forEach((path) -> open.remove(UnixPaths.clean(path)));
-		hostConfig.path("Binds")
-			.forEach((bind) -> open.remove(UnixPaths.clean((bind.asString("") + ":").split(":", -1)[1])));
+		request.settings().tmpfsPaths().forEach((path) -> open.remove(UnixPaths.clean(path)));
+		request.settings().binds()
+			.forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
 		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
-		hostConfig.path(MOUNTS)
-			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.path("Target").asString("")), (ObjectNode) mount));
+		request.settings().mounts()
+			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
 		for (MountPoint had : old.mounts().filter((one) -> one.isVolume() && !FileVolume.isName(one.name())).toList()) {
 			if (open.contains(had.destination())) {
 				mounts.putIfAbsent(had.destination(),
 						spec.objectNode().put("Type", "volume").put("Target", had.destination()));
 			}
 			ObjectNode mount = mounts.get(had.destination());
-			if (mount != null && mount.path("Type").asString("").equals("volume")
-					&& mount.path("Source").asString("").isEmpty()) {
+			if (mount != null && new MountRequest(mount).isAnonymousVolume()) {
 				mount.put("Source", had.name());
 			}
 		}
-		hostConfig.putArray(MOUNTS).addAll(mounts.values());
+		hostConfig.putArray("Mounts").addAll(mounts.values());
 	}
 
 	private EngineResponse start(EngineRequest request, Engine next) {

@@ -161,7 +161,7 @@ final class ServiceHealth {
 	 */
 	String explain(String error, List<ContainerSummary> rows) {
 		for (ContainerSummary row : rows) {
-			String status = row.json().path("Status").asString("");
+			String status = row.statusText();
 			boolean isNamed = Stream.of(error.split("[\\s\"]+", -1))
 				.anyMatch((word) -> word.equals(row.name()) || word.equals(row.label(Labels.SERVICE)));
 			if (isNamed && status.matches("Exited \\([1-9].*|Restarting.*|.*\\(unhealthy\\)")) {
@@ -191,7 +191,7 @@ final class ServiceHealth {
 	}
 
 	private static boolean hasCompleted(ContainerDetails container) {
-		return container.status().equals("exited") && container.state().path("ExitCode").asInt(1) == 0;
+		return container.status().equals("exited") && container.exitCode(1) == 0;
 	}
 
 	/** Describes a failure: the reason on the first line, and then the end of the log. */

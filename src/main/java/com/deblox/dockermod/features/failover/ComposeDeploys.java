@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
@@ -19,7 +21,6 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.placement.ComposeProject;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -106,14 +107,15 @@ public final class ComposeDeploys implements EngineFilter {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
-		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec) || !isNewReplica(spec)) {
+		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec) || !isNewReplica(new CreateRequest(spec))) {
 			return next.execute(request);
 		}
 		this.missing.locations().nameOwner(spec, request.caller());
-		return this.rollbacks.attempt(spec.path("Labels").path(Labels.PROJECT).asString(""), request, (deploy) -> {
+		CreateRequest replica = new CreateRequest(spec);
+		return this.rollbacks.attempt(replica.label(Labels.PROJECT), request, (deploy) -> {
 			MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
 			found.check(deploy.hasStopped());
-			List<ContainerEntry> replaced = found.replacedBy(spec.path("Labels").path(Labels.SERVICE).asString(""),
+			List<ContainerEntry> replaced = found.replacedBy(replica.label(Labels.SERVICE),
 					DeployRollbacks.finalName(request));
 			return this.leftovers.replace(replaced, () -> next.execute(request));
 		});
@@ -123,9 +125,8 @@ public final class ComposeDeploys implements EngineFilter {
 	 * Whether compose itself creates a replica. A spec with the home label comes from a
 	 * tool such as Watchtower, which copies the labels of an existing container.
 	 */
-	private static boolean isNewReplica(JsonNode spec) {
-		JsonNode labels = spec.path("Labels");
-		return labels.path(Labels.ONE_OFF).asString("").equals("False") && !labels.has(Labels.HOME);
+	private static boolean isNewReplica(CreateRequest spec) {
+		return spec.label(Labels.ONE_OFF).equals("False") && !spec.hasLabel(Labels.HOME);
 	}
 
 	/**
@@ -205,7 +206,7 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	private static String projectName(ResourceEntry network) {
-		return Objects.requireNonNull(network.network()).json().path("Labels").path(Labels.PROJECT).asString("");
+		return new NetworkDetails(Objects.requireNonNull(network.network()).json()).label(Labels.PROJECT);
 	}
 
 }

@@ -229,7 +229,7 @@ final class CopyReconciler {
 			return true;
 		}
 		boolean hasEnded = term != null && term.equals(this.watched.get(container.id()))
-				&& container.details().state().path("Error").asString("").isEmpty();
+				&& container.details().error().isEmpty();
 		return hasEnded ? noteEnd(own, container) : start(own, container);
 	}
 
@@ -264,7 +264,7 @@ final class CopyReconciler {
 	}
 
 	private boolean noteEnd(CopyRecord own, Local container) {
-		Instant end = OffsetDateTime.parse(container.details().state().path("FinishedAt").asString("")).toInstant();
+		Instant end = OffsetDateTime.parse(container.details().finishedAt()).toInstant();
 		if (Math.abs(this.copies.now() - end.toEpochMilli()) < SHUTDOWN.toMillis()) {
 			return false;
 		}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -34,7 +35,7 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	FailoverLabel admit(ObjectNode spec, ReschedulePolicy policy, ImageDetails image, EngineRequest request) {
 		new PortabilityCheck(this.placement, (path) -> this.local.client().executeIfFound("GET", path)).check(spec,
 				image);
-		JsonNode labels = spec.path("Labels");
+		JsonNode labels = new CreateRequest(spec).labels();
 		String owner = Provenance.ownerOf(spec);
 		this.local.copies().checkRoom(owner);
 		CopyRecord named = this.local.copies().current(labels.path(Labels.LINEAGE).asString(""));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.BytePattern;
@@ -102,7 +103,8 @@ public final class FailoverFilter implements EngineFilter {
 				|| !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		ReschedulePolicy policy = ReschedulePolicy.of(spec.path("Labels"));
+		CreateRequest sent = new CreateRequest(spec);
+		ReschedulePolicy policy = ReschedulePolicy.of(sent.labels());
 		if (policy == null) {
 			// an update has removed the policy
 			spec.withObjectProperty("Labels").remove(List.of(Labels.FAILOVER, Labels.LINEAGE));
@@ -110,7 +112,7 @@ public final class FailoverFilter implements EngineFilter {
 		}
 		Services services = this.services.get();
 		FailoverLabel label = services.admission()
-			.admit(spec, policy, services.local().client().image(spec.path("Image").asString("")), request);
+			.admit(spec, policy, services.local().client().image(sent.image()), request);
 		try (LineageLocks.Lock _ = services.locks().share(label.lineage())) {
 			services.guarded().acquire(label, this.copies.own(label.lineage()) == null);
 			NodeResponse.Answered created = NodeResponse.Answered

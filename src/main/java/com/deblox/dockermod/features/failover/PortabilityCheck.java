@@ -6,7 +6,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -16,10 +20,11 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Sharing;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
+
+import org.springframework.util.StringUtils;
 
 /**
  * Refuses a reschedule policy for a container that depends on something that only this
@@ -40,33 +45,33 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 	 * @throws EngineException with the reason and a remedy
 	 */
 	void check(JsonNode spec, ImageDetails image) {
-		JsonNode hostConfig = spec.path("HostConfig");
+		CreateRequest request = new CreateRequest(spec);
+		HostConfig hostConfig = request.settings();
 		checkCompanions(hostConfig);
-		if (!hostConfig.path("Devices").isEmpty() || !hostConfig.path("DeviceRequests").isEmpty()) {
+		if (!hostConfig.devices().isEmpty() || hostConfig.requestsDevices()) {
 			throw refusal("it uses a device of this host", "leave out --device and --gpus");
 		}
-		if (hostConfig.path("AutoRemove").asBoolean(false)) {
+		if (hostConfig.hasAutoRemove()) {
 			throw refusal("Docker removes it when it stops", "leave out --rm");
 		}
 		Set<String> targets = checkMounts(hostConfig);
-		Stream.of(spec.path("Volumes"), image.config().path("Volumes"))
-			.flatMap((volumes) -> volumes.propertyNames().stream())
+		Stream.concat(request.volumePaths().stream(), image.volumePaths().stream())
 			.filter((path) -> !targets.contains(clean(path)))
 			.forEach(PortabilityCheck::refuseAnonymous);
-		checkNetworks(spec);
+		checkNetworks(request);
 		checkPorts(hostConfig);
 	}
 
-	private static void checkCompanions(JsonNode hostConfig) {
+	private static void checkCompanions(HostConfig hostConfig) {
 		// a link needs the other container only in a predefined network; elsewhere, it is
 		// just an alias
-		boolean hasLinks = !hostConfig.path("Links").isEmpty()
-				&& ContainerEntry.PREDEFINED_NETWORKS.contains(hostConfig.path("NetworkMode").asString(""));
-		if (hasLinks || !hostConfig.path("VolumesFrom").isEmpty()) {
+		boolean hasLinks = !hostConfig.links().isEmpty()
+				&& ContainerEntry.PREDEFINED_NETWORKS.contains(hostConfig.networkMode());
+		if (hasLinks || !hostConfig.volumesFrom().isEmpty()) {
 			throw refusal("it needs another container of this host", "leave out --link and --volumes-from");
 		}
 		for (String mode : Sharing.MODES) {
-			if (hostConfig.path(mode).asString("").startsWith(Sharing.OF_CONTAINER)) {
+			if (hostConfig.json().path(mode).asString("").startsWith(Sharing.OF_CONTAINER)) {
 				throw refusal("its " + mode + " names another container of this host",
 						"give it a namespace of its own");
 			}
@@ -74,11 +79,11 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 	}
 
 	/** Returns the paths in the container that have a mount. */
-	private Set<String> checkMounts(JsonNode hostConfig) {
+	private Set<String> checkMounts(HostConfig hostConfig) {
 		Set<String> targets = new HashSet<>();
-		hostConfig.path("Tmpfs").propertyNames().forEach((path) -> targets.add(clean(path)));
-		for (JsonNode bind : hostConfig.path("Binds")) {
-			String[] parts = bind.asString("").split(":", -1);
+		hostConfig.tmpfsPaths().forEach((path) -> targets.add(clean(path)));
+		for (String bind : hostConfig.binds()) {
+			String[] parts = bind.split(":", -1);
 			if (parts.length == 1) {
 				refuseAnonymous(parts[0]);
 			}
@@ -90,27 +95,25 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 			}
 			targets.add(clean(parts[1]));
 		}
-		for (JsonNode mount : hostConfig.path("Mounts")) {
+		for (MountRequest mount : hostConfig.mounts()) {
 			checkMount(mount);
-			targets.add(clean(mount.path("Target").asString("")));
+			targets.add(clean(mount.target()));
 		}
 		return targets;
 	}
 
-	private void checkMount(JsonNode mount) {
-		String source = mount.path("Source").asString("");
-		String type = mount.path("Type").asString("");
-		if (type.equals("bind")) {
-			checkFolder(source);
+	private void checkMount(MountRequest mount) {
+		if (mount.isBind()) {
+			checkFolder(mount.source());
 		}
-		else if (type.equals("volume") && source.isEmpty()) {
-			refuseAnonymous(mount.path("Target").asString(""));
+		else if (mount.isAnonymousVolume()) {
+			refuseAnonymous(mount.target());
 		}
-		else if (type.equals("volume")) {
-			checkVolume(source, mount.path("VolumeOptions").path("DriverConfig"));
+		else if (mount.isVolume()) {
+			checkVolume(mount.source(), mount.driverConfig());
 		}
-		else if (!type.equals("tmpfs")) {
-			throw refusal("it has a mount of the type " + type, "put these files into its image");
+		else if (!mount.type().equals("tmpfs")) {
+			throw refusal("it has a mount of the type " + mount.type(), "put these files into its image");
 		}
 	}
 
@@ -142,18 +145,16 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 		throw refusal("it or its image has an anonymous volume at " + path + ", on the disk of one host", SHARED);
 	}
 
-	private void checkNetworks(JsonNode spec) {
-		JsonNode endpoints = spec.path("NetworkingConfig").path("EndpointsConfig");
-		Set<String> names = new TreeSet<>(endpoints.propertyNames());
-		names.add(spec.path("HostConfig").path("NetworkMode").asString(""));
+	private void checkNetworks(CreateRequest request) {
+		Set<String> names = new TreeSet<>(request.networks());
 		names.removeAll(ContainerEntry.PREDEFINED_NETWORKS);
 		for (String name : names) {
 			JsonNode network = this.daemon.apply(DockerPath.of("networks", name));
-			if (network != null && !network.path("Driver").asString("").equals("bridge")) {
+			if (network != null && !new NetworkDetails(network).driver().equals("bridge")) {
 				throw refusal("its network " + name + " needs an interface of this host", "use a bridge network");
 			}
 			if (network != null && Overlay.of(network) != null
-					&& endpoints.path(name).path("IPAMConfig").valueStream().anyMatch(PortabilityCheck::isAddress)) {
+					&& request.endpoints().path(name).path("IPAMConfig").valueStream().anyMatch(PortabilityCheck::isAddress)) {
 				throw refusal("its fixed address in the network " + name + " belongs to this host",
 						"let clients use its name");
 			}
@@ -164,11 +165,8 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 		return !value.stringValue("").isEmpty();
 	}
 
-	private static void checkPorts(JsonNode hostConfig) {
-		hostConfig.path("PortBindings")
-			.valueStream()
-			.flatMap(JsonNode::valueStream)
-			.map((binding) -> binding.path("HostIp").asString(""))
+	private static void checkPorts(HostConfig hostConfig) {
+		hostConfig.bindings().map(HostConfig.PortBinding::hostIp)
 			.filter((address) -> !ON_EACH_HOST.contains(address))
 			.forEach((address) -> {
 				throw refusal("it publishes a port at " + address + ", an address of this host",

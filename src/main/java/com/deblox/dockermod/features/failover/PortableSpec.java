@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.NetworkDetails;
@@ -52,8 +53,7 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 		CreateRecord record = new ContainerBuilder(client).describe(container);
 		ObjectNode spec = record.spec();
 		spec.withObjectProperty("Labels").remove(Labels.REPLACES);
-		List<JsonNode> networks = spec.path("NetworkingConfig")
-			.path("EndpointsConfig")
+		List<JsonNode> networks = new CreateRequest(spec).endpoints()
 			.propertyNames()
 			.stream()
 			.filter((name) -> !ContainerEntry.PREDEFINED_NETWORKS.contains(name))
@@ -74,7 +74,7 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 	 * not copy it.
 	 */
 	CreateRecord toRecord() {
-		return new CreateRecord(this.spec, this.spec.path("Image").asString(""), this.chosenPlatform,
+		return new CreateRecord(this.spec, new CreateRequest(this.spec).image(), this.chosenPlatform,
 				Objects.requireNonNullElseGet(this.doubts, JsonNodeFactory.instance::objectNode), null, false);
 	}
 
@@ -97,7 +97,7 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 			.filter((network) -> Overlay.of(network) == null)
 			.map((network) -> new NetworkDetails(network).name())
 			.toList();
-		return new CopyRecord.Summary(TemporaryName.original(container.name()), this.spec.path("Image").asString(""),
+		return new CopyRecord.Summary(TemporaryName.original(container.name()), new CreateRequest(this.spec).image(),
 				container.imageId(), labels, bridges, bridges.size() < this.networks.size());
 	}
 

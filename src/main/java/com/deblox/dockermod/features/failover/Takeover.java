@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.failover;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Provenance;
@@ -140,7 +141,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		String self = this.local.self().value();
 		return new FailoverLabel(label.lineage(), label.generation() + 1, label.policy(),
 				(order.forced() && label.needsLease()) ? this.witnesses.forForced() : label.witnesses(),
-				this.local.engineId(), spec.path("Labels").path(RequestId.LABEL).asString(""), label.previous(),
+				this.local.engineId(), new CreateRequest(spec).label(RequestId.LABEL), label.previous(),
 				old.node().equals(self) ? null
 						: new Relocation(old.node(), self, this.local.copies().now(), reason, false),
 				order.minority());

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -26,7 +28,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	 * @return the warnings for the client
 	 */
 	List<String> changeContainer(ObjectNode spec, List<LocalNetwork> networks) {
-		JsonNode endpoints = spec.path("NetworkingConfig").path("EndpointsConfig");
+		JsonNode endpoints = new CreateRequest(spec).endpoints();
 		boolean hasOtherNetwork = false;
 		for (Map.Entry<String, JsonNode> endpoint : endpoints.properties()) {
 			LocalNetwork network = this.local.find(endpoint.getKey());
@@ -89,7 +91,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	void changeEndpoint(JsonNode endpoint, LocalNetwork network) {
 		checkAddresses(endpoint, network);
 		Aliases.hide(endpoint);
-		String address = Segment.Endpoint.fixedAddress(endpoint);
+		String address = new EndpointSettings(endpoint).fixedAddress();
 		if (address.isEmpty()) {
 			return;
 		}
@@ -112,7 +114,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	 */
 	private void checkAddresses(JsonNode endpoint, LocalNetwork network) {
 		Overlay overlay = network.overlay();
-		String address = Segment.Endpoint.fixedAddress(endpoint);
+		String address = new EndpointSettings(endpoint).fixedAddress();
 		if (!address.isEmpty() && !overlay.subnet().hasAddress(address)) {
 			throw invalid("IPv4Address (--ip)", network, overlay.subnet().toString());
 		}

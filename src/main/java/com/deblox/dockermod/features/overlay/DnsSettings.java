@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -41,19 +42,19 @@ record DnsSettings(HostResolvers host) {
 	 * harm.
 	 */
 	static boolean usesHostServers(JsonNode hostConfig) {
-		List<String> servers = texts(hostConfig.path(SERVERS));
+		List<String> servers = DockerFormat.texts(hostConfig.path(SERVERS));
 		return servers.size() > 1 && servers.getFirst().equals(servers.getLast());
 	}
 
 	/** Whether a container's queries reach the name server of one of some overlays. */
 	static boolean asksOneOf(JsonNode hostConfig, List<LocalNetwork> networks) {
 		return !hasNdots(hostConfig)
-				&& networks.stream().map(LocalNetwork::gateway).anyMatch(texts(hostConfig.path(SERVERS))::contains);
+				&& networks.stream().map(LocalNetwork::gateway).anyMatch(DockerFormat.texts(hostConfig.path(SERVERS))::contains);
 	}
 
 	/** Whether a container has its own {@code ndots}, which older nodes left in place. */
 	static boolean hasNdots(JsonNode hostConfig) {
-		return texts(hostConfig.path(OPTIONS)).stream().anyMatch((option) -> option.startsWith(NDOTS));
+		return DockerFormat.texts(hostConfig.path(OPTIONS)).stream().anyMatch((option) -> option.startsWith(NDOTS));
 	}
 
 	/**
@@ -76,7 +77,7 @@ record DnsSettings(HostResolvers host) {
 	 * has those of its former host
 	 */
 	void writeServers(ObjectNode hostConfig, List<LocalNetwork> networks, Predicate<String> isGateway) {
-		List<String> named = texts(hostConfig.path(SERVERS));
+		List<String> named = DockerFormat.texts(hostConfig.path(SERVERS));
 		boolean isCopy = usesHostServers(hostConfig)
 				&& networks.stream().anyMatch((network) -> network.overlay().subnet().hasAddress(named.getFirst()));
 		List<String> own = isCopy ? List.of() : named.stream().filter(isGateway.negate()).toList();
@@ -109,7 +110,7 @@ record DnsSettings(HostResolvers host) {
 	 */
 	@Nullable String findNeededNdots(JsonNode hostConfig) {
 		List<String> ndots = options(hostConfig).stream().filter((option) -> option.startsWith(NDOTS)).toList();
-		List<String> own = texts(hostConfig.path("DnsSearch"));
+		List<String> own = DockerFormat.texts(hostConfig.path("DnsSearch"));
 		List<String> domains = (own.isEmpty() ? this.host.searchDomains() : own).stream()
 			.filter((domain) -> !domain.equals("."))
 			.toList();
@@ -133,12 +134,8 @@ record DnsSettings(HostResolvers host) {
 	}
 
 	private List<String> options(JsonNode hostConfig) {
-		List<String> own = texts(hostConfig.path(OPTIONS));
+		List<String> own = DockerFormat.texts(hostConfig.path(OPTIONS));
 		return own.isEmpty() ? this.host.options() : own;
 	}
 
-	private static List<String> texts(JsonNode list) {
-		return list.valueStream().map((one) -> one.asString("")).toList();
 	}
-
-}

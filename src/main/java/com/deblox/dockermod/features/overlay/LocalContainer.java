@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.client.ContainerDetails;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,17 +21,17 @@ import tools.jackson.databind.JsonNode;
 record LocalContainer(String name, String hostname, boolean usesHostServers, Map<String, Segment.Endpoint> endpoints) {
 
 	static LocalContainer of(JsonNode container, List<LocalNetwork> networks) {
-		JsonNode all = container.path("NetworkSettings").path("Networks");
+		ContainerDetails details = new ContainerDetails(container);
+		JsonNode all = details.endpoints();
 		Map<String, Segment.Endpoint> endpoints = new LinkedHashMap<>();
 		networks.stream()
 			.filter((network) -> all.has(network.name()))
 			.sorted(Comparator.comparing((network) -> NetworkRank.of(network, all.path(network.name()))))
 			.forEach(
 					(network) -> endpoints.put(network.id(), Segment.Endpoint.of(container, all.path(network.name()))));
-		return new LocalContainer(
-				DockerFormat.withoutSlash(container.path("Name").asString("")).toLowerCase(Locale.ROOT),
-				container.path("Config").path("Hostname").asString("").toLowerCase(Locale.ROOT),
-				DnsSettings.usesHostServers(container.path("HostConfig")), endpoints);
+		return new LocalContainer(details.name().toLowerCase(Locale.ROOT),
+				details.hostname().toLowerCase(Locale.ROOT),
+				DnsSettings.usesHostServers(details.hostConfig()), endpoints);
 	}
 
 }

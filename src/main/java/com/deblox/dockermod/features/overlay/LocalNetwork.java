@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.overlay;
 
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Labels;
@@ -21,20 +23,19 @@ record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boo
 	/** Reads a network of the daemon, or returns {@code null} if it is no overlay. */
 	static @Nullable LocalNetwork of(JsonNode network) {
 		Overlay overlay = Overlay.of(network);
+		NetworkDetails details = new NetworkDetails(network);
 		// the id becomes the name of the bridge in rules and commands
-		if (overlay == null || !DockerFormat.isId(network.path("Id").asString(""))) {
+		if (overlay == null || !DockerFormat.isId(details.id())) {
 			return null;
 		}
-		return new LocalNetwork(network.path("Name").asString(""), network.path("Id").asString(""),
-				network.path("Options").path(Overlay.MTU).asInt(overlay.mtu()), projectOf(network),
-				network.path("Internal").asBoolean(false), overlay);
+		return new LocalNetwork(details.exactName(), details.id(),
+				details.options().path(Overlay.MTU).asInt(overlay.mtu()), projectOf(details),
+				details.isInternal(), overlay);
 	}
 
 	/** Returns the compose project of a network or a container, or an empty string. */
-	static String projectOf(JsonNode object) {
-		JsonNode labels = object.path("Labels");
-		return ContainerEntry.project(labels.path(Labels.PROJECT).asString(""),
-				labels.path(Caller.OWNER).asString(null));
+	static String projectOf(DockerObject object) {
+		return ContainerEntry.project(object.label(Labels.PROJECT), object.labels().path(Caller.OWNER).asString(null));
 	}
 
 	String bridge() {

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.docker.DaemonEvent;
@@ -154,7 +155,7 @@ final class LocalSegments implements EventListener {
 				List<String> names = networks().stream().map(LocalNetwork::name).toList();
 				this.daemon
 					.getOrMissing(DockerPath.of("containers", "json").with("all", 1).withFilter("network", names))
-					.forEach((container) -> ids.add(container.path("Id").asString("")));
+					.forEach((container) -> ids.add(new ContainerSummary(container).id()));
 			}
 			ids.forEach(this::refreshSoon);
 			// wait for the inspections, so that the first report has all names, but not

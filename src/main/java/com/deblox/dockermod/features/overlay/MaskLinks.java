@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.BytePattern;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -80,7 +81,7 @@ final class MaskLinks {
 				|| !(DockerFormat.readLeniently(body) instanceof ObjectNode container)) {
 			return inspected;
 		}
-		container.path("NetworkSettings").path("Networks").forEachEntry(MaskLinks::remove);
+		new ContainerDetails(container).endpoints().forEachEntry(MaskLinks::remove);
 		return inspected.withBody(JsonMapper.shared().writeValueAsBytes(container));
 	}
 

@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -83,8 +87,8 @@ final class NameMasks {
 		ReentrantLock lock = this.locks.get(Math.floorMod(reference.hashCode(), this.locks.size()));
 		lock.lock();
 		try {
-			JsonNode container = inspect(client, reference);
-			if (container.path("State").path("Status").asString("").equals("created")) {
+			ContainerDetails container = inspect(client, reference);
+			if (container.status().equals("created")) {
 				addMasks(client, container);
 			}
 		}
@@ -93,11 +97,11 @@ final class NameMasks {
 		}
 	}
 
-	private void addMasks(EngineClient client, JsonNode container) {
+	private void addMasks(EngineClient client, ContainerDetails container) {
 		Reconnection reconnection = new Reconnection(client, this.attachments.directory().self(),
-				container.path("Id").asString(""));
-		reconnection.finish(endpoints(container));
-		if (!container.path("State").path("Error").asString("").isEmpty()) {
+				container.id());
+		reconnection.finish(container.endpoints());
+		if (!container.error().isEmpty()) {
 			// after a failed start, the daemon no longer shows a chosen MAC address, so a
 			// reconnection could lose it
 			return;
@@ -138,12 +142,9 @@ final class NameMasks {
 	 * @param name the name of the container, or an empty string
 	 */
 	List<String> findWarnings(String name, JsonNode spec, LocalNetwork overlay) {
-		Set<String> added = new TreeSet<>(List.of(name, spec.path("Hostname").asString("")));
-		spec.path("NetworkingConfig")
-			.path("EndpointsConfig")
-			.path(overlay.name())
-			.path("Aliases")
-			.forEach((alias) -> added.add(Aliases.show(alias.asString(""))));
+		CreateRequest request = new CreateRequest(spec);
+		Set<String> added = new TreeSet<>(List.of(name, request.hostname()));
+		request.endpoint(overlay.name()).aliases().forEach((alias) -> added.add(Aliases.show(alias)));
 		added.remove("");
 		Map<String, String> askers = added.isEmpty() ? Map.of()
 				: this.attachments.directory().findShadowed(overlay, added);
@@ -167,9 +168,9 @@ final class NameMasks {
 			return false;
 		}
 		EngineClient client = client(next);
-		String name = network(client, reference).path("Name").asString("");
-		JsonNode container = inspect(client, id);
-		if (name.isEmpty() || !(endpoints(container) instanceof ObjectNode endpoints)) {
+		String name = network(client, reference).exactName();
+		ContainerDetails container = inspect(client, id);
+		if (name.isEmpty() || !(container.endpoints() instanceof ObjectNode endpoints)) {
 			return false;
 		}
 		ObjectNode endpoint = (body.path("EndpointConfig") instanceof ObjectNode sent) ? sent : body.objectNode();
@@ -201,16 +202,16 @@ final class NameMasks {
 	 */
 	List<String> findCollisions(Deadline deadline) {
 		EngineClient client = client(this.daemon).withDeadlines(() -> deadline);
-		Map<String, JsonNode> networks = new HashMap<>();
-		Function<String, JsonNode> network = (name) -> networks.computeIfAbsent(name, (key) -> network(client, key));
+		Map<String, NetworkDetails> networks = new HashMap<>();
+		Function<String, NetworkDetails> network = (name) -> networks.computeIfAbsent(name, (key) -> network(client, key));
 		Map<String, Set<String>> answered = new HashMap<>();
 		List<String> problems = new ArrayList<>();
 		try {
 			for (String id : this.local.containers().keySet()) {
-				JsonNode container = inspect(client, id);
-				String subject = OF_CONTAINER + DockerFormat.withoutSlash(container.path("Name").asString(""));
-				boolean runs = container.path("State").path("Running").asBoolean(false);
-				if (runs && DnsSettings.hasNdots(container.path("HostConfig"))) {
+				ContainerDetails container = inspect(client, id);
+				String subject = OF_CONTAINER + container.name();
+				boolean runs = container.isRunning();
+				if (runs && DnsSettings.hasNdots(container.hostConfig())) {
 					problems.add(subject + " has the DNS option ndots, which hides the names of its overlays: "
 							+ "recreate it without this option");
 				}
@@ -234,28 +235,26 @@ final class NameMasks {
 	}
 
 	/** Returns the names that the daemon answers in an inspected network. */
-	private static Set<String> namesOfDaemon(EngineClient client, JsonNode network) {
+	private static Set<String> namesOfDaemon(EngineClient client, NetworkDetails network) {
 		Set<String> names = new HashSet<>();
-		for (String id : network.path("Containers").propertyNames()) {
-			JsonNode container = inspect(client, id);
-			names.add(DockerFormat.withoutSlash(container.path("Name").asString("")));
-			names.add(container.path("Config").path("Hostname").asString(""));
-			endpoints(container).path(network.path("Name").asString(""))
-				.path("Aliases")
-				.forEach((alias) -> names.add(alias.asString("")));
+		for (String id : network.containers().propertyNames()) {
+			ContainerDetails container = inspect(client, id);
+			names.add(container.name());
+			names.add(container.hostname());
+			names.addAll(container.endpoint(network.exactName()).aliases());
 		}
 		return names.stream().map((name) -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
 	}
 
 	/** Finds the masks that an inspected container lacks. */
-	private List<Missing> findMissing(JsonNode container, Function<String, JsonNode> networks) {
-		JsonNode endpoints = endpoints(container);
+	private List<Missing> findMissing(ContainerDetails container, Function<String, NetworkDetails> networks) {
+		JsonNode endpoints = container.endpoints();
 		List<LocalNetwork> overlays = endpoints.propertyNames()
 			.stream()
 			.map(this.local::find)
 			.filter(Objects::nonNull)
 			.toList();
-		if (!DnsSettings.asksOneOf(container.path("HostConfig"), overlays)) {
+		if (!DnsSettings.asksOneOf(container.hostConfig(), overlays)) {
 			// the container does not ask our name server, so nobody would answer a masked
 			// name
 			return List.of();
@@ -286,7 +285,7 @@ final class NameMasks {
 	}
 
 	/** Returns the networks of a container that have names and allow links. */
-	private List<String> inOrder(JsonNode endpoints, Function<String, JsonNode> networks) {
+	private List<String> inOrder(JsonNode endpoints, Function<String, NetworkDetails> networks) {
 		Map<NetworkRank, String> ordered = new TreeMap<>();
 		endpoints.forEachEntry((name, endpoint) -> {
 			if (endpoint.isObject() && !ContainerEntry.PREDEFINED_NETWORKS.contains(name)) {
@@ -332,7 +331,7 @@ final class NameMasks {
 		return Stream
 			.of(running(overlay).flatMap((endpoint) -> endpoint.names().stream()),
 					this.attachments.directory().namesIn(overlay),
-					ownEndpoint.path("Aliases").valueStream().map((alias) -> Aliases.show(alias.asString(""))))
+					new EndpointSettings(ownEndpoint).aliases().stream().map(Aliases::show))
 			.flatMap(Function.identity());
 	}
 
@@ -354,16 +353,12 @@ final class NameMasks {
 		return EngineClient.ofNode(engine, CALL_TIME).onRefusal(Refusal.BROKE_OFF);
 	}
 
-	private static JsonNode inspect(EngineClient client, String reference) {
-		return client.getOrMissing(DockerPath.of("containers", reference, "json"));
+	private static ContainerDetails inspect(EngineClient client, String reference) {
+		return new ContainerDetails(client.getOrMissing(DockerPath.of("containers", reference, "json")));
 	}
 
-	private static JsonNode network(EngineClient client, String reference) {
-		return client.getOrMissing(DockerPath.of("networks", reference));
-	}
-
-	private static JsonNode endpoints(JsonNode container) {
-		return container.path("NetworkSettings").path("Networks");
+	private static NetworkDetails network(EngineClient client, String reference) {
+		return new NetworkDetails(client.getOrMissing(DockerPath.of("networks", reference)));
 	}
 
 	/**

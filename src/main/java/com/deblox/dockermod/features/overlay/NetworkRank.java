@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.overlay;
 
 import java.util.Comparator;
 
+import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,16 +23,16 @@ record NetworkRank(int priority, boolean isInternal, boolean isDualStack,
 		.thenComparing(NetworkRank::name);
 
 	/** Reads an inspected network, and a container's endpoint in it. */
-	static NetworkRank of(JsonNode network, JsonNode endpoint) {
-		boolean isInternal = network.path("Internal").asBoolean(false);
-		JsonNode ipv4 = network.path("EnableIPv4");
-		return new NetworkRank(endpoint.path("GwPriority").asInt(0), isInternal,
-				!isInternal && network.path("EnableIPv6").asBoolean(false) && (!ipv4.isBoolean() || ipv4.asBoolean()),
-				network.path("Name").asString(""));
+	static NetworkRank of(NetworkDetails network, JsonNode endpoint) {
+		boolean isInternal = network.isInternal();
+		JsonNode ipv4 = network.json().path("EnableIPv4");
+		return new NetworkRank(new EndpointSettings(endpoint).gatewayPriority(), isInternal,
+				!isInternal && network.hasIpv6() && (!ipv4.isBoolean() || ipv4.asBoolean()),
+				network.exactName());
 	}
 
 	static NetworkRank of(LocalNetwork network, JsonNode endpoint) {
-		return new NetworkRank(endpoint.path("GwPriority").asInt(0), network.isInternal(),
+		return new NetworkRank(new EndpointSettings(endpoint).gatewayPriority(), network.isInternal(),
 				!network.isInternal() && !network.overlay().subnet6().isEmpty(), network.name());
 	}
 

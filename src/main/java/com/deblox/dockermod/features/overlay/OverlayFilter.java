@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -119,7 +120,7 @@ public final class OverlayFilter implements EngineFilter {
 		if (overlay == null || !(sent instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		String name = spec.path("Name").asString("");
+		String name = new NetworkDetails(spec).exactName();
 		this.creation.lock();
 		try {
 			String failure = refuse(overlay, name, request);
@@ -199,14 +200,11 @@ public final class OverlayFilter implements EngineFilter {
 				|| !(DockerFormat.readLeniently(request.body()) instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		List<LocalNetwork> networks = findOverlays(Stream
-			.concat(Stream.of(spec.path("HostConfig").path("NetworkMode").asString("")),
-					spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames().stream())
-			.toList());
+		List<LocalNetwork> networks = findOverlays(new CreateRequest(spec).networks());
 		if (networks.isEmpty() && ApiVersion.connectsLater(request.path().version())) {
 			// this client connects its networks later, but only a create can set name
 			// servers, so use all overlays of the project
-			String project = LocalNetwork.projectOf(spec);
+			String project = LocalNetwork.projectOf(new CreateRequest(spec));
 			networks = this.local.networks()
 				.stream()
 				.filter((network) -> !project.isEmpty() && network.project().equals(project))

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -46,15 +48,17 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 		 * @param endpoint one of its networks
 		 */
 		static Endpoint of(JsonNode container, JsonNode endpoint) {
-			String address = endpoint.path("IPAddress").asString("");
+			ContainerDetails details = new ContainerDetails(container);
+			EndpointSettings settings = new EndpointSettings(endpoint);
+			String address = settings.address();
 			if (address.isEmpty()) {
-				return new Endpoint(fixedAddress(endpoint), "", List.of(), Map.of(), null);
+				return new Endpoint(settings.fixedAddress(), "", List.of(), Map.of(), null);
 			}
 			Set<String> names = new LinkedHashSet<>();
-			names.add(DockerFormat.withoutSlash(container.path("Name").asString("")));
-			endpoint.path("Aliases").forEach((alias) -> names.add(Aliases.show(alias.asString(""))));
-			names.add(container.path("Id").asString("").substring(0, DockerFormat.SHORT_ID));
-			names.add(container.path("Config").path("Hostname").asString(""));
+			names.add(details.name());
+			settings.aliases().forEach((alias) -> names.add(Aliases.show(alias)));
+			names.add(details.id().substring(0, DockerFormat.SHORT_ID));
+			names.add(details.hostname());
 			Map<String, String> links = new TreeMap<>();
 			for (JsonNode link : endpoint.path("Links")) {
 				String[] parts = link.asString("").toLowerCase(Locale.ROOT).split(":", 2);
@@ -62,17 +66,10 @@ record Segment(String network, String gateway, List<String> linked, List<Endpoin
 					links.put(parts[parts.length - 1], DockerFormat.withoutSlash(parts[0]));
 				}
 			}
-			String health = container.path("State").path("Health").path("Status").asString("");
+			String health = details.health();
 			return new Endpoint(address, endpoint.path("GlobalIPv6Address").asString(""),
 					names.stream().map((name) -> name.toLowerCase(Locale.ROOT)).distinct().toList(), links,
 					NOT_READY.contains(health) ? health : null);
-		}
-
-		/**
-		 * Returns the address that a client chose for an endpoint, or an empty string.
-		 */
-		static String fixedAddress(JsonNode endpoint) {
-			return endpoint.path("IPAMConfig").path("IPv4Address").asString("");
 		}
 
 	}
