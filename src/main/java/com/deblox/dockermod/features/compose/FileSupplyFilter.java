@@ -90,9 +90,8 @@ public final class FileSupplyFilter implements EngineFilter {
 				files.put(volume, stored);
 			}
 			else if (request.hasLabel(Labels.FAILOVER)) {
-				throw new DaemonError(ErrorCode.CONFLICT.status(),
-						"The cluster does not have the file for " + mount.target()
-								+ ", which another host would need: apply the project again in the web UI");
+				throw new DaemonError(ErrorCode.CONFLICT.status(), "The cluster does not have the file for "
+						+ mount.target() + ", which another host would need: apply the project again in the web UI");
 			}
 		}
 		return files;

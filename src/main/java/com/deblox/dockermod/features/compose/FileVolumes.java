@@ -80,7 +80,10 @@ record FileVolumes(Cluster cluster, VolumeWriter writer) {
 		// volume has this name
 		JsonNode volume = send(self, request("GET", DockerPath.of("volumes", name), context)).json();
 		if (volume == null || !Provenance.ownerOfResource(volume).equals(owner)
-				|| !new VolumeDetails(volume).labels().path(Labels.PROJECT).asString(project.name()).equals(project.name())) {
+				|| !new VolumeDetails(volume).labels()
+					.path(Labels.PROJECT)
+					.asString(project.name())
+					.equals(project.name())) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project needs the volume " + name
 					+ " for its mounted files, and another one has this name: remove that one, or rename the project");
 		}

@@ -115,8 +115,7 @@ final class HostConflicts {
 	}
 
 	private static String changeOf(JsonNode wanted, VolumeDetails volume) {
-		if (!plugin(wanted.path("driver").asString("local"))
-			.equals(plugin(volume.driver()))) {
+		if (!plugin(wanted.path("driver").asString("local")).equals(plugin(volume.driver()))) {
 			return "another driver";
 		}
 		if (!texts(wanted.path("driver_opts"), ComposeModel::text)

@@ -33,12 +33,11 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Filters the requests of compose while it creates and starts some replicas of one
@@ -145,10 +144,10 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 			.map(UnixPaths::clean)
 			.collect(Collectors.toSet());
 		request.settings().tmpfsPaths().forEach((path) -> open.remove(UnixPaths.clean(path)));
-		request.settings().binds()
-			.forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
+		request.settings().binds().forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
 		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
-		request.settings().mounts()
+		request.settings()
+			.mounts()
 			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
 		for (MountPoint had : old.mounts().filter((one) -> one.isVolume() && !FileVolume.isName(one.name())).toList()) {
 			if (open.contains(had.destination())) {

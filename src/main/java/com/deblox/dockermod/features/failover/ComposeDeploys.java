@@ -107,7 +107,8 @@ public final class ComposeDeploys implements EngineFilter {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
-		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec) || !isNewReplica(new CreateRequest(spec))) {
+		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)
+				|| !isNewReplica(new CreateRequest(spec))) {
 			return next.execute(request);
 		}
 		this.missing.locations().nameOwner(spec, request.caller());

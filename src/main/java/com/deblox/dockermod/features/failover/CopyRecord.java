@@ -94,7 +94,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 	}
 
 	CopyRecord withContainer(String id, Summary summary, String packedSpec) {
-		return new CopyRecord(this.node, this.mark, this.born, this.changed, this.state, id, summary, this.relocations, packedSpec, this.files);
+		return new CopyRecord(this.node, this.mark, this.born, this.changed, this.state, id, summary, this.relocations,
+				packedSpec, this.files);
 	}
 
 	CopyRecord withoutContainer() {

@@ -20,11 +20,10 @@ import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Sharing;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
-
-import org.springframework.util.StringUtils;
 
 /**
  * Refuses a reschedule policy for a container that depends on something that only this
@@ -154,7 +153,11 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 				throw refusal("its network " + name + " needs an interface of this host", "use a bridge network");
 			}
 			if (network != null && Overlay.of(network) != null
-					&& request.endpoints().path(name).path("IPAMConfig").valueStream().anyMatch(PortabilityCheck::isAddress)) {
+					&& request.endpoints()
+						.path(name)
+						.path("IPAMConfig")
+						.valueStream()
+						.anyMatch(PortabilityCheck::isAddress)) {
 				throw refusal("its fixed address in the network " + name + " belongs to this host",
 						"let clients use its name");
 			}
@@ -166,7 +169,8 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 	}
 
 	private static void checkPorts(HostConfig hostConfig) {
-		hostConfig.bindings().map(HostConfig.PortBinding::hostIp)
+		hostConfig.bindings()
+			.map(HostConfig.PortBinding::hostIp)
 			.filter((address) -> !ON_EACH_HOST.contains(address))
 			.forEach((address) -> {
 				throw refusal("it publishes a port at " + address + ", an address of this host",

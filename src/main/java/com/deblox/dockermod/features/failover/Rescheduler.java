@@ -75,8 +75,9 @@ record Rescheduler(CopyRecords copies, FailoverTargets targets, FailoverImages i
 	 */
 	private List<NodeName> choose(CopyRecord copy, List<NodeName> candidates) {
 		List<NodeName> followed = this.copies.living()
-			.filter((other) -> other.label().relocation() != null && other.label().relocation().from().equals(copy.node())
-					&& FailoverGroups.areTied(copy, other) && candidates.contains(other.host()))
+			.filter((other) -> other.label().relocation() != null
+					&& other.label().relocation().from().equals(copy.node()) && FailoverGroups.areTied(copy, other)
+					&& candidates.contains(other.host()))
 			.max(Comparator.comparingLong(CopyRecord::born))
 			.map((other) -> List.of(other.host()))
 			.orElse(List.of());

@@ -121,7 +121,9 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 	 */
 	void checkSuccessors(String lineage) {
 		CopyRecords copies = this.local.copies();
-		for (CopyRecord successor : copies.living().filter((copy) -> lineage.equals(copy.label().previous())).toList()) {
+		for (CopyRecord successor : copies.living()
+			.filter((copy) -> lineage.equals(copy.label().previous()))
+			.toList()) {
 			if (this.witnesses.nodes().member(successor.host()) == null) {
 				copies.put(successor.forgotten(copies.now()));
 			}

@@ -48,8 +48,9 @@ record DnsSettings(HostResolvers host) {
 
 	/** Whether a container's queries reach the name server of one of some overlays. */
 	static boolean asksOneOf(JsonNode hostConfig, List<LocalNetwork> networks) {
-		return !hasNdots(hostConfig)
-				&& networks.stream().map(LocalNetwork::gateway).anyMatch(DockerFormat.texts(hostConfig.path(SERVERS))::contains);
+		return !hasNdots(hostConfig) && networks.stream()
+			.map(LocalNetwork::gateway)
+			.anyMatch(DockerFormat.texts(hostConfig.path(SERVERS))::contains);
 	}
 
 	/** Whether a container has its own {@code ndots}, which older nodes left in place. */
@@ -138,4 +139,4 @@ record DnsSettings(HostResolvers host) {
 		return own.isEmpty() ? this.host.options() : own;
 	}
 
-	}
+}

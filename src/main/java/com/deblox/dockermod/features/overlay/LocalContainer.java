@@ -29,8 +29,7 @@ record LocalContainer(String name, String hostname, boolean usesHostServers, Map
 			.sorted(Comparator.comparing((network) -> NetworkRank.of(network, all.path(network.name()))))
 			.forEach(
 					(network) -> endpoints.put(network.id(), Segment.Endpoint.of(container, all.path(network.name()))));
-		return new LocalContainer(details.name().toLowerCase(Locale.ROOT),
-				details.hostname().toLowerCase(Locale.ROOT),
+		return new LocalContainer(details.name().toLowerCase(Locale.ROOT), details.hostname().toLowerCase(Locale.ROOT),
 				DnsSettings.usesHostServers(details.hostConfig()), endpoints);
 	}
 

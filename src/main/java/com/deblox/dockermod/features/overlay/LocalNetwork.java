@@ -29,8 +29,8 @@ record LocalNetwork(String name, String idOfDaemon, int mtu, String project, boo
 			return null;
 		}
 		return new LocalNetwork(details.exactName(), details.id(),
-				details.options().path(Overlay.MTU).asInt(overlay.mtu()), projectOf(details),
-				details.isInternal(), overlay);
+				details.options().path(Overlay.MTU).asInt(overlay.mtu()), projectOf(details), details.isInternal(),
+				overlay);
 	}
 
 	/** Returns the compose project of a network or a container, or an empty string. */

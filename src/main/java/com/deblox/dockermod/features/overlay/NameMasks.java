@@ -98,8 +98,7 @@ final class NameMasks {
 	}
 
 	private void addMasks(EngineClient client, ContainerDetails container) {
-		Reconnection reconnection = new Reconnection(client, this.attachments.directory().self(),
-				container.id());
+		Reconnection reconnection = new Reconnection(client, this.attachments.directory().self(), container.id());
 		reconnection.finish(container.endpoints());
 		if (!container.error().isEmpty()) {
 			// after a failed start, the daemon no longer shows a chosen MAC address, so a
@@ -203,7 +202,8 @@ final class NameMasks {
 	List<String> findCollisions(Deadline deadline) {
 		EngineClient client = client(this.daemon).withDeadlines(() -> deadline);
 		Map<String, NetworkDetails> networks = new HashMap<>();
-		Function<String, NetworkDetails> network = (name) -> networks.computeIfAbsent(name, (key) -> network(client, key));
+		Function<String, NetworkDetails> network = (name) -> networks.computeIfAbsent(name,
+				(key) -> network(client, key));
 		Map<String, Set<String>> answered = new HashMap<>();
 		List<String> problems = new ArrayList<>();
 		try {

@@ -27,8 +27,7 @@ record NetworkRank(int priority, boolean isInternal, boolean isDualStack,
 		boolean isInternal = network.isInternal();
 		JsonNode ipv4 = network.json().path("EnableIPv4");
 		return new NetworkRank(new EndpointSettings(endpoint).gatewayPriority(), isInternal,
-				!isInternal && network.hasIpv6() && (!ipv4.isBoolean() || ipv4.asBoolean()),
-				network.exactName());
+				!isInternal && network.hasIpv6() && (!ipv4.isBoolean() || ipv4.asBoolean()), network.exactName());
 	}
 
 	static NetworkRank of(LocalNetwork network, JsonNode endpoint) {
