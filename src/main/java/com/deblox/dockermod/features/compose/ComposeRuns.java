@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ComposeRuns {
 
+	/** The longest wait for a whole run, which can call compose many times. */
+	static final Duration LONGEST_WAIT = Duration.ofHours(6);
+
 	private static final Logger logger = LoggerFactory.getLogger(ComposeRuns.class);
 
 	private static final Duration LIMIT = Duration.ofMinutes(30);
@@ -41,7 +44,7 @@ final class ComposeRuns {
 
 	private static final int KILLED = 137;
 
-	/** A prompt of compose. Nobody answers it, which compose takes for a no. */
+	/** Compose asks this about a changed volume, gets no answer, and keeps the volume. */
 	private static final String QUESTION = "Recreate (data will be lost)?";
 
 	private final ComposeProgram program;
@@ -132,7 +135,8 @@ final class ComposeRuns {
 		catch (DaemonError | EngineException ex) {
 			return ex.getMessage();
 		}
-		catch (IOException | InterruptedException | RuntimeException ex) {
+		catch (IOException | InterruptedException | RuntimeException | Error ex) {
+			// end the run even after an Error, or its project would stay busy forever
 			logger.warn("Compose did not run to its end [{}]", context.id(), ex);
 			return "Compose did not run to its end: " + ex.getMessage();
 		}

@@ -3,10 +3,9 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.engine.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +30,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping,
 		@Nullable Journal journal) implements DurableMap.Value {
 
-	/** An earlier record has no such field. */
+	/** Accepts the records of older nodes, which lack {@code overlapping}. */
 	Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
 	}
@@ -41,7 +40,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		return this.project.key() + "/" + this.number;
 	}
 
-	/** Keeps the new containers, of which the journal no longer allows a rollback. */
+	/** Returns this deploy as done. From then on, a recovery keeps the new containers. */
 	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping) {
 		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
 				this.layout, this.files, images, this.versions, overlapping, this.journal);
@@ -79,15 +78,17 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	 * The image that a service had.
 	 *
 	 * @param name its name in the files
-	 * @param references the names under which it stays when that tag has moved
+	 * @param references the names under which a rollback finds it if that tag points to
+	 * another image by then
 	 */
 	record Image(String name, String id, List<String> references) {
 
 	}
 
 	/**
-	 * What a node needs beside the names and labels of the containers. A new one has the
-	 * label {@link RequestId#LABEL}, and an old one gets another name before it stops.
+	 * What a node needs to finish or to roll back a deploy after a crash. The containers
+	 * show the rest: a new one has the label {@link RequestId#LABEL}, and the deploy
+	 * renames an old one before it stops it.
 	 *
 	 * @param id the value of that label
 	 * @param caller the rights of the client, as nodes send them
@@ -95,15 +96,8 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	 */
 	record Journal(String id, String caller, List<Replica> replicas) {
 
-		private static final String RETIRED = ".old-";
-
 		String retiredName(String name) {
-			return name + RETIRED + this.id.substring(0, DockerFormat.SHORT_ID);
-		}
-
-		/** Whether any deploy has given a container this name. */
-		static boolean isRetired(String name) {
-			return name.matches(".*" + Pattern.quote(RETIRED) + "[0-9a-f]{12}");
+			return TemporaryName.retired(name, this.id);
 		}
 
 	}

@@ -45,7 +45,10 @@ record Obstacle(String reason, String remedy) {
 				: findData(service, image).or(() -> findOther(service, image, replicas));
 	}
 
-	/** Docker could not run both, whatever {@code update_config} says. */
+	/**
+	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
+	 * not run both replicas.
+	 */
 	private static Optional<Obstacle> findFinal(JsonNode service, boolean shares) {
 		if (shares) {
 			return of("it shares a namespace or its volumes with another service", "connect them through a network");
@@ -65,7 +68,7 @@ record Obstacle(String reason, String remedy) {
 
 	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image) {
 		Map<String, Boolean> isWritten = new TreeMap<>();
-		image.config().path("Volumes").propertyNames().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
+		image.volumePaths().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
 		service.path("tmpfs")
 			.forEach((path) -> isWritten.put(UnixPaths.clean(ComposeModel.text(path).split(":", 2)[0]), false));
 		service.path("volumes")
@@ -107,7 +110,7 @@ record Obstacle(String reason, String remedy) {
 			return false;
 		}
 		if (!check.has("test") && image.isMissing()) {
-			return replicas.stream().anyMatch((row) -> row.json().path("Status").asString("").contains("health"));
+			return replicas.stream().anyMatch((row) -> row.statusText().contains("health"));
 		}
 		JsonNode test = check.has("test") ? check.path("test") : image.config().path("Healthcheck").path("Test");
 		return !test.path(0).asString("NONE").equals("NONE");

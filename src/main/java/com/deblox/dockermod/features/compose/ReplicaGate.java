@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -38,14 +40,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stands between compose and the cluster while compose creates and starts some replicas
- * of one service. Compose sees none of the service's containers, and so changes none.
- * Each new one gets the number and the anonymous volumes of the one that it replaces, and
- * a temporary name as in compose's own recreate. Thread-safe.
+ * Filters the requests of compose while it creates and starts some replicas of one
+ * service. Compose sees none of the service's containers, and so changes none. Each new
+ * one gets the number and the anonymous volumes of the one that it replaces, and a
+ * temporary name as in compose's own recreate. Thread-safe.
  */
 final class ReplicaGate implements UnaryOperator<Engine> {
-
-	private static final String MOUNTS = "Mounts";
 
 	private final Template template;
 
@@ -55,7 +55,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 	private final List<Created> created = new CopyOnWriteArrayList<>();
 
-	/** Runs once, and again only after it has failed. */
+	/** Runs before the first start. A later start repeats it only if it has failed. */
 	private final SingletonSupplier<Boolean> preparation;
 
 	/**
@@ -110,9 +110,9 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		String name = this.template.hasFixedName() ? given : given.replaceFirst("\\d+$", String.valueOf(slot.number()));
 		labels.put(Labels.NUMBER, String.valueOf(slot.number()))
 
-			// compose forgets them if it starts one service alone
+			// compose leaves out the dependencies if it starts one service alone
 			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
-		for (JsonNode endpoint : spec.path("NetworkingConfig").path("EndpointsConfig")) {
+		for (JsonNode endpoint : new CreateRequest(spec).endpoints()) {
 			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
 			}
@@ -133,31 +133,33 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		return EngineResponse.of(response.node(), response.status(), response.headers(), response.body());
 	}
 
-	/** As in compose, a path that would get a new volume keeps the one that it had. */
+	/**
+	 * Gives a new replica the anonymous volumes of the old one, as compose's own recreate
+	 * does.
+	 */
 	private void inheritVolumes(ContainerDetails old, ObjectNode spec) {
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
-		Set<String> open = Stream.of(this.template.image().config(), spec)
-			.flatMap((config) -> config.path("Volumes").propertyNames().stream())
+		CreateRequest request = new CreateRequest(spec);
+		Set<String> open = Stream.concat(this.template.image().volumePaths().stream(), request.volumePaths().stream())
 			.map(UnixPaths::clean)
 			.collect(Collectors.toSet());
-		hostConfig.path("Tmpfs").propertyNames().forEach((path) -> open.remove(UnixPaths.clean(path)));
-		hostConfig.path("Binds")
-			.forEach((bind) -> open.remove(UnixPaths.clean((bind.asString("") + ":").split(":", -1)[1])));
+		request.settings().tmpfsPaths().forEach((path) -> open.remove(UnixPaths.clean(path)));
+		request.settings().binds().forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
 		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
-		hostConfig.path(MOUNTS)
-			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.path("Target").asString("")), (ObjectNode) mount));
+		request.settings()
+			.mounts()
+			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
 		for (MountPoint had : old.mounts().filter((one) -> one.isVolume() && !FileVolume.isName(one.name())).toList()) {
 			if (open.contains(had.destination())) {
 				mounts.putIfAbsent(had.destination(),
 						spec.objectNode().put("Type", "volume").put("Target", had.destination()));
 			}
 			ObjectNode mount = mounts.get(had.destination());
-			if (mount != null && mount.path("Type").asString("").equals("volume")
-					&& mount.path("Source").asString("").isEmpty()) {
+			if (mount != null && new MountRequest(mount).isAnonymousVolume()) {
 				mount.put("Source", had.name());
 			}
 		}
-		hostConfig.putArray(MOUNTS).addAll(mounts.values());
+		hostConfig.putArray("Mounts").addAll(mounts.values());
 	}
 
 	private EngineResponse start(EngineRequest request, Engine next) {

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
@@ -19,7 +21,6 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.placement.ComposeProject;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -86,8 +87,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * A deploy reads its networks before it stops anything, so any earlier stops came
-	 * from a {@code compose stop} and must not be rolled back.
+	 * Starts a new command when compose reads its networks. A deploy does that before it
+	 * stops anything, so any earlier stops came from a {@code compose stop} and must not
+	 * be rolled back.
 	 */
 	private EngineResponse readNetworks(EngineRequest request, Engine next) {
 		if (request.operation().name().equals(INSPECT_NETWORK)) {
@@ -105,28 +107,33 @@ public final class ComposeDeploys implements EngineFilter {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
-		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec) || !isNewReplica(spec)) {
+		if (body == null || !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)
+				|| !isNewReplica(new CreateRequest(spec))) {
 			return next.execute(request);
 		}
 		this.missing.locations().nameOwner(spec, request.caller());
-		return this.rollbacks.attempt(spec.path("Labels").path(Labels.PROJECT).asString(""), request, (deploy) -> {
+		CreateRequest replica = new CreateRequest(spec);
+		return this.rollbacks.attempt(replica.label(Labels.PROJECT), request, (deploy) -> {
 			MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
 			found.check(deploy.hasStopped());
-			List<ContainerEntry> replaced = found.replacedBy(spec.path("Labels").path(Labels.SERVICE).asString(""),
+			List<ContainerEntry> replaced = found.replacedBy(replica.label(Labels.SERVICE),
 					DeployRollbacks.finalName(request));
 			return this.leftovers.replace(replaced, () -> next.execute(request));
 		});
 	}
 
 	/**
-	 * A tool that recreates a container, such as Watchtower, also copies its home label.
+	 * Whether compose itself creates a replica. A spec with the home label comes from a
+	 * tool such as Watchtower, which copies the labels of an existing container.
 	 */
-	private static boolean isNewReplica(JsonNode spec) {
-		JsonNode labels = spec.path("Labels");
-		return labels.path(Labels.ONE_OFF).asString("").equals("False") && !labels.has(Labels.HOME);
+	private static boolean isNewReplica(CreateRequest spec) {
+		return spec.label(Labels.ONE_OFF).equals("False") && !spec.hasLabel(Labels.HOME);
 	}
 
-	/** Compose can have listed a container just before its host was lost. */
+	/**
+	 * Answers a stop or a removal of a leftover with success, because compose may have
+	 * listed the container just before its host was lost.
+	 */
 	private EngineResponse stopOrRemove(EngineRequest request, Engine next) {
 		return this.leftovers.isGone(request.path().containerReference(), request.caller())
 				? EngineResponse.of(this.missing.cluster().self(), 204, Map.of(), new byte[0])
@@ -134,8 +141,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * If a network has changed, compose stops and disconnects its containers before any
-	 * create. They could not run again without the network.
+	 * Refuses a deploy that cannot succeed already at its first disconnect. If a network
+	 * has changed, compose stops and disconnects its containers before any create, and a
+	 * rollback could not run them without the network.
 	 */
 	private EngineResponse disconnect(EngineRequest request, Engine next) {
 		List<ResourceEntry> found = networks(request);
@@ -152,9 +160,9 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	/**
-	 * Compose has stopped the containers that it sees, for {@code down} or because the
-	 * network has changed. The missing replicas must not block the removal of the
-	 * network, or keep its name in use.
+	 * Removes a network, for {@code down} or because it has changed. Compose has stopped
+	 * only the containers that it sees, and the missing replicas must neither block the
+	 * removal nor keep the network's name in use.
 	 */
 	private EngineResponse removeNetwork(EngineRequest request, Engine next) {
 		List<ResourceEntry> found = networks(request);
@@ -199,7 +207,7 @@ public final class ComposeDeploys implements EngineFilter {
 	}
 
 	private static String projectName(ResourceEntry network) {
-		return Objects.requireNonNull(network.network()).json().path("Labels").path(Labels.PROJECT).asString("");
+		return new NetworkDetails(Objects.requireNonNull(network.network()).json()).label(Labels.PROJECT);
 	}
 
 }

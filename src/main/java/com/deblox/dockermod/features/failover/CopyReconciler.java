@@ -23,7 +23,10 @@ final class CopyReconciler {
 
 	private static final Logger logger = LoggerFactory.getLogger(CopyReconciler.class);
 
-	/** A host that shuts down can stop its containers just before its node. */
+	/**
+	 * The wait before an exit counts, because a host that shuts down can stop its
+	 * containers just before its node.
+	 */
 	private static final Duration SHUTDOWN = Duration.ofSeconds(2);
 
 	private final LocalCopies local;
@@ -40,8 +43,8 @@ final class CopyReconciler {
 
 	/**
 	 * The containers that this node has seen running since the daemon's last start, with
-	 * the terms in which they ran. If one of them stops within that term, it has exited
-	 * by itself.
+	 * the lease terms in which they ran. If one of them stops within that term, it has
+	 * exited by itself.
 	 */
 	private final Map<String, String> watched = new ConcurrentHashMap<>();
 
@@ -93,8 +96,9 @@ final class CopyReconciler {
 	CopyRecord takeOver(CopyRecord old, Rescheduler.Order order) {
 		String before = this.guarded.lease().openTerm();
 		CopyRecord copy = this.takeover.takeOver(old, order);
-		// if the term has changed, the guard can have killed it
-		this.watched.put(copy.id(), copy.mark().needsLease() ? Objects.requireNonNullElse(before, "") : "");
+		// use the term from before the start: if it has ended since, the guard may have
+		// killed the container
+		this.watched.put(copy.id(), copy.label().needsLease() ? Objects.requireNonNullElse(before, "") : "");
 		this.pending.end(old.lineage());
 		return copy;
 	}
@@ -108,11 +112,11 @@ final class CopyReconciler {
 		List<Local> found = this.local.of(lineage);
 		prevail(lineage, !found.isEmpty());
 		List<Local> forbidden = found.stream()
-			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.mark()))
+			.filter((one) -> one.isRunning() && !this.guarded.mayRun(one.label()))
 			.toList();
 		forbidden.forEach(this.guarded::kill);
 		if (!forbidden.isEmpty() || !Objects.equals(term, this.guarded.lease().openTerm())) {
-			// the states are out of date
+			// a kill or a new term has changed the containers, so read them again
 			return false;
 		}
 		CopyRecord own = this.copies.own(lineage);
@@ -132,9 +136,9 @@ final class CopyReconciler {
 
 	/**
 	 * Makes this host's copy the current one again if a minority has replaced it while
-	 * this node was running. The minority was cut off then, and clients have used this
-	 * copy. This copy also wins against a record with this daemon's id under another node
-	 * name: a clone has written it, or this host itself.
+	 * this node was running, because clients have used this copy while the minority was
+	 * cut off. This copy also wins against a record with this daemon's id and another
+	 * node name, which comes from a clone or from this host under a former name.
 	 */
 	private void prevail(String lineage, boolean hasContainer) {
 		CopyRecord own = this.copies.ownOrEnded(lineage);
@@ -142,29 +146,30 @@ final class CopyReconciler {
 		if (own == null || current == null || current.host().equals(own.host())) {
 			return;
 		}
-		boolean isOfMinority = current.mark().minority() && !current.isEnded() && current.born() > this.began
-				&& current.mark().generation() == own.mark().generation() + 1;
+		boolean isOfMinority = current.label().minority() && !current.isEnded() && current.born() > this.began
+				&& current.label().generation() == own.label().generation() + 1;
 		if (isOfMinority || (hasContainer && !current.isForgotten() && this.local.isOfThisEngine(current))) {
-			this.copies.put(own.with(own.mark().after(current.mark())));
+			this.copies.put(own.with(own.label().after(current.label())));
 		}
 	}
 
 	/** Records a container that has no record yet, as after a crash of this node. */
 	private @Nullable CopyRecord discover(Local container) {
-		FailoverLabel mark = container.mark();
-		CopyRecord current = this.copies.current(mark.lineage());
-		CopyRecord ended = this.copies.ownOrEnded(mark.lineage());
+		FailoverLabel label = container.label();
+		CopyRecord current = this.copies.current(label.lineage());
+		CopyRecord ended = this.copies.ownOrEnded(label.lineage());
 		if (current != null && !current.isEnded() && container.hasStatus("created")) {
-			// it may lack networks and files
+			// remove a container whose create was interrupted, because it may lack
+			// networks and files
 			this.local.remove(container);
 			return null;
 		}
-		if (ended != null && ended.mark().generation() >= mark.generation()) {
+		if (ended != null && ended.label().generation() >= label.generation()) {
 			// a tool has removed the container directly at the daemon, and created it
 			// again
-			return this.copies.isCurrent(ended) ? this.local.record(container, ended.mark(), state(container)) : ended;
+			return this.copies.isCurrent(ended) ? this.local.record(container, ended.label(), state(container)) : ended;
 		}
-		return this.local.record(container, mark,
+		return this.local.record(container, label,
 				(current != null && current.runs()) ? current.state() : state(container));
 	}
 
@@ -195,7 +200,7 @@ final class CopyReconciler {
 	}
 
 	private boolean follow(CopyRecord own, List<Local> found, @Nullable String openTerm) {
-		// an update gives the name to a new container
+		// also search by name, because an update gives the name to a new container
 		Local container = Stream
 			.concat(found.stream().filter((one) -> one.id().equals(own.id())),
 					found.stream().filter((one) -> one.name().equals(own.name())))
@@ -208,9 +213,10 @@ final class CopyReconciler {
 		if (container.hasStatus("removing")) {
 			return false;
 		}
-		String term = container.mark().needsLease() ? openTerm : "";
+		String term = container.label().needsLease() ? openTerm : "";
 		if (container.hasStatus("restarting")) {
-			// the guard can have killed it, and can refuse this start
+			// look again later, because the guard may have killed the container, and may
+			// refuse Docker's restart
 			this.copies.put(own.with(CopyRecord.State.RUNNING));
 			return false;
 		}
@@ -223,7 +229,7 @@ final class CopyReconciler {
 			return true;
 		}
 		boolean hasEnded = term != null && term.equals(this.watched.get(container.id()))
-				&& container.details().state().path("Error").asString("").isEmpty();
+				&& container.details().error().isEmpty();
 		return hasEnded ? noteEnd(own, container) : start(own, container);
 	}
 
@@ -234,7 +240,7 @@ final class CopyReconciler {
 	 */
 	private void replace(CopyRecord own) {
 		boolean isLost = own.id().isEmpty() || this.waiting.contains(own.id())
-				|| !own.mark().engine().equals(this.local.readEngineId());
+				|| !own.label().engine().equals(this.local.readEngineId());
 		boolean shouldRun = own.runs() && !this.stopped.contains(own.id());
 		if (shouldRun && !isLost && !this.watched.containsKey(own.id()) && !this.local.hasSeenRemoval(own.id())) {
 			isLost = this.copies.isNewerThanDisk(own);
@@ -258,7 +264,7 @@ final class CopyReconciler {
 	}
 
 	private boolean noteEnd(CopyRecord own, Local container) {
-		Instant end = OffsetDateTime.parse(container.details().state().path("FinishedAt").asString("")).toInstant();
+		Instant end = OffsetDateTime.parse(container.details().finishedAt()).toInstant();
 		if (Math.abs(this.copies.now() - end.toEpochMilli()) < SHUTDOWN.toMillis()) {
 			return false;
 		}
@@ -268,8 +274,8 @@ final class CopyReconciler {
 
 	private boolean start(CopyRecord own, Local container) {
 		this.waiting.add(container.id());
-		this.guarded.acquire(container.mark(), false);
-		String term = container.mark().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
+		this.guarded.acquire(container.label(), false);
+		String term = container.label().needsLease() ? String.valueOf(this.guarded.lease().openTerm()) : "";
 		this.local.client().start(container.id());
 		this.guarded.verify(container);
 		logger.info("{} should run, so this node has started it again", own.name());

@@ -41,12 +41,17 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 		.thenComparingLong(CopyRecord::born)
 		.thenComparing(CopyRecord::node);
 
-	/** Stands for the node of a record that no host has written. */
+	/** The node name in the record of a container that was given up. */
 	private static final String NO_NODE = "forgotten.invalid";
 
 	@Override
 	public String key() {
 		return lineage() + "/" + this.node;
+	}
+
+	/** Returns the failover label, which the stored format calls {@code mark}. */
+	FailoverLabel label() {
+		return this.mark;
 	}
 
 	String lineage() {
@@ -75,7 +80,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 	}
 
 	/**
-	 * Whether this record marks a container that was given up, and so belongs to no host.
+	 * Whether this record stands for a container that was given up, and so belongs to no
+	 * host.
 	 */
 	boolean isForgotten() {
 		return this.node.equals(NO_NODE);
@@ -87,9 +93,9 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 				this.relocations, isEnd ? "" : this.blueprint, isEnd ? "" : this.files);
 	}
 
-	CopyRecord withContainer(String id, Summary summary, String blueprint) {
+	CopyRecord withContainer(String id, Summary summary, String packedSpec) {
 		return new CopyRecord(this.node, this.mark, this.born, this.changed, this.state, id, summary, this.relocations,
-				blueprint, this.files);
+				packedSpec, this.files);
 	}
 
 	CopyRecord withoutContainer() {
@@ -102,8 +108,8 @@ record CopyRecord(String node, FailoverLabel mark, long born, long changed, Stat
 				"", "");
 	}
 
-	CopyRecord with(FailoverLabel mark) {
-		return new CopyRecord(this.node, mark, this.born, this.changed, this.state, this.id, this.summary,
+	CopyRecord with(FailoverLabel label) {
+		return new CopyRecord(this.node, label, this.born, this.changed, this.state, this.id, this.summary,
 				this.relocations, this.blueprint, this.files);
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -35,21 +36,22 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	FailoverLabel admit(ObjectNode spec, ReschedulePolicy policy, ImageDetails image, EngineRequest request) {
 		new PortabilityCheck(this.placement, (path) -> this.local.client().executeIfFound("GET", path)).check(spec,
 				image);
-		JsonNode labels = spec.path("Labels");
+		JsonNode labels = new CreateRequest(spec).labels();
 		String owner = Provenance.ownerOf(spec);
 		this.local.copies().checkRoom(owner);
 		CopyRecord named = this.local.copies().current(labels.path(Labels.LINEAGE).asString(""));
-		// also in the work of an administrator, the spec has the labels of its owner
+		// compare the owners and not the callers, because an administrator who updates a
+		// user's container also sends that user's labels
 		CopyRecord earlier = (named != null && named.owner().equals(owner)) ? named : null;
 		String id = labels.path(RequestId.LABEL).asString(request.id().value());
-		FailoverLabel mark = (earlier != null && isUpdate(earlier, policy, request))
-				? earlier.mark().createdBy(id).on(this.local.engineId())
+		FailoverLabel label = (earlier != null && isUpdate(earlier, policy, request))
+				? earlier.label().createdBy(id).on(this.local.engineId())
 				: begin(policy, request.caller().isAdmin() ? earlier : null, id);
-		if (mark.needsLease()) {
+		if (label.needsLease()) {
 			this.guarded.confine(spec);
 		}
-		mark.write(spec);
-		return mark;
+		label.write(spec);
+		return label;
 	}
 
 	/**
@@ -57,7 +59,7 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	 * this temporary name.
 	 */
 	private boolean isUpdate(CopyRecord earlier, ReschedulePolicy policy, EngineRequest request) {
-		return !earlier.isEnded() && earlier.host().equals(this.local.self()) && earlier.mark().policy() == policy
+		return !earlier.isEnded() && earlier.host().equals(this.local.self()) && earlier.label().policy() == policy
 				&& TemporaryName.NEW.of(earlier.name()).equals(request.path().parameter("name"));
 	}
 
@@ -72,10 +74,13 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 				false);
 	}
 
-	/** Removes a new container whose label this host could not tell from a forged one. */
+	/**
+	 * Removes and refuses a new container if this host cannot verify its failover label,
+	 * because the node would ignore the label as forged.
+	 */
 	void confirm(String id) {
 		ContainerDetails container = this.local.client().find(id);
-		if (container != null && this.local.markOf(container) == null) {
+		if (container != null && this.local.labelOf(container) == null) {
 			this.local.client().remove(id, true);
 			throw PortabilityCheck.refusal(
 					this.local.self() + " has no record of its create, and cannot read its image",
@@ -88,9 +93,9 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	 * start.
 	 */
 	void keepFiles(LocalCopies.Local container) {
-		CopyRecord own = this.local.copies().own(container.mark().lineage());
+		CopyRecord own = this.local.copies().own(container.label().lineage());
 		if (own != null && own.id().equals(container.id()) && container.hasStatus("created")
-				&& container.mark().previous() == null) {
+				&& container.label().previous() == null) {
 			String files = InitialFiles.read(container.details(), this.local.client());
 			if (!files.isEmpty()) {
 				this.local.copies().checkRoom(own.owner());

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.BytePattern;
@@ -49,7 +50,7 @@ public final class FailoverFilter implements EngineFilter {
 	private static final Set<String> OTHERS = Set.of(CREATE, OWN, "POST /containers/{id}/rename",
 			"POST /containers/{id}/update");
 
-	private static final BytePattern MARK = new BytePattern('"' + Labels.FAILOVER + '"');
+	private static final BytePattern LABEL = new BytePattern('"' + Labels.FAILOVER + '"');
 
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -98,21 +99,22 @@ public final class FailoverFilter implements EngineFilter {
 
 	private EngineResponse create(EngineRequest request, Engine next) {
 		byte[] body = request.body();
-		if (body == null || MARK.find(body, 0, body.length) < 0
+		if (body == null || LABEL.find(body, 0, body.length) < 0
 				|| !(DockerFormat.readLeniently(body) instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		ReschedulePolicy policy = ReschedulePolicy.of(spec.path("Labels"));
+		CreateRequest sent = new CreateRequest(spec);
+		ReschedulePolicy policy = ReschedulePolicy.of(sent.labels());
 		if (policy == null) {
 			// an update has removed the policy
 			spec.withObjectProperty("Labels").remove(List.of(Labels.FAILOVER, Labels.LINEAGE));
 			return next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
 		}
 		Services services = this.services.get();
-		FailoverLabel mark = services.admission()
-			.admit(spec, policy, services.local().client().image(spec.path("Image").asString("")), request);
-		try (LineageLocks.Lock _ = services.locks().share(mark.lineage())) {
-			services.guarded().acquire(mark, this.copies.own(mark.lineage()) == null);
+		FailoverLabel label = services.admission()
+			.admit(spec, policy, services.local().client().image(sent.image()), request);
+		try (LineageLocks.Lock _ = services.locks().share(label.lineage())) {
+			services.guarded().acquire(label, this.copies.own(label.lineage()) == null);
 			NodeResponse.Answered created = NodeResponse.Answered
 				.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 			String id = created.createdId();
@@ -122,7 +124,7 @@ public final class FailoverFilter implements EngineFilter {
 			return EngineResponse.of(created.node(), created.status(), created.headers(), created.body());
 		}
 		finally {
-			services.trigger().reconcileNow(mark.lineage());
+			services.trigger().reconcileNow(label.lineage());
 		}
 	}
 
@@ -131,7 +133,7 @@ public final class FailoverFilter implements EngineFilter {
 		if (container == null) {
 			return next.execute(request);
 		}
-		String lineage = container.mark().lineage();
+		String lineage = container.label().lineage();
 		try (LineageLocks.Lock _ = services.locks().share(lineage)) {
 			if (STARTS.contains(request.operation().name())) {
 				return start(container, () -> next.execute(request), services);
@@ -148,14 +150,14 @@ public final class FailoverFilter implements EngineFilter {
 	}
 
 	private EngineResponse start(LocalCopies.Local container, Supplier<EngineResponse> start, Services services) {
-		CopyRecord current = this.copies.current(container.mark().lineage());
+		CopyRecord current = this.copies.current(container.label().lineage());
 		if (current != null && !current.host().equals(services.local().self())) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(), "This copy of " + container.name()
 					+ " is outdated, and its node is about to remove it: use the name instead of the id");
 		}
-		services.takeover().checkSuccessors(container.mark().lineage());
+		services.takeover().checkSuccessors(container.label().lineage());
 		services.admission().keepFiles(container);
-		services.guarded().acquire(container.mark(), false);
+		services.guarded().acquire(container.label(), false);
 		EngineResponse response = start.get();
 		try {
 			services.guarded().verify(container);
@@ -188,9 +190,7 @@ public final class FailoverFilter implements EngineFilter {
 		}
 	}
 
-	/**
-	 * The collaborators of the filter, which it resolves lazily.
-	 */
+	/** The beans that the filter resolves lazily. */
 	record Services(LocalCopies local, FailoverAdmission admission, GuardedCopies guarded, Takeover takeover,
 			CopyReconciler reconciler, ReconcileTrigger trigger, LineageLocks locks, PendingReasons pending) {
 	}

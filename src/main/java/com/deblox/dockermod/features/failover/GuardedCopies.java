@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Acquires the right to run containers with the policy {@code on-node-failure} on this
- * host. The guard lets all of them run or none, so each lease term starts with a claim of
- * all that the host has. Thread-safe.
+ * host. The guard lets all of them run or none, so the host claims all its containers at
+ * the start of each lease term. Thread-safe.
  */
 final class GuardedCopies {
 
@@ -57,8 +57,8 @@ final class GuardedCopies {
 	}
 
 	/** Whether a container may run now. */
-	boolean mayRun(FailoverLabel mark) {
-		return !mark.needsLease() || (this.lease.openTerm() != null && this.lease.holds(mark.lineage()));
+	boolean mayRun(FailoverLabel label) {
+		return !label.needsLease() || (this.lease.openTerm() != null && this.lease.holds(label.lineage()));
 	}
 
 	/**
@@ -67,16 +67,16 @@ final class GuardedCopies {
 	 * @param isNew whether no other host can have it
 	 * @throws EngineException if it may not run here now
 	 */
-	void acquire(FailoverLabel mark, boolean isNew) {
-		if (!mark.needsLease()) {
+	void acquire(FailoverLabel label, boolean isNew) {
+		if (!label.needsLease()) {
 			return;
 		}
 		String term = this.lease.begin();
 		if (isNew) {
-			this.acquirer.take(term, mark.lineage(), mark.witnesses());
+			this.acquirer.take(term, label.lineage(), label.witnesses());
 		}
-		else if (!this.lease.holds(mark.lineage())) {
-			String holder = this.acquirer.claim(term, Set.of(mark.lineage()), mark.witnesses()).get(mark.lineage());
+		else if (!this.lease.holds(label.lineage())) {
+			String holder = this.acquirer.claim(term, Set.of(label.lineage()), label.witnesses()).get(label.lineage());
 			if (holder != null) {
 				throw new EngineException(ErrorCode.CONFLICT, this.local.self(),
 						"The container is on " + holder + " now, and must never run twice: use that copy");
@@ -86,11 +86,12 @@ final class GuardedCopies {
 	}
 
 	/**
-	 * Acquires the next copy of a container. If a forced failover has given it other
-	 * witnesses, only the old ones know of the old host.
+	 * Acquires the next copy of a container. If a forced failover has changed the
+	 * witnesses, it first asks the old ones, because only they know whether the old host
+	 * still has a lease.
 	 */
 	void takeOver(CopyRecord old, FailoverLabel next) {
-		boolean hasOtherWitnesses = !next.witnesses().equals(old.mark().witnesses());
+		boolean hasOtherWitnesses = !next.witnesses().equals(old.label().witnesses());
 		if (hasOtherWitnesses) {
 			if (!old.host().equals(this.local.self()) && hasLease(old)) {
 				throw new EngineException(ErrorCode.CONFLICT, old.host(),
@@ -103,15 +104,18 @@ final class GuardedCopies {
 
 	private boolean hasLease(CopyRecord copy) {
 		try {
-			return this.acquirer.holders(copy.mark().witnesses()).containsKey(copy.node());
+			return this.acquirer.holders(copy.label().witnesses()).containsKey(copy.node());
 		}
 		catch (EngineException ex) {
-			// without most of its witnesses, no host has one
+			// no host can hold a lease while most witnesses do not answer
 			return false;
 		}
 	}
 
-	/** Acquires or removes the other guarded containers, and lets the guard open. */
+	/**
+	 * Claims or removes the other guarded containers of this host, and then tells the
+	 * guard to let containers run.
+	 */
 	private void open(String term) {
 		if (term.equals(this.lease.openTerm())) {
 			this.lease.open(term);
@@ -119,18 +123,19 @@ final class GuardedCopies {
 		}
 		try (LineageLocks.Lock _ = this.locks.lock(OPENING, OPENING_TIME)) {
 			Map<List<String>, Set<String>> lineages = new HashMap<>();
-			for (FailoverLabel mark : guarded()) {
-				CopyRecord current = this.local.copies().current(mark.lineage());
-				if (this.lease.holds(mark.lineage())) {
+			for (FailoverLabel label : guarded()) {
+				CopyRecord current = this.local.copies().current(label.lineage());
+				if (this.lease.holds(label.lineage())) {
 					continue;
 				}
-				if (current != null && current.mark().generation() > mark.generation()
+				if (current != null && current.label().generation() > label.generation()
 						&& !current.host().equals(this.local.self())) {
-					// a claim could take it from a host that is between two terms
-					giveUp(mark.lineage(), current.node());
+					// do not claim it: the claim could succeed while the host with the
+					// newer copy is between two terms
+					giveUp(label.lineage(), current.node());
 				}
 				else {
-					lineages.computeIfAbsent(mark.witnesses(), (witnesses) -> new HashSet<>()).add(mark.lineage());
+					lineages.computeIfAbsent(label.witnesses(), (witnesses) -> new HashSet<>()).add(label.lineage());
 				}
 			}
 			lineages.forEach((witnesses, some) -> this.acquirer.claim(term, some, witnesses).forEach(this::giveUp));
@@ -141,7 +146,7 @@ final class GuardedCopies {
 	private List<FailoverLabel> guarded() {
 		return this.local.list()
 			.stream()
-			.map(this.local::markOf)
+			.map(this.local::labelOf)
 			.filter(Objects::nonNull)
 			.filter(FailoverLabel::needsLease)
 			.toList();
@@ -160,7 +165,8 @@ final class GuardedCopies {
 	void confine(ObjectNode spec) {
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		String asked = hostConfig.path(PARENT).asString("");
-		// a client can have copied the settings of such a container
+		// accept the guard's own group, because a client may have copied the settings of
+		// a guarded container
 		if (!asked.isEmpty() && !asked.contains("guarded")) {
 			throw PortabilityCheck.refusal("the guard could not stop it in another control group",
 					"leave out --cgroup-parent");
@@ -179,7 +185,7 @@ final class GuardedCopies {
 	 * remote daemon.
 	 */
 	void verify(LocalCopies.Local container) {
-		if (!container.mark().needsLease() || isConfined(container.id())) {
+		if (!container.label().needsLease() || isConfined(container.id())) {
 			return;
 		}
 		if (this.local.client().inspect(container.id()).status().equals("running") && !isConfined(container.id())) {
@@ -195,7 +201,7 @@ final class GuardedCopies {
 		return Files.exists(folder.resolve(id)) || Files.exists(folder.resolve("docker-" + id + ".scope"));
 	}
 
-	/** Does the work of the guard through Docker, in case the guard has failed. */
+	/** Kills a container through Docker, in case the guard has failed to do so. */
 	void kill(LocalCopies.Local container) {
 		this.local.client().executeIfFound("POST", DockerPath.of("containers", container.id(), "stop").with("t", 0));
 	}

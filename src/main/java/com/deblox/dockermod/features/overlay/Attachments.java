@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -26,7 +28,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	 * @return the warnings for the client
 	 */
 	List<String> changeContainer(ObjectNode spec, List<LocalNetwork> networks) {
-		JsonNode endpoints = spec.path("NetworkingConfig").path("EndpointsConfig");
+		JsonNode endpoints = new CreateRequest(spec).endpoints();
 		boolean hasOtherNetwork = false;
 		for (Map.Entry<String, JsonNode> endpoint : endpoints.properties()) {
 			LocalNetwork network = this.local.find(endpoint.getKey());
@@ -38,7 +40,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
 		DnsSettings dns = new DnsSettings(this.resolvers);
 		List<String> warnings = new ArrayList<>(changeOptions(dns, hostConfig, networks));
-		// only the name server of an overlay that is not internal forwards queries
+		// put internal overlays last, because their name servers forward no queries
 		List<LocalNetwork> ordered = networks.stream()
 			.sorted(Comparator.comparing(LocalNetwork::isInternal)
 				.thenComparing((network) -> NetworkRank.of(network, endpoints.path(network.name()))))
@@ -55,8 +57,10 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	}
 
 	/**
-	 * A recreation is never refused, because a failover has nobody to change the spec. It
-	 * keeps its own {@code ndots}, and does not get that of its new host.
+	 * Removes the DNS option {@code ndots}, or refuses a container that needs it. It
+	 * never refuses a recreation, because nobody could change the spec in a failover. A
+	 * recreated container keeps its own {@code ndots}, and does not get that of its new
+	 * host.
 	 * @return the warnings for the client
 	 */
 	private List<String> changeOptions(DnsSettings dns, ObjectNode hostConfig, List<LocalNetwork> networks) {
@@ -87,7 +91,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 	void changeEndpoint(JsonNode endpoint, LocalNetwork network) {
 		checkAddresses(endpoint, network);
 		Aliases.hide(endpoint);
-		String address = Segment.Endpoint.fixedAddress(endpoint);
+		String address = new EndpointSettings(endpoint).fixedAddress();
 		if (address.isEmpty()) {
 			return;
 		}
@@ -104,10 +108,13 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		}
 	}
 
-	/** Docker 20.10 stores any string for a container that does not run. */
+	/**
+	 * Refuses a fixed address outside the network. The node must check this itself,
+	 * because Docker 20.10 accepts any string for a container that does not run.
+	 */
 	private void checkAddresses(JsonNode endpoint, LocalNetwork network) {
 		Overlay overlay = network.overlay();
-		String address = Segment.Endpoint.fixedAddress(endpoint);
+		String address = new EndpointSettings(endpoint).fixedAddress();
 		if (!address.isEmpty() && !overlay.subnet().hasAddress(address)) {
 			throw invalid("IPv4Address (--ip)", network, overlay.subnet().toString());
 		}

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -26,30 +27,35 @@ record DnsSettings(HostResolvers host) {
 
 	private static final Pattern SEARCHES_FIRST = Pattern.compile("ndots:0*[1-9]\\d*");
 
-	/** A default of all resolvers. An empty list would bring the host's options back. */
+	/**
+	 * An option that changes nothing, because it is the default of all resolvers. It
+	 * fills an empty list, for which Docker would use the host's options.
+	 */
 	private static final String NEUTRAL_OPTION = "attempts:2";
 
 	/** Docker asks three servers at most, and the last one is for all other names. */
 	private static final int MOST_GATEWAYS = 2;
 
 	/**
-	 * Whether the servers after a container's gateways are those of its host. The list
-	 * then ends with its first gateway, where Docker does not mind it.
+	 * Whether the servers after a container's gateways are those of its host. The node
+	 * notes this by repeating the first gateway at the end of the list, where it does no
+	 * harm.
 	 */
 	static boolean usesHostServers(JsonNode hostConfig) {
-		List<String> servers = texts(hostConfig.path(SERVERS));
+		List<String> servers = DockerFormat.texts(hostConfig.path(SERVERS));
 		return servers.size() > 1 && servers.getFirst().equals(servers.getLast());
 	}
 
 	/** Whether a container's queries reach the name server of one of some overlays. */
 	static boolean asksOneOf(JsonNode hostConfig, List<LocalNetwork> networks) {
-		return !hasNdots(hostConfig)
-				&& networks.stream().map(LocalNetwork::gateway).anyMatch(texts(hostConfig.path(SERVERS))::contains);
+		return !hasNdots(hostConfig) && networks.stream()
+			.map(LocalNetwork::gateway)
+			.anyMatch(DockerFormat.texts(hostConfig.path(SERVERS))::contains);
 	}
 
 	/** Whether a container has its own {@code ndots}, which older nodes left in place. */
 	static boolean hasNdots(JsonNode hostConfig) {
-		return texts(hostConfig.path(OPTIONS)).stream().anyMatch((option) -> option.startsWith(NDOTS));
+		return DockerFormat.texts(hostConfig.path(OPTIONS)).stream().anyMatch((option) -> option.startsWith(NDOTS));
 	}
 
 	/**
@@ -72,7 +78,7 @@ record DnsSettings(HostResolvers host) {
 	 * has those of its former host
 	 */
 	void writeServers(ObjectNode hostConfig, List<LocalNetwork> networks, Predicate<String> isGateway) {
-		List<String> named = texts(hostConfig.path(SERVERS));
+		List<String> named = DockerFormat.texts(hostConfig.path(SERVERS));
 		boolean isCopy = usesHostServers(hostConfig)
 				&& networks.stream().anyMatch((network) -> network.overlay().subnet().hasAddress(named.getFirst()));
 		List<String> own = isCopy ? List.of() : named.stream().filter(isGateway.negate()).toList();
@@ -87,7 +93,8 @@ record DnsSettings(HostResolvers host) {
 	}
 
 	/**
-	 * Removes {@code ndots}. With any value, the daemon passes on no name without a dot.
+	 * Removes {@code ndots}, because with any value of it, the daemon does not pass a
+	 * name without a dot on to the overlay's name server.
 	 */
 	void writeOptions(ObjectNode hostConfig) {
 		List<String> options = options(hostConfig);
@@ -104,7 +111,7 @@ record DnsSettings(HostResolvers host) {
 	 */
 	@Nullable String findNeededNdots(JsonNode hostConfig) {
 		List<String> ndots = options(hostConfig).stream().filter((option) -> option.startsWith(NDOTS)).toList();
-		List<String> own = texts(hostConfig.path("DnsSearch"));
+		List<String> own = DockerFormat.texts(hostConfig.path("DnsSearch"));
 		List<String> domains = (own.isEmpty() ? this.host.searchDomains() : own).stream()
 			.filter((domain) -> !domain.equals("."))
 			.toList();
@@ -128,12 +135,8 @@ record DnsSettings(HostResolvers host) {
 	}
 
 	private List<String> options(JsonNode hostConfig) {
-		List<String> own = texts(hostConfig.path(OPTIONS));
+		List<String> own = DockerFormat.texts(hostConfig.path(OPTIONS));
 		return own.isEmpty() ? this.host.options() : own;
-	}
-
-	private static List<String> texts(JsonNode list) {
-		return list.valueStream().map((one) -> one.asString("")).toList();
 	}
 
 }

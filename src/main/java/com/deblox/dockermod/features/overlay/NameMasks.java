@@ -17,7 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.EndpointSettings;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -33,11 +37,11 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps the daemon from answering a name that belongs to an overlay. It asks our name
- * server only for names that none of a container's networks has on this host. So it would
- * answer with a container of a network that comes later ({@link NetworkRank}), or with
- * only the local ones of several containers that share a host name. A <em>mask</em> hides
- * a name in one network from one container ({@link MaskLinks}). Thread-safe.
+ * Keeps the daemon from answering a name that belongs to an overlay. The daemon asks our
+ * name server only for names that none of a container's networks has on this host. So it
+ * would answer with a container of a network that comes later ({@link NetworkRank}), or
+ * with only the local ones of several containers that share a host name. A <em>mask</em>
+ * hides a name in one network from one container ({@link MaskLinks}). Thread-safe.
  * <p>
  * Masks cannot change while a container runs. They are written at its first start,
  * because compose has then created the whole project. A later start cannot renew them:
@@ -53,7 +57,7 @@ final class NameMasks {
 
 	private static final Duration CALL_TIME = Duration.ofSeconds(15);
 
-	/** The names that fit into a link. Short ids need no mask. */
+	/** Matches the names that a link can hold, except short ids, which need no mask. */
 	private static final Pattern NAME = Pattern.compile("(?![0-9a-f]{12}$)[a-z0-9_.-]+");
 
 	private final Attachments attachments;
@@ -62,7 +66,10 @@ final class NameMasks {
 
 	private final Engine daemon;
 
-	/** A second start must not pass while the first has disconnected the container. */
+	/**
+	 * Serializes the starts of each container, so that a second one waits while the first
+	 * has disconnected the container to add masks.
+	 */
 	private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
 
 	NameMasks(Attachments attachments, Engine daemon) {
@@ -71,7 +78,7 @@ final class NameMasks {
 		this.daemon = daemon;
 	}
 
-	/** Gives a container that has never run its masks. */
+	/** Adds the masks to a container before its first start. */
 	void beforeStart(String reference, Engine next) {
 		if (!canBeInOverlay(reference)) {
 			return;
@@ -80,8 +87,8 @@ final class NameMasks {
 		ReentrantLock lock = this.locks.get(Math.floorMod(reference.hashCode(), this.locks.size()));
 		lock.lock();
 		try {
-			JsonNode container = inspect(client, reference);
-			if (container.path("State").path("Status").asString("").equals("created")) {
+			ContainerDetails container = inspect(client, reference);
+			if (container.status().equals("created")) {
 				addMasks(client, container);
 			}
 		}
@@ -90,16 +97,17 @@ final class NameMasks {
 		}
 	}
 
-	private void addMasks(EngineClient client, JsonNode container) {
-		Reconnection reconnection = new Reconnection(client, this.attachments.directory().self(),
-				container.path("Id").asString(""));
-		reconnection.finish(endpoints(container));
-		if (!container.path("State").path("Error").asString("").isEmpty()) {
-			// a start that fails hides a chosen MAC address, as a stop does
+	private void addMasks(EngineClient client, ContainerDetails container) {
+		Reconnection reconnection = new Reconnection(client, this.attachments.directory().self(), container.id());
+		reconnection.finish(container.endpoints());
+		if (!container.error().isEmpty()) {
+			// after a failed start, the daemon no longer shows a chosen MAC address, so a
+			// reconnection could lose it
 			return;
 		}
 		for (Missing missing : findMissing(container, (name) -> network(client, name))) {
-			// the daemon keeps a chosen MAC address only from the create
+			// reconnect only an endpoint without a chosen MAC address, because the daemon
+			// accepts one only at the create
 			if (missing.endpoint().path("MacAddress").asString("").isEmpty()) {
 				ObjectNode endpoint = missing.endpoint()
 					.deepCopy()
@@ -133,12 +141,9 @@ final class NameMasks {
 	 * @param name the name of the container, or an empty string
 	 */
 	List<String> findWarnings(String name, JsonNode spec, LocalNetwork overlay) {
-		Set<String> added = new TreeSet<>(List.of(name, spec.path("Hostname").asString("")));
-		spec.path("NetworkingConfig")
-			.path("EndpointsConfig")
-			.path(overlay.name())
-			.path("Aliases")
-			.forEach((alias) -> added.add(Aliases.show(alias.asString(""))));
+		CreateRequest request = new CreateRequest(spec);
+		Set<String> added = new TreeSet<>(List.of(name, request.hostname()));
+		request.endpoint(overlay.name()).aliases().forEach((alias) -> added.add(Aliases.show(alias)));
 		added.remove("");
 		Map<String, String> askers = added.isEmpty() ? Map.of()
 				: this.attachments.directory().findShadowed(overlay, added);
@@ -162,9 +167,9 @@ final class NameMasks {
 			return false;
 		}
 		EngineClient client = client(next);
-		String name = network(client, reference).path("Name").asString("");
-		JsonNode container = inspect(client, id);
-		if (name.isEmpty() || !(endpoints(container) instanceof ObjectNode endpoints)) {
+		String name = network(client, reference).exactName();
+		ContainerDetails container = inspect(client, id);
+		if (name.isEmpty() || !(container.endpoints() instanceof ObjectNode endpoints)) {
 			return false;
 		}
 		ObjectNode endpoint = (body.path("EndpointConfig") instanceof ObjectNode sent) ? sent : body.objectNode();
@@ -196,16 +201,17 @@ final class NameMasks {
 	 */
 	List<String> findCollisions(Deadline deadline) {
 		EngineClient client = client(this.daemon).withDeadlines(() -> deadline);
-		Map<String, JsonNode> networks = new HashMap<>();
-		Function<String, JsonNode> network = (name) -> networks.computeIfAbsent(name, (key) -> network(client, key));
+		Map<String, NetworkDetails> networks = new HashMap<>();
+		Function<String, NetworkDetails> network = (name) -> networks.computeIfAbsent(name,
+				(key) -> network(client, key));
 		Map<String, Set<String>> answered = new HashMap<>();
 		List<String> problems = new ArrayList<>();
 		try {
 			for (String id : this.local.containers().keySet()) {
-				JsonNode container = inspect(client, id);
-				String subject = OF_CONTAINER + DockerFormat.withoutSlash(container.path("Name").asString(""));
-				boolean runs = container.path("State").path("Running").asBoolean(false);
-				if (runs && DnsSettings.hasNdots(container.path("HostConfig"))) {
+				ContainerDetails container = inspect(client, id);
+				String subject = OF_CONTAINER + container.name();
+				boolean runs = container.isRunning();
+				if (runs && DnsSettings.hasNdots(container.hostConfig())) {
 					problems.add(subject + " has the DNS option ndots, which hides the names of its overlays: "
 							+ "recreate it without this option");
 				}
@@ -229,33 +235,33 @@ final class NameMasks {
 	}
 
 	/** Returns the names that the daemon answers in an inspected network. */
-	private static Set<String> namesOfDaemon(EngineClient client, JsonNode network) {
+	private static Set<String> namesOfDaemon(EngineClient client, NetworkDetails network) {
 		Set<String> names = new HashSet<>();
-		for (String id : network.path("Containers").propertyNames()) {
-			JsonNode container = inspect(client, id);
-			names.add(DockerFormat.withoutSlash(container.path("Name").asString("")));
-			names.add(container.path("Config").path("Hostname").asString(""));
-			endpoints(container).path(network.path("Name").asString(""))
-				.path("Aliases")
-				.forEach((alias) -> names.add(alias.asString("")));
+		for (String id : network.containers().propertyNames()) {
+			ContainerDetails container = inspect(client, id);
+			names.add(container.name());
+			names.add(container.hostname());
+			names.addAll(container.endpoint(network.exactName()).aliases());
 		}
 		return names.stream().map((name) -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
 	}
 
 	/** Finds the masks that an inspected container lacks. */
-	private List<Missing> findMissing(JsonNode container, Function<String, JsonNode> networks) {
-		JsonNode endpoints = endpoints(container);
+	private List<Missing> findMissing(ContainerDetails container, Function<String, NetworkDetails> networks) {
+		JsonNode endpoints = container.endpoints();
 		List<LocalNetwork> overlays = endpoints.propertyNames()
 			.stream()
 			.map(this.local::find)
 			.filter(Objects::nonNull)
 			.toList();
-		if (!DnsSettings.asksOneOf(container.path("HostConfig"), overlays)) {
-			// nobody would answer a masked name
+		if (!DnsSettings.asksOneOf(container.hostConfig(), overlays)) {
+			// the container does not ask our name server, so nobody would answer a masked
+			// name
 			return List.of();
 		}
 		List<Missing> all = new ArrayList<>();
-		// the names of earlier overlays; true if only our name server answers one
+		// the names of the overlays that rank higher, each with whether only our name
+		// server can answer it
 		Map<String, Boolean> earlier = new HashMap<>();
 		List<String> ordered = inOrder(endpoints, networks);
 		for (String name : ordered) {
@@ -279,7 +285,7 @@ final class NameMasks {
 	}
 
 	/** Returns the networks of a container that have names and allow links. */
-	private List<String> inOrder(JsonNode endpoints, Function<String, JsonNode> networks) {
+	private List<String> inOrder(JsonNode endpoints, Function<String, NetworkDetails> networks) {
 		Map<NetworkRank, String> ordered = new TreeMap<>();
 		endpoints.forEachEntry((name, endpoint) -> {
 			if (endpoint.isObject() && !ContainerEntry.PREDEFINED_NETWORKS.contains(name)) {
@@ -288,15 +294,16 @@ final class NameMasks {
 						: NetworkRank.of(networks.apply(name), endpoint), name);
 			}
 		});
-		// a network that is gone has no name, and the start then fails with the daemon's
-		// words
+		// skip a network that is gone, so that the start fails with the daemon's own
+		// error
 		ordered.keySet().removeIf((rank) -> rank.name().isEmpty());
 		return List.copyOf(ordered.values());
 	}
 
 	/**
-	 * In an overlay, the daemon knows the names and host names of this host's containers.
-	 * A chosen host name always gets a mask, because its other replicas can start later.
+	 * Adds the masks for the names and host names of this host's containers in an
+	 * overlay, which the daemon would answer itself. A chosen host name always gets a
+	 * mask, because replicas with the same host name can start later.
 	 * @return the names that the daemon may answer
 	 */
 	private Set<String> addNamesOfDaemon(Missing missing, LocalNetwork overlay, Map<String, Boolean> earlier) {
@@ -324,11 +331,14 @@ final class NameMasks {
 		return Stream
 			.of(running(overlay).flatMap((endpoint) -> endpoint.names().stream()),
 					this.attachments.directory().namesIn(overlay),
-					ownEndpoint.path("Aliases").valueStream().map((alias) -> Aliases.show(alias.asString(""))))
+					new EndpointSettings(ownEndpoint).aliases().stream().map(Aliases::show))
 			.flatMap(Function.identity());
 	}
 
-	/** Includes lost hosts, because they can return. */
+	/**
+	 * Returns the endpoints of an overlay on all hosts. Lost hosts count, because they
+	 * can return.
+	 */
 	private Stream<Segment.Endpoint> running(LocalNetwork overlay) {
 		return Stream.concat(this.local.endpoints(overlay.id()).stream(),
 				this.attachments.neighbours()
@@ -343,16 +353,12 @@ final class NameMasks {
 		return EngineClient.ofNode(engine, CALL_TIME).onRefusal(Refusal.BROKE_OFF);
 	}
 
-	private static JsonNode inspect(EngineClient client, String reference) {
-		return client.getOrMissing(DockerPath.of("containers", reference, "json"));
+	private static ContainerDetails inspect(EngineClient client, String reference) {
+		return new ContainerDetails(client.getOrMissing(DockerPath.of("containers", reference, "json")));
 	}
 
-	private static JsonNode network(EngineClient client, String reference) {
-		return client.getOrMissing(DockerPath.of("networks", reference));
-	}
-
-	private static JsonNode endpoints(JsonNode container) {
-		return container.path("NetworkSettings").path("Networks");
+	private static NetworkDetails network(EngineClient client, String reference) {
+		return new NetworkDetails(client.getOrMissing(DockerPath.of("networks", reference)));
 	}
 
 	/**

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.ApiVersion;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerFormat;
@@ -65,7 +66,10 @@ public final class OverlayFilter implements EngineFilter {
 
 	private final NodeName self;
 
-	/** The daemon shows a new overlay before this node knows that it is one. */
+	/**
+	 * Held while this node creates an overlay, because the daemon shows the network
+	 * before the node knows that it is an overlay.
+	 */
 	private final ReentrantLock creation = new ReentrantLock();
 
 	OverlayFilter(Overlays overlays, Attachments attachments, OverlayCheck check, OverlayProperties properties,
@@ -116,7 +120,7 @@ public final class OverlayFilter implements EngineFilter {
 		if (overlay == null || !(sent instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		String name = spec.path("Name").asString("");
+		String name = new NetworkDetails(spec).exactName();
 		this.creation.lock();
 		try {
 			String failure = refuse(overlay, name, request);
@@ -136,7 +140,7 @@ public final class OverlayFilter implements EngineFilter {
 					this.self + " cannot have the network " + name + ", which spans hosts: " + failure);
 		}
 		catch (EngineException ex) {
-			// the daemon may have created it
+			// read the networks again, because the daemon may have created this one
 			this.local.missed();
 			throw ex;
 		}
@@ -145,7 +149,11 @@ public final class OverlayFilter implements EngineFilter {
 		}
 	}
 
-	/** A node of an older version passes on each label, also one that a user wrote. */
+	/**
+	 * Returns the reason why this host cannot have an overlay, or {@code null}. Checks
+	 * the addresses again, because an older node passes on any label, even one that a
+	 * user wrote.
+	 */
 	private @Nullable String refuse(Overlay overlay, String name, EngineRequest request) {
 		if (!request.caller().isAdmin()
 				&& this.properties.ranges().stream().noneMatch((range) -> range.contains(overlay.subnet()))) {
@@ -192,13 +200,11 @@ public final class OverlayFilter implements EngineFilter {
 				|| !(DockerFormat.readLeniently(request.body()) instanceof ObjectNode spec)) {
 			return next.execute(request);
 		}
-		List<LocalNetwork> networks = findOverlays(Stream
-			.concat(Stream.of(spec.path("HostConfig").path("NetworkMode").asString("")),
-					spec.path("NetworkingConfig").path("EndpointsConfig").propertyNames().stream())
-			.toList());
+		List<LocalNetwork> networks = findOverlays(new CreateRequest(spec).networks());
 		if (networks.isEmpty() && ApiVersion.connectsLater(request.path().version())) {
-			// the container can get its name servers only now
-			String project = LocalNetwork.projectOf(spec);
+			// this client connects its networks later, but only a create can set name
+			// servers, so use all overlays of the project
+			String project = LocalNetwork.projectOf(new CreateRequest(spec));
 			networks = this.local.networks()
 				.stream()
 				.filter((network) -> !project.isEmpty() && network.project().equals(project))
