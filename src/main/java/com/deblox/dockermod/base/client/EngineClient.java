@@ -203,6 +203,15 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	}
 
 	/**
+	 * Like {@link #info()}, but the node asks its daemon only once after each restart or
+	 * reload, so the counts in it are old.
+	 */
+	public JsonNode daemonSettings() {
+		EngineRequest request = privileged().request("GET", DockerPath.of("info"), null).acceptingStale();
+		return parse(checked(request, this.engine.execute(request)));
+	}
+
+	/**
 	 * Creates a container, and returns its id.
 	 */
 	public String create(String name, ObjectNode spec) {

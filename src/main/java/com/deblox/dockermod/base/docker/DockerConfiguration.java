@@ -50,10 +50,10 @@ class DockerConfiguration {
 	}
 
 	@Bean
-	DaemonSubscription daemonSubscription(DockerTransport transport, DaemonMonitor monitor, JsonMapper json,
-			Clock clock) {
+	DaemonSubscription daemonSubscription(DockerTransport transport, DaemonMonitor monitor, DockerEngine engine, JsonMapper json, Clock clock) {
 		DaemonSubscription events = new DaemonSubscription(transport, json, clock);
 		monitor.addListener(events);
+		events.addListener(engine.infoCache());
 		return events;
 	}
 

@@ -64,6 +64,8 @@ public final class DockerEngine implements Engine, DaemonListener, MeterBinder, 
 
 	private final DaemonStreams streams;
 
+	private final InfoCache infoCache = new InfoCache();
+
 	/** The oldest API version that the daemon supports, once it is known. */
 	private volatile @Nullable ApiVersion oldest;
 
@@ -94,8 +96,16 @@ public final class DockerEngine implements Engine, DaemonListener, MeterBinder, 
 				new WaitingCalls(this.node), this.streams);
 	}
 
+	InfoCache infoCache() {
+		return this.infoCache;
+	}
+
 	@Override
 	public EngineResponse execute(EngineRequest request) {
+		return this.infoCache.execute(request, this::sendSupported);
+	}
+
+	private EngineResponse sendSupported(EngineRequest request) {
 		ApiVersion version = request.path().version();
 		ApiVersion oldest = this.oldest;
 		ApiVersion newest = this.newest;

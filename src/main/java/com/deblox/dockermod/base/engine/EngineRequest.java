@@ -79,6 +79,15 @@ public record EngineRequest(String method, DockerPath path, Operation operation,
 		return null;
 	}
 
+	/** Lets the node answer from its cache, if it has one for this request. */
+	public EngineRequest acceptingStale() {
+		return withHeader("Cache-Control", "max-stale");
+	}
+
+	public boolean acceptsStale() {
+		return "max-stale".equals(header("Cache-Control"));
+	}
+
 	public EngineRequest withBody(byte @Nullable [] body) {
 		return new EngineRequest(this.method, this.path, this.operation, this.headers, body, this.caller, this.id,
 				this.deadline, this.node, this.streaming);

@@ -10,9 +10,6 @@ public final class FileVolume {
 	/** The suffix of its name. Existing volumes have it, so it cannot change. */
 	public static final String KEY = "dockermod-files";
 
-	/** Only a node that fills such volumes answers a {@code POST} to this path. */
-	public static final DockerPath PROBE = DockerPath.of("host", "compose", "mounts").with("project", "any");
-
 	private static final String END = "_" + KEY;
 
 	private FileVolume() {

@@ -81,7 +81,9 @@ public enum Capability {
 	private static final String OWN = Stream.of(values()).map(Capability::name).collect(Collectors.joining(","));
 
 	static void publish(MemberAttributeConfig attributes) {
-		attributes.setAttribute(ATTRIBUTE, OWN).setAttribute(ReleasedBuild.BATCHES, "true");
+		attributes.setAttribute(ATTRIBUTE, OWN);
+		// released nodes read these two instead
+		attributes.setAttribute(ReleasedBuild.BATCHES, "true").setAttribute("dockermod.problems", "true");
 	}
 
 	/**

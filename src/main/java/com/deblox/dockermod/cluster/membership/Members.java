@@ -38,11 +38,7 @@ public record Members(Member self, Set<Member> all, Set<UUID> refused) {
 	}
 
 	public static boolean isOlder(Member member) {
-		return lacks(member, Capability.SHARDS);
-	}
-
-	static boolean lacks(Member member, Capability capability) {
-		return !Capability.of(member, null).contains(capability);
+		return !Capability.of(member, null).contains(Capability.SHARDS);
 	}
 
 	public static NodeName nameOf(Member member) {

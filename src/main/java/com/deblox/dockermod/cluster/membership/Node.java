@@ -31,14 +31,6 @@ public record Node(NodeName name, NodeState state, Instant since, boolean regist
 		Map<String, String> labels, @Nullable DaemonInfo engine, String version, TrackingStatus tracking,
 		boolean leaving, String page, @Nullable DiskSpace disk, Set<Capability> capabilities) {
 
-	/** Describes a node of this build. */
-	public Node(NodeName name, NodeState state, Instant since, boolean registered, boolean draining, String address,
-			Map<String, String> labels, @Nullable DaemonInfo engine, String version, TrackingStatus tracking,
-			boolean leaving, String page, @Nullable DiskSpace disk) {
-		this(name, state, since, registered, draining, address, labels, engine, version, tracking, leaving, page, disk,
-				Capability.ALL);
-	}
-
 	public boolean lacks(Capability capability) {
 		return !this.capabilities.contains(capability);
 	}

@@ -209,12 +209,15 @@ public final class Nodes {
 		return (node != null) ? this.members.get(node.member()) : null;
 	}
 
-	/**
-	 * Returns the sorted names of the members that run an {@linkplain Members#isOlder
-	 * older} version.
-	 */
-	public List<NodeName> older() {
-		return this.members.values().stream().filter(Members::isOlder).map(Members::nameOf).sorted().toList();
+	/** Returns the sorted names of the members that lack a capability. */
+	public List<NodeName> lacking(Capability capability) {
+		return this.members.values()
+			.stream()
+			.filter((member) -> !Capability.of(member, this.records.get(Members.nameOf(member).value()))
+				.contains(capability))
+			.map(Members::nameOf)
+			.sorted()
+			.toList();
 	}
 
 	/** Gets the address at which a member accepts streams from other nodes. */

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -292,7 +293,7 @@ public final class Placement implements MeterBinder {
 		// a failover continues: an older node refuses the container, and the next one
 		// takes it
 		boolean isNew = ReschedulePolicy.askedIn(order.spec()) != null && !order.caller().equals(Caller.NODE);
-		List<NodeName> older = isNew ? this.nodes.older() : List.of();
+		List<NodeName> older = isNew ? this.nodes.lacking(Capability.FAILOVER) : List.of();
 		if (!older.isEmpty()) {
 			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(),
 					older.getFirst() + " has an older version of DockerMod, which has no failover: upgrade "

@@ -60,7 +60,7 @@ public final class ContainerFiles {
 
 	public ContainerFiles(EngineClient client) {
 		this.client = client;
-		this.ids = SingletonSupplier.of(() -> IdMapping.of(client.info()));
+		this.ids = SingletonSupplier.of(() -> IdMapping.of(client.daemonSettings()));
 	}
 
 	/**

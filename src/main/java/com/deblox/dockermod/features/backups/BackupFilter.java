@@ -61,7 +61,8 @@ public final class BackupFilter implements EngineFilter {
 		try {
 			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
 				.verb("backup", () -> backup(request))
-				.verb("plan-restore", () -> Map.of(RestoreSelection.LEAVES_PARTS, true, RestoreSelection.STARTS, true))
+				// released nodes ask this to learn whether a node restores folders
+				.verb("plan-restore", Map::of)
 				.verb("restore", () -> restore(request))
 				.otherwise(() -> next.execute(request))
 				.answer(request);

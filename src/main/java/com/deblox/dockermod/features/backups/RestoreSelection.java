@@ -16,12 +16,6 @@ record RestoreSelection(boolean folders, List<String> leave, boolean starts) {
 
 	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of(), false);
 
-	/** The field by which a node tells that it can start a project. */
-	static final String STARTS = "starts";
-
-	/** The field by which a node tells that it can leave out a part of a folder. */
-	static final String LEAVES_PARTS = "leavesParts";
-
 	RestoreSelection {
 		folders = folders || starts;
 		leave = leave.stream().map(UnixPaths::clean).toList();

@@ -147,7 +147,7 @@ final class BuiltImages {
 	}
 
 	private boolean hasContainerdStore() {
-		return this.host.client().info().path("DriverStatus").toString().contains("io.containerd.snapshotter");
+		return this.host.client().daemonSettings().path("DriverStatus").toString().contains("io.containerd.snapshotter");
 	}
 
 	/**

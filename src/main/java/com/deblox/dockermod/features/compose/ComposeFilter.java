@@ -70,10 +70,8 @@ public final class ComposeFilter implements EngineFilter {
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))
-				// other nodes send these two verbs only to learn whether this node
-				// supports mounted files and folders
+				// released nodes ask this to learn whether a node can mount files
 				.verb("mounts", () -> json(this.self, Map.of()))
-				.verb("folders", () -> json(this.self, Map.of()))
 				.answer(request);
 		}
 		catch (InvalidPathException ex) {

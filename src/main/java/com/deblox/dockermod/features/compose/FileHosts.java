@@ -4,7 +4,6 @@ import java.util.List;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.ApiVersion;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -23,9 +22,6 @@ import tools.jackson.databind.JsonNode;
  * @param spreadsAll whether a setting lets each new project span hosts
  */
 record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
-
-	/** Only a node that can mount folders of files knows this verb. */
-	static final DockerPath FOLDERS = DockerPath.of("host", "compose", "folders").with("project", "none");
 
 	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
 
@@ -46,10 +42,10 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 	/**
 	 * Finds a host that cannot mount the files.
 	 * @param mayLeave whether containers can run on other hosts than this one
-	 * @param probe {@link #FOLDERS} if the project mounts a folder
+	 * @param needed what each of the nodes must be able to do
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
-	@Nullable String findObstacle(boolean mayLeave, DockerPath probe) {
+	@Nullable String findObstacle(boolean mayLeave, Capability needed) {
 		NodeName self = this.cluster.self();
 		List<Node> nodes = this.cluster.nodes()
 			.stream()
@@ -60,7 +56,6 @@ record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 				return node.name() + " has a Docker before version 26";
 			}
 		}
-		Capability needed = probe.equals(FOLDERS) ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS;
 		return nodes.stream()
 			.filter((node) -> node.state() == NodeState.UP && node.lacks(needed))
 			.map((node) -> node.name() + " has an older version of DockerMod")

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.FileVolume;
 import com.deblox.dockermod.base.engine.Sha256;
 import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -72,7 +73,7 @@ final class MountedFiles {
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
 		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
 		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
-				mountsFolder ? FileHosts.FOLDERS : FileVolume.PROBE);
+				mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
 		if (obstacle != null && mountsFolder) {
 			throw BadRequests.badRequest("The project mounts a folder with its files, and " + obstacle
 					+ ": upgrade that host, or mount each file by its own name");

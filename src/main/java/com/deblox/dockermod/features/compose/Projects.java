@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
@@ -169,8 +170,8 @@ public final class Projects {
 		}
 		StoredProject stored = this.store.find(project);
 		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
-			// refuse an older home, which would ignore the options
-			send(project, DockerPath.of("host", "compose", "folders"), null, target.context(), NO_DEPLOYS).close();
+			// an older home would ignore the options
+			this.cluster.node(project.node()).require(Capability.DEPLOYS, NO_DEPLOYS);
 		}
 		return send(project, DockerPath.of("host", "compose", verb).with("to", to), (draft.length > 0) ? draft : null,
 				target.context(), verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : "cannot run compose");

@@ -223,7 +223,7 @@ final class CopyRecords {
 	void addRelocationListener(RelocationListener listener) {
 		long began = now();
 		addListener((key, before, now) -> {
-			if (now != null && !now.isEnded() && now.mark().relocation() != null && now.born() >= began
+			if (now != null && !now.isEnded() && now.label().relocation() != null && now.born() >= began
 					&& (before == null || before.born() != now.born()) && isCurrent(now)) {
 				listener.relocated(now.toStatus().lastRelocation());
 			}

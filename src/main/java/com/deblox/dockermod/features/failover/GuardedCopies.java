@@ -173,7 +173,7 @@ final class GuardedCopies {
 		}
 		String group = this.lease.requireGuard().group();
 		boolean isSystemd = this.local.client()
-			.get(DockerPath.of("info"))
+			.daemonSettings()
 			.path("CgroupDriver")
 			.asString("")
 			.equals("systemd");

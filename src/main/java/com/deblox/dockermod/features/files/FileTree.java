@@ -99,7 +99,7 @@ record FileTree(Engine engine, RequestContext context, String container, String 
 	}
 
 	IdMapping ids() {
-		return IdMapping.of(EngineClient.ofNode(this.engine, TIME).info());
+		return IdMapping.of(EngineClient.ofNode(this.engine, TIME).daemonSettings());
 	}
 
 	/** Unpacks an archive in a folder. */

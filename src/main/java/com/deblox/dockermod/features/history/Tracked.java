@@ -1,7 +1,5 @@
 package com.deblox.dockermod.features.history;
 
-import java.util.regex.Pattern;
-
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.TemporaryName;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Tracked(String id, String name, @Nullable String owner, @Nullable String project) {
 
-	private static final Pattern RETIRED = Pattern.compile("\\.old-[0-9a-f]{12}$");
+	
 
 	private static final int LONGEST = 255;
 
 	static Tracked of(String id, String name, @Nullable String owner, @Nullable String project) {
-		String real = RETIRED.matcher(TemporaryName.withoutComposePrefix(TemporaryName.original(name)))
-			.replaceFirst("");
+		String real = TemporaryName.withoutRetiredSuffix(TemporaryName.withoutComposePrefix(TemporaryName.original(name)));
 		return new Tracked(id, real.substring(0, Math.min(real.length(), LONGEST)), owner,
 				(project != null && project.length() <= LONGEST) ? project : null);
 	}

@@ -107,7 +107,7 @@ final class DaemonUsageReader {
 
 	/** Returns the daemon's default log driver. */
 	String logDriver() {
-		return this.daemon.getOrMissing(DockerPath.of("info")).path("LoggingDriver").asString("");
+		return this.daemon.daemonSettings().path("LoggingDriver").asString("");
 	}
 
 	void forget(String id) {

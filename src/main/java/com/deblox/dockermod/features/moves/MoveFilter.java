@@ -28,9 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class MoveFilter implements EngineFilter {
 
-	/** A node that answers this verb reads the home in the labels of a volume. */
-	static final String HOMES = "homes";
-
 	private static final String PRUNE = "POST /containers/prune";
 
 	private static final Set<String> CHANGES = Set.of("POST /containers/{id}/start", "POST /containers/{id}/restart",
@@ -113,7 +110,6 @@ public final class MoveFilter implements EngineFilter {
 		return new NodeEndpoint(this.self).verb("preview", () -> moves.preview(MoveOrder.read(body), request.caller()))
 			.verb("start", () -> moves.start(MoveOrder.read(body), request.context()))
 			.verb("list", moves::list)
-			.verb(HOMES, Map::of)
 			.verb(PortAddresses.VERB, () -> PortAddresses.findMissing(body))
 			.verb("cancel", () -> moves.cancel(body.path("id").asString(""), request.caller()))
 			.verb("tools", () -> Map.of("Id", tools.tools()))

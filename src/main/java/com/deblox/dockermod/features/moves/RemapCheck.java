@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 public record RemapCheck(NodeName node, IdMapping ids) {
 
 	public static RemapCheck of(MoveHost host) {
-		return new RemapCheck(host.name(), IdMapping.of(host.client().info()));
+		return new RemapCheck(host.name(), IdMapping.of(host.client().daemonSettings()));
 	}
 
 	void checkMove(RemapCheck target, List<ContainerDetails> containers, List<MovedFolder> folders) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -24,7 +25,6 @@ import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.problems.Problem.Kind;
-import com.hazelcast.cluster.Member;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,9 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
  * The problems of the whole cluster. Every method answers from memory, on any thread.
  */
 public final class Problems {
-
-	/** The member attribute of a node that reports the problems of its containers. */
-	static final String REPORTS = "dockermod.problems";
 
 	private static final double GIGABYTE = 1L << 30;
 
@@ -88,9 +85,8 @@ public final class Problems {
 		Set<NodeName> older = new HashSet<>();
 		for (Node node : this.nodes.all().stream().filter(Node::registered).toList()) {
 			addOwn(node, all);
-			Member member = this.nodes.member(node.name());
-			if (member != null && node.state() == NodeState.UP) {
-				((member.getAttribute(REPORTS) != null) ? reporting : older).add(node.name());
+			if (node.state() == NodeState.UP) {
+				(node.lacks(Capability.PROBLEM_REPORTS) ? older : reporting).add(node.name());
 			}
 		}
 		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);

@@ -46,10 +46,9 @@ class ProblemsConfiguration {
 
 	@Bean
 	HazelcastConfigCustomizer problemsOnTheWire() {
-		return (config) -> {
-			config.getMemberAttributeConfig().setAttribute(Problems.REPORTS, "true");
-			config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new Problem.Serializer());
-		};
+		return (config) -> config.getSerializationConfig()
+			.getCompactSerializationConfig()
+			.addSerializer(new Problem.Serializer());
 	}
 
 	@Bean

@@ -224,7 +224,7 @@ final class Replacement {
 	}
 
 	private boolean isDefault(String field, String value) {
-		return this.client.info().path(field).asString("").equals(value);
+		return this.client.daemonSettings().path(field).asString("").equals(value);
 	}
 
 	private void judge(String settings, CopiedFiles files) {

@@ -48,10 +48,10 @@ class CapabilityTests {
 	}
 
 	@Test
-	void publishKeepsEachNameAndTheAttributeOfReleasedNodes() {
+	void publishKeepsEachNameAndTheAttributesOfReleasedNodes() {
 		MemberAttributeConfig attributes = new MemberAttributeConfig();
 		Capability.publish(attributes);
-		assertThat(attributes.getAttribute("dockermod.batches")).isEqualTo("true");
+		assertThat(attributes.getAttributes()).containsKeys("dockermod.batches", "dockermod.problems");
 		assertThat(attributes.getAttribute("dockermod.capabilities")).startsWith(
 				"SHARDS,FAILOVER,MOVES,UPDATES,PROBLEM_REPORTS,USER_BUILDS,TEAM_TOKENS,BACKUP_PLANS,RESTORE_CHOICES,"
 						+ "PROJECT_OWNERS,KEPT_IMAGES,FILE_MOUNTS,FOLDER_MOUNTS,VOLUME_HOMES,DEPLOYS,HOOKS,HISTORY,"

@@ -32,6 +32,7 @@ class OlderNodesTests {
 			HazelcastInstance member = TestMembers.start("old", a.node.hazelcast, (config) -> {
 				ShardHost.configure(config, new Item.Serializer());
 				config.getMemberAttributeConfig().getAttributes().remove("dockermod.batches");
+				config.getMemberAttributeConfig().getAttributes().remove("dockermod.capabilities");
 			});
 			try {
 				MirroredMap<Item> old = new MirroredMap<>(member, ShardHost.MAP);

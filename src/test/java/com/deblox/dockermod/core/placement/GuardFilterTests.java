@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.routing.FakeDocker;
 import com.deblox.dockermod.core.routing.RoutingCluster;
@@ -53,8 +54,8 @@ class GuardFilterTests {
 	@ValueSource(strings = { "on-node-failure-or-split", "on-node-failure" })
 	void candidatesWhenAnOlderNodeIsAMemberNameIt(String policy) {
 		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		assertThat(nodes.older()).isEmpty();
-		willReturn(List.of(RoutingCluster.C)).given(nodes).older();
+		assertThat(nodes.lacking(Capability.FAILOVER)).isEmpty();
+		willReturn(List.of(RoutingCluster.C)).given(nodes).lacking(Capability.FAILOVER);
 		Placement placement = this.cluster.placement(nodes);
 		assertThatThrownBy(() -> candidates(placement, policy)).hasMessageContainingAll("c has an older version",
 				"upgrade c first");

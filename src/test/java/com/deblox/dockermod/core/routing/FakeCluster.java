@@ -102,7 +102,8 @@ public final class FakeCluster implements Cluster {
 		lose(node);
 		this.nodes.computeIfPresent(new NodeName(node),
 				(name, lost) -> new Node(name, lost.state(), time, lost.registered(), lost.draining(), lost.address(),
-						lost.labels(), lost.engine(), lost.version(), lost.tracking(), true, lost.page(), lost.disk()));
+						lost.labels(), lost.engine(), lost.version(), lost.tracking(), true, lost.page(), lost.disk(),
+						lost.capabilities()));
 	}
 
 	/** The node is a member again. */
@@ -114,8 +115,9 @@ public final class FakeCluster implements Cluster {
 	public void tracks(String node) {
 		Node up = node(node, NodeState.UP);
 		TrackingStatus current = new TrackingStatus(Duration.ofSeconds(10), true, null);
-		this.nodes.put(up.name(), new Node(up.name(), up.state(), up.since(), up.registered(), up.draining(),
-				up.address(), up.labels(), up.engine(), up.version(), current, false, up.page(), up.disk()));
+		this.nodes.put(up.name(),
+				new Node(up.name(), up.state(), up.since(), up.registered(), up.draining(), up.address(), up.labels(),
+						up.engine(), up.version(), current, false, up.page(), up.disk(), up.capabilities()));
 	}
 
 	@Override

@@ -2,8 +2,6 @@ package com.deblox.dockermod.features.moves;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.IndexFixtures;
@@ -54,18 +52,6 @@ class ProjectMeaningsTests {
 				new ProjectMeanings(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of())
 					.settle(SHOP))
 			.isEqualTo(SHOP);
-	}
-
-	@Test
-	void olderNodeIsNamedAndOnlyRefusesThisProject() {
-		NodeName node = new NodeName("a");
-		String unknown = "The field \"owner\" is unknown: use project";
-		EngineException ofLabel = MoveHost.refusal("web of the project " + unknown);
-
-		assertThat(Moves.explain(new EngineException(ErrorCode.BAD_REQUEST, node, unknown), node))
-			.hasMessageContaining("upgrade a first")
-			.matches((ex) -> ex.errorCode() == ErrorCode.CONFLICT);
-		assertThat(Moves.explain(ofLabel, node)).isSameAs(ofLabel);
 	}
 
 	@Test
