@@ -24,9 +24,9 @@ import java.util.function.IntConsumer;
 import com.deblox.dockermod.DockerModApplication;
 import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.core.ManagedContext;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.spring.context.SpringManagedContext;
 import com.sun.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -172,20 +172,24 @@ final class CountedCluster implements AutoCloseable {
 
 		@Override
 		public Object postProcessAfterInitialization(Object bean, String name) {
-			if (!name.equals("springAwareTasks")) {
+			if (!(bean instanceof HazelcastConfigCustomizer own)) {
 				return bean;
 			}
 			return (HazelcastConfigCustomizer) (config) -> {
-				((HazelcastConfigCustomizer) bean).customize(config);
-				ManagedContext spring = config.getManagedContext();
-				config.setManagedContext((read) -> {
-					String message = (read != null) ? describe(read) : null;
-					if (message != null && this.known.add(read)) {
-						CountedCluster.this.work.add(this.node + " gets " + message);
-					}
-					return spring.initialize(read);
-				});
+				own.customize(config);
+				config.getMapConfigs().values().forEach((map) -> map.setStatisticsEnabled(true));
+				if (config.getManagedContext() instanceof SpringManagedContext spring) {
+					config.setManagedContext((read) -> spring.initialize(count(read)));
+				}
 			};
+		}
+
+		private @Nullable Object count(@Nullable Object read) {
+			String message = (read != null) ? describe(read) : null;
+			if (message != null && this.known.add(read)) {
+				CountedCluster.this.work.add(this.node + " gets " + message);
+			}
+			return read;
 		}
 
 		/** Returns {@code null} for replies, and for the parts of messages. */

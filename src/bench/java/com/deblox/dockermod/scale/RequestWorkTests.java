@@ -69,7 +69,7 @@ class RequestWorkTests {
 		String spec = """
 				{"Image": "%s", "Env": ["constraint:node==node2"]}""".formatted(StandInContainer.IMAGE);
 		try {
-			check((i) -> send("POST", "/containers/create?name=new" + i, spec), 450, "node2 gets PeerTask",
+			check((i) -> send("POST", "/containers/create?name=new" + i, spec), 430, "a call to names", "a call to names", "node2 gets PeerTask",
 					"node2 calls POST /containers/create");
 			check((i) -> send("POST", "/containers/new" + i + "/start", ""), 240, "node2 gets PeerTask",
 					"node2 calls POST /containers/{id}/start");
@@ -96,8 +96,7 @@ class RequestWorkTests {
 
 	private static void check(IntConsumer request, long kilobytes, String... calls) {
 		CountedCluster.Work work = cluster.measure(TIMES, request);
-		System.out.println("WORK " + work);
-		if (true) return;
+		
 		assertThat(work.calls()).filteredOn(FOLLOWING.asMatchPredicate().negate()).containsExactlyInAnyOrder(calls);
 		assertThat(work.kilobytes()).as("allocated kB").isCloseTo(kilobytes, MARGIN);
 	}
