@@ -105,6 +105,9 @@ class DebianDocsLabTests {
 		for (int i = 0; i < NAMES.size(); i++) {
 			Files.writeString(hosts.get(i).root().resolve("etc/hosts"), names);
 			this.lab.run("on-debian", hosts.get(i).name(), "hostnamectl", "set-hostname", NAMES.get(i));
+			// the hosts share this machine's kernel, which can lack WireGuard
+			this.lab.run("on-debian", hosts.get(i).name(), "sh", "-c", "unshare --net ip link add type wireguard "
+					+ "2>/dev/null || systemctl set-environment DOCKERMOD_OVERLAY_ENCRYPTED=false");
 		}
 		letIn(hosts);
 		return hosts;
