@@ -8,7 +8,7 @@ need_engine_packages() {
   has nft || missing+=(nftables)
   has ip || missing+=(iproute2)
   has curl || missing+=(curl)
-  has rsync || missing+=(rsync)
+  has zstd || missing+=(zstd)
   has_static_busybox || missing+=(busybox-static)
   install_packages "${missing[@]}"
   # Debian 12 has the command in docker.io, and later releases have it in a package of its own.

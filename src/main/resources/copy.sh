@@ -13,11 +13,6 @@ mkdir -p "$LISTS"
 TAR=(tar --numeric-owner --xattrs '--xattrs-include=*' --xattrs-exclude=security.selinux --blocking-factor=128)
 CREATE=("${TAR[@]}" --create --file=- --format=posix --sparse --warning=no-file-ignored)
 EXTRACT=("${TAR[@]}" --extract --file=- --preserve-permissions --same-owner --delay-directory-restore --warning=no-timestamp)
-# rsync compares the content whatever the times say, and writes only the blocks that differ.
-RSYNC=(rsync --inplace --no-whole-file --ignore-times --modify-window=-1 --block-size=16384 --no-implied-dirs --no-dirs
-  --perms --times --owner --group --numeric-ids --acls --xattrs '--filter=-x security.selinux' '--filter=-x system.*')
-# tar sends a smaller file faster than rsync compares it.
-LARGE=4M
 
 # probe SECONDS TREE... prints the free bytes of the current folder. For each tree, it then prints: type, identity, whether it has
 # content, KiB, and the KiB that changed in the last five minutes. The last two count only what it finds in the given time.
@@ -91,7 +86,7 @@ types_and_paths() {
 }
 
 # compare live|final SINCE TREE... reads the list of the target, and notes what "extra" and "send" must print. It prints the number
-# of extra files, the bytes to send, and the size of the list for "patch". A file also counts as different if its inode changed after SINCE: this finds a change of
+# of extra files, and the bytes to send. A file also counts as different if its inode changed after SINCE: this finds a change of
 # its attributes or links, and a change that kept its size and time.
 compare() {
   local MODE=$1 since=$2 trees=("${@:3}") i
@@ -118,43 +113,8 @@ compare() {
     # A change at the target also changes the time of its folder there.
     { cat "$LISTS/changed" && other_names "${trees[i]}" && cat "$LISTS/changed" "$LISTS/extra" | xargs -0r dirname -z --; } |
       sort -zu | comm -z -12 - "$LISTS/paths" >"$LISTS/send.$i"
-    # A file with another inode, or with several names, can have other names at the target, which a write in place would change.
-    { walk "${trees[i]}" -type f -links 1 -size +"$LARGE" -printf '%i %p\0' || live; } | sort -z | comm -z -12 - "$LISTS/sent.$i" |
-      cut -z -d ' ' -f 2- | sort -z | comm -z -12 - "$LISTS/send.$i" >"$LISTS/large.$i"
   done
-  sort -z "$LISTS"/large.* | comm -z -12 - <(sed -zn '/^f /p' "$LISTS/theirs" | paths) >"$LISTS/patch"
-  echo "$(stat -c %s "$LISTS/extra")" $((($(cat "$LISTS"/send.* | xargs -0r stat --printf '%b+' -- 2>/dev/null || true)0) * 512)) \
-    "$(stat -c %s "$LISTS/patch")"
-}
-
-# patch sends the changed blocks of the large files that the target has. Its input and output lead to "serve". If rsync fails or is
-# missing, "send" sends these files whole.
-patch() {
-  local names sparse=()
-  [[ -s $LISTS/patch ]] && type -P rsync >/dev/null || return 0
-  # This option would give holes to other files, too.
-  ! (($(xargs -0r stat --printf '%b * 512 < %s || ' -- <"$LISTS/patch" 2>/dev/null || true)0)) || sparse=(--sparse)
-  # rsync takes this for a remote shell. It prints the command of the server, and then connects rsync to it.
-  cat >"$LISTS/shell" <<'END'
-printf '%s\0' "${@:3}" '' >&4
-cat <&3 &
-cat <&0 >&4 &
-wait -n
-kill $(jobs -p) 2>/dev/null || true
-END
-  "${RSYNC[@]}" "${sparse[@]}" --from0 --files-from="$LISTS/patch" --rsh="bash $LISTS/shell" . target:. 3<&0 4>&1 >"$LISTS/errors" 2>&1 </dev/null ||
-    return 0
-  for names in "$LISTS"/send.*; do
-    comm -z -23 "$names" "$LISTS/patch" >"$LISTS/rest"
-    mv "$LISTS/rest" "$names"
-  done
-}
-
-# serve is the other end of "patch", which learns of each failure. The "receive" that follows writes the files to the disk.
-serve() {
-  local word words=()
-  while IFS= read -rd '' word && [[ -n $word ]]; do words+=("$word"); done
-  [[ ${words[0]-} != --server ]] || rsync "${words[@]}" 2>/dev/null || true
+  echo "$(stat -c %s "$LISTS/extra")" $((($(cat "$LISTS"/send.* | xargs -0r stat --printf '%b+' -- 2>/dev/null || true)0) * 512))
 }
 
 # Prints all names of the changed files that have several. tar links only the names that it gets together.
@@ -202,6 +162,19 @@ receive() {
     tolerate 'No space left|quota exceeded|Input/output error'
   sed -n '/Cannot set/ { p; q }' "$LISTS/errors"
   sync -f "${@:2}" || live
+}
+
+# pack and unpack TREE... are the final "send" and "receive" with compression. They need zstd, which "packer" prints if it exists.
+packer() {
+  type -P zstd || true
+}
+
+pack() {
+  send final | zstd -1 -T0 --quiet
+}
+
+unpack() {
+  zstd --decompress --quiet | receive final "$@"
 }
 
 # verify TREE... reads the list of the target, and fails if it differs.

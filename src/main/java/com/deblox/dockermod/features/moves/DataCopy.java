@@ -8,7 +8,8 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 
 /**
  * Makes the volumes and folders of the target equal to those of the source. Each pass
- * sends only the files that differ, and of a large one only the blocks that differ.
+ * sends only the files that differ. The last one, which the containers wait for, is
+ * compressed if both hosts have zstd.
  */
 final class DataCopy {
 
@@ -29,6 +30,8 @@ final class DataCopy {
 	private final List<String> trees;
 
 	private final MoveStatus status;
+
+	private final boolean canCompress;
 
 	/** The target has every change before this time, in seconds. */
 	private long since;
@@ -52,6 +55,8 @@ final class DataCopy {
 		}
 		this.trees = MovedFolder.without(journal.trees(), left);
 		this.status = status;
+		this.canCompress = Stream.of(this.source, this.target)
+			.noneMatch((helper) -> helper.open(List.of(), "packer").text().isEmpty());
 	}
 
 	/** With folders, both hosts have the same ids: see {@link RemapCheck}. */
@@ -114,7 +119,7 @@ final class DataCopy {
 		String[] numbers = this.source
 			.feed(this.target.open(this.trees, "list"), this.trees, "compare", mode, String.valueOf(this.since))
 			.split(" ", -1);
-		return new Difference(began, !numbers[0].equals("0"), Long.parseLong(numbers[1]), !numbers[2].equals("0"));
+		return new Difference(began, !numbers[0].equals("0"), Long.parseLong(numbers[1]));
 	}
 
 	private void send(String mode, Difference difference) {
@@ -122,12 +127,12 @@ final class DataCopy {
 		if (difference.hasExtra()) {
 			this.target.feed(this.source.open(List.of(), "extra"), List.of(), "remove");
 		}
-		if (difference.hasLargeFiles()) {
-			// now the target has no symbolic link through which rsync could write
-			this.source.converse("patch", this.target, "serve");
-		}
-		String warning = this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees,
-				"receive", mode);
+		// the progress counts the bytes on the way, so the long live passes are not
+		// compressed
+		String warning = (this.canCompress && mode.equals("final"))
+				? this.target.feed(this.source.open(List.of(), "pack"), this.status::sent, this.trees, "unpack")
+				: this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees, "receive",
+						mode);
 		if (!warning.isEmpty()) {
 			this.status
 				.warn("The file system of " + this.target.host().name() + " refuses some attributes: " + warning);
@@ -136,7 +141,7 @@ final class DataCopy {
 		this.since = difference.time();
 	}
 
-	private record Difference(long time, boolean hasExtra, long bytes, boolean hasLargeFiles) {
+	private record Difference(long time, boolean hasExtra, long bytes) {
 	}
 
 }

@@ -89,7 +89,7 @@ public final class HelperCommand extends ProducedStream {
 		arguments.forEach(
 				spec.putArray("Cmd").add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy")::add);
 		this.host = host;
-		this.writesFolders = arguments.getFirst().equals("receive");
+		this.writesFolders = List.of("receive", "unpack").contains(arguments.getFirst());
 		this.id = host.client().post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
 		this.response = host.stream(DockerPath.of("exec", this.id, "start"), JsonNodeFactory.instance.objectNode(),
 				StreamOptions.upgradeTo("tcp"));
@@ -141,37 +141,15 @@ public final class HelperCommand extends ProducedStream {
 	 * @return the output of the command
 	 */
 	String feed(InputStream input, LongConsumer progress) {
-		Thread.ofVirtual().name("move-copy").start(() -> send(input, PIECE, progress));
+		Thread.ofVirtual().name("move-copy").start(() -> send(input, progress));
 		return text();
 	}
 
-	/**
-	 * Gives each of two commands the output of the other, and waits for the end of this
-	 * one.
-	 */
-	void converse(HelperCommand other) {
-		try (this; other) {
-			Thread.ofVirtual().name("move-copy").start(() -> send(other, 1, (bytes) -> {
-			}));
-			other.send(this, 1, (bytes) -> {
-			});
-			// if the other one has ended first, this one is about to
-			transferTo(OutputStream.nullOutputStream());
-		}
-		catch (IOException ex) {
-			throw reasonOf(ex, this.host.name());
-		}
-	}
-
-	/**
-	 * Copies a stream to the input of the command.
-	 * @param least the bytes to collect before a write
-	 */
-	private void send(InputStream input, int least, LongConsumer progress) {
+	private void send(InputStream input, LongConsumer progress) {
 		HijackedConnection connection = Objects.requireNonNull(this.response.hijacked());
 		byte[] piece = new byte[PIECE];
 		try {
-			for (int read = take(input, piece, least); read > 0; read = take(input, piece, least)) {
+			for (int read = take(input, piece); read > 0; read = take(input, piece)) {
 				connection.output().write(piece, 0, read);
 				this.lastByte = System.nanoTime();
 				progress.accept(read);
@@ -187,9 +165,9 @@ public final class HelperCommand extends ProducedStream {
 		}
 	}
 
-	private int take(InputStream input, byte[] piece, int least) {
+	private int take(InputStream input, byte[] piece) {
 		try {
-			return (least > 1) ? input.readNBytes(piece, 0, least) : input.read(piece);
+			return input.readNBytes(piece, 0, piece.length);
 		}
 		catch (IOException ex) {
 			throw reasonOf(ex, this.host.name());

@@ -119,13 +119,6 @@ public record HelperContainer(MoveHost host, String name) implements AutoCloseab
 				Stream.concat(Stream.of(command), trees.stream()).toList());
 	}
 
-	/** Runs a command that talks to one in another helper, and waits for its end. */
-	void converse(String command, HelperContainer other, String otherCommand) {
-		try (HelperCommand server = new HelperCommand(other.host, other.name, true, List.of(otherCommand))) {
-			new HelperCommand(this.host, this.name, true, List.of(command)).converse(server);
-		}
-	}
-
 	/** Runs a command that reads a stream, closes the stream, and returns the output. */
 	public String feed(InputStream input, List<String> trees, String... command) {
 		return feed(input, (bytes) -> {

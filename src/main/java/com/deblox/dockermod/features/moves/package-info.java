@@ -10,10 +10,10 @@
  * Helpers copy with {@code tar}, and compare their lists with {@code sort} and
  * {@code comm}, so millions of files need no memory of a node. Docker's archive API loses
  * the owner of a volume's own folder, extended attributes, holes and fractions of
- * seconds, and cannot delete. rsync gets only the large files that the target has
- * already, because its own list would need memory for each file, and an older node lacks
- * it. With {@code docker commit} for the changed files, the container would get another
- * image, and compose would recreate it.
+ * seconds, and cannot delete. rsync does not shorten the downtime of a large database:
+ * its search through the changed files needs as much CPU time as a copy. With
+ * {@code docker commit} for the changed files, the container would get another image, and
+ * compose would recreate it.
  * <p>
  * A repair first kills the processes that a crashed daemon has lost, because they would
  * write to a copy that counts as stopped. It looks again after the start, which can lose

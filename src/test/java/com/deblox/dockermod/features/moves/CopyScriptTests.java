@@ -136,45 +136,6 @@ class CopyScriptTests {
 		assertThat(this.folder.resolve("target/volumes/one/file")).hasContent("new");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "head -c 9M /dev/urandom >", "truncate -s 9M " })
-	void largeFileGetsOnlyItsChangedBlocksWithAllAttributes(String create) throws Exception {
-		assumeTrue(!run("type -P rsync || true").isEmpty(), "The test needs rsync");
-		String file = "$'source/volumes/one/-a b\\n*'";
-		run(create + file + "; touch -d @1000.25 " + file);
-		pass(0);
-		run("echo new | dd bs=1 seek=5000000 conv=notrunc status=none of=" + file + "; chmod 4710 " + file
-				+ "; touch -d @1000.5 " + file);
-		pass(Instant.now().getEpochSecond() - 2);
-		assertThat(run("cd target\n" + DESCRIBE)).isEqualTo(run("cd source\n" + DESCRIBE));
-		assertThat(Files.size(this.folder.resolve("patched")) + Files.size(this.folder.resolve("archive")))
-			.isLessThan(500_000);
-		assertThat(run("stat -c %b target/volumes/one/-a*").strip().length() < 4).as("it has holes")
-			.isEqualTo(create.startsWith("truncate"));
-	}
-
-	@Test
-	void largeFileThatLosesItsOtherNameLeavesThatOneAlone() throws Exception {
-		run("cd source/volumes/one; head -c 9M /dev/urandom >a; ln a b");
-		pass(0);
-		run("cd source/volumes/one; cp -p b c; mv c b; echo more >>a");
-		pass(0);
-		assertThat(run("cd target\n" + DESCRIBE)).isEqualTo(run("cd source\n" + DESCRIBE));
-	}
-
-	@Test
-	void largeFileArrivesWholeIfTheTargetHasNoRsync() throws Exception {
-		run("head -c 9M /dev/urandom >source/volumes/one/large");
-		pass(0);
-		run(PASS + """
-				echo more >>source/volumes/one/large
-				target list "${trees[@]}" | source compare final 0 "${trees[@]}"
-				source patch </dev/null >/dev/null
-				source send final | target receive final "${trees[@]}"
-				cmp {source,target}/volumes/one/large
-				""");
-	}
-
 	@Test
 	void fileOfALaterPassInheritsNoAccessList() throws Exception {
 		String setDefault = """
@@ -326,6 +287,22 @@ class CopyScriptTests {
 	}
 
 	@Test
+	void packAndUnpackCopyAllTreesInFewerBytes() throws Exception {
+		assumeTrue(!run("bash \"$SCRIPT\" packer").isEmpty(), "The test needs zstd");
+		run(PASS + """
+				seq 500000 | tee source/volumes/one/table >source/volumes/two/table
+				target list "${trees[@]}" | source compare final 0 "${trees[@]}"
+				source pack | tee packed | target unpack "${trees[@]}"
+				target list "${trees[@]}" | source verify "${trees[@]}"
+				diff -r source target
+				""");
+		assertThat(Files.size(this.folder.resolve("packed")))
+			.isLessThan(Files.size(this.folder.resolve("target/volumes/two/table")));
+		assertThat(run(PASS + "head -c -2 packed | target unpack \"${trees[@]}\" 2>/dev/null || echo failed"))
+			.contains("failed");
+	}
+
+	@Test
 	void verifyNamesAFileThatDiffers() throws Exception {
 		pass(0);
 		run("touch source/volumes/two/late; touch -r target/volumes/two source/volumes/two");
@@ -348,9 +325,7 @@ class CopyScriptTests {
 		return Long.parseLong(run(PASS + """
 				target list "${trees[@]}" | source compare final SINCE "${trees[@]}"
 				source extra | target remove
-				rm -f pipe; mkfifo pipe
-				source patch <pipe | tee patched | target serve >pipe
-				source send final | tee archive | target receive final "${trees[@]}"
+				source send final | target receive final "${trees[@]}"
 				target list "${trees[@]}" | source verify "${trees[@]}"
 				""".replace("SINCE", String.valueOf(since))).strip().split(" ", -1)[1]);
 	}
