@@ -53,14 +53,17 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		if (!hasHooks && (!owner.isEmpty() || (stored != null && !stored.layout().hasFilesOnHost()))) {
 			return Hooks.NONE;
 		}
-		if (this.cluster.nodes()
-			.stream()
-			.anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS))) {
+		if (isOlder(home)) {
 			if (hasHooks) {
 				throw NodeCalls.older(home, "cannot read the hooks of " + name);
 			}
 			return Hooks.NONE;
 		}
+		return ask(home, container, context, hasHooks);
+	}
+
+	private Hooks ask(NodeName home, ContainerDetails container, RequestContext context, boolean hasHooks) {
+		String name = container.label(Labels.PROJECT);
 		NodeResponse response = this.cluster
 			.executeOn(List.of(home), EngineRequest.of("POST",
 					DockerPath.of("host", "compose", VERB).with("project", name), context, Deadline.in(TIME)))
@@ -76,6 +79,10 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		}
 		throw new EngineException(ErrorCode.CONFLICT, home,
 				"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
+	}
+
+	private boolean isOlder(NodeName home) {
+		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS));
 	}
 
 	private static boolean isUnreadable(NodeResponse response) {

@@ -208,6 +208,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 
 	}
 
+	/** A journal, with the phase that its name shows. */
 	record Entry(MoveJournal journal, Phase phase) {
 	}
 

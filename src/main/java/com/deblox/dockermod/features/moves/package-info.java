@@ -10,9 +10,9 @@
  * Helpers copy with {@code tar}, and compare their file lists with {@code sort} and
  * {@code comm}, so a node needs no memory for millions of files. They avoid Docker's
  * archive API, which cannot delete, and loses the owner of a volume's own folder,
- * extended attributes, holes and fractions of seconds. They use rsync only for large
- * files that the target has already, because rsync needs memory for each file, and an
- * older node lacks it. A move avoids {@code docker commit}, because compose would
+ * extended attributes, holes and fractions of seconds. They avoid rsync, whose search
+ * through the changed files of a database needs as much CPU time as a copy.
+ * A move avoids {@code docker commit}, because compose would
  * recreate a container that has another image.
  * <p>
  * A repair first kills the processes that a crashed daemon has lost, because they would
