@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-
 /**
  * Adds up the CPU time that some work needs: in the nodes, and in the rest of the
  * machine. Nodes, daemons and clients share the CPUs, so this explains the ratios.

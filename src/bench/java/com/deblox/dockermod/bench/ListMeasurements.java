@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-
 /**
  * Lists and creates many containers, and compares this with parallel calls to all
  * daemons.

@@ -70,16 +70,18 @@ final class CountedCluster implements AutoCloseable {
 	/** Starts a node whose daemon has ten containers. */
 	void start(String name, Path folder) throws IOException {
 		StandIn daemon = new StandIn(name, 10);
-		daemon.onRequest((request) -> this.work.add(
-				name + " calls " + request.replaceAll("/containers/(?!json|create)[^/]+", "/containers/{id}")));
+		daemon.onRequest((request) -> this.work
+			.add(name + " calls " + request.replaceAll("/containers/(?!json|create)[^/]+", "/containers/{id}")));
 		StandInServer.start(daemon, folder.resolve(name + ".sock"));
 		this.daemons.add(daemon);
-		Path members = Files.writeString(folder.resolve(name + ".yaml"), MEMBERS.replace("OWN", String.valueOf(this.nodes.isEmpty() ? this.firstPort : 0)).replace("FIRST", String.valueOf(this.firstPort)));
+		Path members = Files.writeString(folder.resolve(name + ".yaml"),
+				MEMBERS.replace("OWN", String.valueOf(this.nodes.isEmpty() ? this.firstPort : 0))
+					.replace("FIRST", String.valueOf(this.firstPort)));
 		this.nodes.add(new SpringApplicationBuilder(DockerModApplication.class)
 			.initializers((context) -> context.getBeanFactory().addBeanPostProcessor(new MessageCounter(name)))
 			.run("--server.port=0", "--spring.hazelcast.config=file:" + members, "--dockermod.node.name=" + name,
 					"--dockermod.cluster-address=work" + ProcessHandle.current().pid(),
-					"--dockermod.members.interface=127.0.0.1", 
+					"--dockermod.members.interface=127.0.0.1",
 					"--dockermod.docker.host=unix://" + folder.resolve(name + ".sock"),
 					"--dockermod.security.token=" + TOKEN,
 					"--dockermod.security.secret-file=" + Files.writeString(folder.resolve("secret"), TOKEN + TOKEN)));
@@ -120,8 +122,8 @@ final class CountedCluster implements AutoCloseable {
 			step.accept(i);
 			bytes = Math.min(bytes, THREADS.getTotalThreadAllocatedBytes() - before);
 			List<String> seen = new ArrayList<>(this.work);
-			mapOperations().forEach((map, count) -> seen.addAll(
-					Collections.nCopies(Math.toIntExact(count - operations.getOrDefault(map, 0L)), "a call to " + map)));
+			mapOperations().forEach((map, count) -> seen.addAll(Collections
+				.nCopies(Math.toIntExact(count - operations.getOrDefault(map, 0L)), "a call to " + map)));
 			if (i == 0) {
 				common.addAll(seen);
 			}
@@ -130,7 +132,9 @@ final class CountedCluster implements AutoCloseable {
 		return new Work(common, bytes / 1000);
 	}
 
-	/** Counts the operations on each of Hazelcast's maps, which can go to another node. */
+	/**
+	 * Counts the operations on each of Hazelcast's maps, which can go to another node.
+	 */
 	private Map<String, Long> mapOperations() {
 		Map<String, Long> counts = new HashMap<>();
 		for (ConfigurableApplicationContext node : this.nodes) {
@@ -153,7 +157,8 @@ final class CountedCluster implements AutoCloseable {
 	 * What one step costs.
 	 *
 	 * @param calls the calls to daemons and the messages between nodes
-	 * @param kilobytes the memory that both nodes, their stand-ins and the client allocate
+	 * @param kilobytes the memory that both nodes, their stand-ins and the client
+	 * allocate
 	 */
 	record Work(List<String> calls, long kilobytes) {
 	}
@@ -164,7 +169,8 @@ final class CountedCluster implements AutoCloseable {
 		private final String node;
 
 		/** Hazelcast shows one message several times. */
-		private final Set<Object> known = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+		private final Set<Object> known = Collections
+			.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
 		MessageCounter(String node) {
 			this.node = node;

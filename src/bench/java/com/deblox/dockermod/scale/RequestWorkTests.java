@@ -28,7 +28,9 @@ class RequestWorkTests {
 
 	private static final Percentage MARGIN = Percentage.withPercentage(25);
 
-	/** The nodes do this after the answer, and once for many changes if they come fast. */
+	/**
+	 * The nodes do this after the answer, and once for many changes if they come fast.
+	 */
 	private static final Pattern FOLLOWING = Pattern
 		.compile(".* (calls GET /containers/json\\?filters|gets changes of containers|gets EventMessage)");
 
@@ -60,8 +62,8 @@ class RequestWorkTests {
 
 	@Test
 	void listOfTwentyContainers() {
-		check((i) -> send("GET", "/containers/json", ""), 400, "node1 calls GET /containers/json", "node2 gets PeerTask",
-				"node2 calls GET /containers/json");
+		check((i) -> send("GET", "/containers/json", ""), 400, "node1 calls GET /containers/json",
+				"node2 gets PeerTask", "node2 calls GET /containers/json");
 	}
 
 	@Test
@@ -69,14 +71,17 @@ class RequestWorkTests {
 		String spec = """
 				{"Image": "%s", "Env": ["constraint:node==node2"]}""".formatted(StandInContainer.IMAGE);
 		try {
-			check((i) -> send("POST", "/containers/create?name=new" + i, spec), 430, "a call to names", "a call to names", "node2 gets PeerTask",
-					"node2 calls POST /containers/create");
+			check((i) -> send("POST", "/containers/create?name=new" + i, spec), 430, "a call to names",
+					"a call to names", "node2 gets PeerTask", "node2 calls POST /containers/create");
 			check((i) -> send("POST", "/containers/new" + i + "/start", ""), 240, "node2 gets PeerTask",
 					"node2 calls POST /containers/{id}/start");
 		}
 		finally {
 			StandIn daemon = cluster.daemon(1);
-			daemon.containers().stream().filter((one) -> one.name().startsWith("new")).forEach((one) -> daemon.remove(one.id()));
+			daemon.containers()
+				.stream()
+				.filter((one) -> one.name().startsWith("new"))
+				.forEach((one) -> daemon.remove(one.id()));
 		}
 	}
 
@@ -91,12 +96,13 @@ class RequestWorkTests {
 			await().until(() -> cluster.soFar().containsAll(calls));
 		});
 		// a node also gets its own events from the topic
-		assertThat(work.calls()).filteredOn((call) -> !call.equals("node2 gets EventMessage")).containsExactlyInAnyOrderElementsOf(calls);
+		assertThat(work.calls()).filteredOn((call) -> !call.equals("node2 gets EventMessage"))
+			.containsExactlyInAnyOrderElementsOf(calls);
 	}
 
 	private static void check(IntConsumer request, long kilobytes, String... calls) {
 		CountedCluster.Work work = cluster.measure(TIMES, request);
-		
+
 		assertThat(work.calls()).filteredOn(FOLLOWING.asMatchPredicate().negate()).containsExactlyInAnyOrder(calls);
 		assertThat(work.kilobytes()).as("allocated kB").isCloseTo(kilobytes, MARGIN);
 	}

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param socket the default path of the local node's unix socket
  * @param clock the clock for relative times
  */
-record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out, OutputStream err, boolean terminal,
-		Path socket, Clock clock) {
+public record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out, OutputStream err,
+		boolean terminal, Path socket, Clock clock) {
 
-	static final boolean IS_WINDOWS = File.separatorChar == '\\';
+	public static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
 	private static final Path SOCKET = Path.of("/run/dockermod/docker.sock");
 
-	static CliEnvironment ofProcess() {
+	public static CliEnvironment ofProcess() {
 		return new CliEnvironment(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out),
 				new FileOutputStream(FileDescriptor.err), isTerminal(), SOCKET, Clock.systemUTC());
 	}
@@ -45,7 +45,7 @@ record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out,
 
 	/** Reads a line without an echo. Returns {@code null} if there is no terminal. */
 	@SuppressWarnings("SystemConsoleNull")
-	char @Nullable [] readPassword(String prompt) {
+	public char @Nullable [] readPassword(String prompt) {
 		Console console = System.console();
 		return (this.terminal && console != null && console.isTerminal()) ? console.readPassword("%s", prompt) : null;
 	}
@@ -53,18 +53,18 @@ record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out,
 	/**
 	 * Returns the identity of the file to which standard output is redirected, if any.
 	 */
-	@Nullable String outputIdentity() {
+	public @Nullable String outputIdentity() {
 		return (this.out instanceof FileOutputStream) ? FileIdentity.of(Path.of("/proc/self/fd/1")) : null;
 	}
 
 	/** The value of a variable. An empty value counts as none. */
-	@Nullable String variable(String name) {
+	public @Nullable String variable(String name) {
 		String value = this.env.get(name);
 		return (value != null && !value.isEmpty()) ? value : null;
 	}
 
 	/** Finds a program in {@code PATH}. */
-	@Nullable Path program(String name) {
+	public @Nullable Path program(String name) {
 		String path = variable(this.env.containsKey("Path") && IS_WINDOWS ? "Path" : "PATH");
 		for (String folder : (path != null) ? path.split(File.pathSeparator, -1) : new String[0]) {
 			Path program = IS_WINDOWS ? Path.of(folder.replace("\"", ""), name + ".exe") : Path.of(folder, name);
@@ -76,7 +76,7 @@ record CliEnvironment(Map<String, String> env, InputStream in, OutputStream out,
 	}
 
 	/** See <a href="https://no-color.org">no-color.org</a>. */
-	boolean isColoured() {
+	public boolean isColoured() {
 		return this.terminal && variable("NO_COLOR") == null && !"dumb".equals(variable("TERM"));
 	}
 

@@ -6,38 +6,38 @@ import org.jspecify.annotations.Nullable;
  * Ends a command with an exit status. The user sees only the message: it says what is
  * wrong, and how to fix it.
  */
-final class CommandException extends RuntimeException {
+public final class CommandException extends RuntimeException {
 
 	private final int status;
 
 	private int httpStatus;
 
-	CommandException(int status, String message) {
+	public CommandException(int status, String message) {
 		this(status, message, null);
 	}
 
-	CommandException(int status, String message, @Nullable Throwable cause) {
+	public CommandException(int status, String message, @Nullable Throwable cause) {
 		super(message, cause);
 		this.status = status;
 	}
 
-	int status() {
+	public int status() {
 		return this.status;
 	}
 
 	/** Notes the status with which a node has refused the request. */
-	CommandException withHttpStatus(int httpStatus) {
+	public CommandException withHttpStatus(int httpStatus) {
 		this.httpStatus = httpStatus;
 		return this;
 	}
 
 	/** Whether authentication or permission has failed, which a retry does not fix. */
-	boolean isAboutRights() {
+	public boolean isAboutRights() {
 		return this.httpStatus == 401 || this.httpStatus == 403;
 	}
 
 	/** Whether the node has answered as it does for an unknown path or method. */
-	boolean mayBeUnknownRoute() {
+	public boolean mayBeUnknownRoute() {
 		return this.httpStatus == 404 || this.httpStatus == 405;
 	}
 

@@ -7,7 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.settings.ProgramVersion;
+import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.connection.NodeOptions;
+import com.deblox.dockermod.cli.help.CompletionScript;
+import com.deblox.dockermod.cli.help.ManualPage;
+import com.deblox.dockermod.cli.help.WrongUsage;
+import com.deblox.dockermod.cli.output.LinePrinter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -42,11 +49,11 @@ public final class DockerModCommand implements Runnable {
 	private final LinePrinter err;
 
 	@Mixin
-	NodeOptions options = new NodeOptions();
+	public NodeOptions options = new NodeOptions();
 
 	private @Nullable NodeClient client;
 
-	DockerModCommand(CliEnvironment environment) {
+	public DockerModCommand(CliEnvironment environment) {
 		this.environment = environment;
 		this.out = new LinePrinter(environment.out());
 		this.err = new LinePrinter(environment.err());
@@ -79,7 +86,7 @@ public final class DockerModCommand implements Runnable {
 	/**
 	 * Prepares the command that the arguments name, or all commands if they name none.
 	 */
-	CommandLine commandLine(String... args) {
+	public CommandLine commandLine(String... args) {
 		CommandLine line = new CommandLine(this);
 		Subcommands.addTo(line, firstWord(args));
 		line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
@@ -105,7 +112,7 @@ public final class DockerModCommand implements Runnable {
 		return (at < args.length) ? args[at] : "";
 	}
 
-	int run(String... args) {
+	public int run(String... args) {
 		try {
 			return commandLine(args).execute(args);
 		}
@@ -188,20 +195,20 @@ public final class DockerModCommand implements Runnable {
 		this.out.printNow(new Version().getVersion()[0]);
 	}
 
-	CliEnvironment environment() {
+	public CliEnvironment environment() {
 		return this.environment;
 	}
 
-	LinePrinter out() {
+	public LinePrinter out() {
 		return this.out;
 	}
 
-	LinePrinter err() {
+	public LinePrinter err() {
 		return this.err;
 	}
 
 	/** The client of the chosen node. It is closed when the command ends. */
-	NodeClient node() {
+	public NodeClient node() {
 		NodeClient client = this.client;
 		if (client == null) {
 			NodeAddress address = this.options.address(this.environment);

@@ -9,35 +9,36 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-import static com.deblox.dockermod.cli.CliJson.text;
+import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
  * What the commands with {@code --dry-run} share. A dry run never sends the request that
  * changes something, because an older node would ignore a parameter that it does not
  * know. A preview has a path of its own, which such a node refuses.
  */
-record DryRun(DockerModCommand command) {
+public record DryRun(DockerModCommand command) {
 
-	static final String HELP = "Change nothing, and show what would happen";
+	public static final String HELP = "Change nothing, and show what would happen";
 
 	private static final String LACK = "lacks this dry run: upgrade it first";
 
 	/** Asks the node for a preview, which makes the checks of the real request. */
-	JsonNode preview(DockerPath path, @Nullable JsonNode body) {
+	public JsonNode preview(DockerPath path, @Nullable JsonNode body) {
 		return this.command.node().exchangeIfKnown("POST", path, body, MoveCommand.PLANNING_TIME, LACK);
 	}
 
-	static CommandException older(String node, @Nullable Exception cause) {
+	public static CommandException older(String node, @Nullable Exception cause) {
 		return new CommandException(ExitStatus.FAILED, node + " has an older version of DockerMod, which " + LACK,
 				cause);
 	}
 
 	/** Fails unless this user can create a file in a folder. */
-	static void checkWritable(Path folder) throws IOException {
+	public static void checkWritable(Path folder) throws IOException {
 		if (!Files.isDirectory(folder)) {
 			throw new NoSuchFileException(folder.toString());
 		}
@@ -47,7 +48,7 @@ record DryRun(DockerModCommand command) {
 	}
 
 	/** Fails unless this user can write into a folder, or can create it. */
-	static void checkCreatable(Path folder) {
+	public static void checkCreatable(Path folder) {
 		Path existing = folder.toAbsolutePath();
 		while (!Files.exists(existing) && existing.getParent() != null) {
 			existing = existing.getParent();
@@ -59,7 +60,7 @@ record DryRun(DockerModCommand command) {
 	}
 
 	/** Fails as the real request would, unless the user is an administrator. */
-	void checkAdministration(String operation) {
+	public void checkAdministration(String operation) {
 		JsonNode me = this.command.node().get(DockerPath.of("cluster", "me"));
 		if (!text(me, "role").equals("admin")) {
 			throw new CommandException(ExitStatus.FAILED, text(me, "name") + " has the role " + text(me, "role")
@@ -68,16 +69,16 @@ record DryRun(DockerModCommand command) {
 	}
 
 	/** Fails if the cluster does not know the node. */
-	JsonNode node(String name) {
+	public JsonNode node(String name) {
 		return this.command.node().get(DockerPath.of("cluster", "nodes", name));
 	}
 
-	static boolean isLost(JsonNode node) {
+	public static boolean isLost(JsonNode node) {
 		return text(node, "state").equals("lost");
 	}
 
 	/** Fails unless the daemon of a node answers. */
-	static void checkUp(JsonNode node, String consequence) {
+	public static void checkUp(JsonNode node, String consequence) {
 		if (!text(node, "state").equals("up")) {
 			throw new CommandException(ExitStatus.FAILED, text(node, "dockerInstance") + " has the state "
 					+ text(node, "state") + ", so " + consequence + ": 'dockermod doctor' says how to bring it back");
@@ -85,14 +86,14 @@ record DryRun(DockerModCommand command) {
 	}
 
 	/** For a dry run that has no response of a node to print. */
-	static void checkNoJson(boolean json) {
+	public static void checkNoJson(boolean json) {
 		if (json) {
 			throw new CommandException(ExitStatus.USAGE, "--dry-run prints no JSON here: leave out --json");
 		}
 	}
 
 	/** Shows the tokens or shares that a revocation would end. */
-	void revoke(DockerPath list, String idOrName, boolean takesNames) {
+	public void revoke(DockerPath list, String idOrName, boolean takesNames) {
 		boolean isName = takesNames && !idOrName.contains(":");
 		List<JsonNode> tokens = this.command.node()
 			.get(list)
@@ -122,7 +123,7 @@ record DryRun(DockerModCommand command) {
 		}
 	}
 
-	void say(String line) {
+	public void say(String line) {
 		this.command.out().printNow(line);
 	}
 

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * Writes files atomically. A file is at no time readable by more users than its final
  * permissions allow.
  */
-final class PrivateFiles {
+public final class PrivateFiles {
 
 	private static final String OWNER_ONLY = "rw-------";
 
 	private final @Nullable GroupPrincipal group;
 
 	/** The group may read secrets, if it exists. */
-	PrivateFiles(String group) {
+	public PrivateFiles(String group) {
 		this.group = find(group);
 	}
 
@@ -40,7 +40,7 @@ final class PrivateFiles {
 	 * Writes a file that only its owner can read. It keeps its owner, also if root writes
 	 * it, and a link to it stays a link.
 	 */
-	static void replace(Path file, String text) throws IOException {
+	public static void replace(Path file, String text) throws IOException {
 		Path real = Files.exists(file) ? file.toRealPath() : file;
 		Path temporary = temporary(real, text);
 		try {
@@ -68,11 +68,11 @@ final class PrivateFiles {
 		}
 	}
 
-	void writeSecret(Path file, String text) throws IOException {
+	public void writeSecret(Path file, String text) throws IOException {
 		write(file, text + "\n", "rw-r-----");
 	}
 
-	void writePublic(Path file, String text) throws IOException {
+	public void writePublic(Path file, String text) throws IOException {
 		write(file, text, "rw-r--r--");
 	}
 

@@ -3,6 +3,33 @@ package com.deblox.dockermod.cli;
 import java.util.List;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.cli.access.AuditCommand;
+import com.deblox.dockermod.cli.access.CertificateAuthorityCommand;
+import com.deblox.dockermod.cli.access.ContextCommand;
+import com.deblox.dockermod.cli.access.LimitsCommand;
+import com.deblox.dockermod.cli.access.LoginCommand;
+import com.deblox.dockermod.cli.access.LogoutCommand;
+import com.deblox.dockermod.cli.access.RegistryCommand;
+import com.deblox.dockermod.cli.access.ShareCommand;
+import com.deblox.dockermod.cli.access.TokenCommand;
+import com.deblox.dockermod.cli.containers.BackupCommand;
+import com.deblox.dockermod.cli.containers.EventsCommand;
+import com.deblox.dockermod.cli.containers.FailoverCommand;
+import com.deblox.dockermod.cli.containers.LogsCommand;
+import com.deblox.dockermod.cli.containers.MoveCommand;
+import com.deblox.dockermod.cli.containers.ProblemsCommand;
+import com.deblox.dockermod.cli.containers.PsCommand;
+import com.deblox.dockermod.cli.containers.RestoreCommand;
+import com.deblox.dockermod.cli.containers.UpdateCommand;
+import com.deblox.dockermod.cli.nodes.ClusterCommand;
+import com.deblox.dockermod.cli.nodes.DoctorCommand;
+import com.deblox.dockermod.cli.nodes.DrainCommand;
+import com.deblox.dockermod.cli.nodes.NodeStateCommand;
+import com.deblox.dockermod.cli.nodes.NodesCommand;
+import com.deblox.dockermod.cli.nodes.RebalanceCommand;
+import com.deblox.dockermod.cli.projects.DeployCommand;
+import com.deblox.dockermod.cli.projects.ProjectsCommand;
+import com.deblox.dockermod.cli.projects.RollbackCommand;
 import picocli.CommandLine;
 
 /**

@@ -2,6 +2,10 @@
  * The {@code dockermod} command. It sends HTTP requests to a node, prints the results,
  * signs users in, and makes this host a member of a cluster.
  * <p>
+ * Its folders follow the groups of its help, and share a connection and an output. They
+ * are one module, because the commands and the main command that creates them use each
+ * other.
+ * <p>
  * {@code cluster join} reads the invitation from standard input, so that the secret is in
  * no process list. With a join token as in swarm mode, a host would have to answer
  * strangers. The command writes {@code cluster.yaml}, which the user's own settings
@@ -12,7 +16,8 @@
  * docker command on the administrator's host, and a second copy of the key.
  */
 @ApplicationModule(id = "cli",
-		allowedDependencies = { "doctor", "tokens", "security", "docker", "engine", "linux", "settings" })
+		allowedDependencies = { "doctor", "tokens", "security", "bytes", "docker", "engine", "findings", "formats",
+				"labels", "linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.cli;
 

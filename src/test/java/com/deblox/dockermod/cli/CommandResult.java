@@ -16,25 +16,25 @@ import java.util.Map;
  * @param out standard output
  * @param err standard error
  */
-record CommandResult(int status, String out, String err) {
+public record CommandResult(int status, String out, String err) {
 
-	static final Instant NOW = Instant.parse("2026-11-28T03:10:00Z");
+	public static final Instant NOW = Instant.parse("2026-11-28T03:10:00Z");
 
 	/** Runs a command that asks this node. */
-	static CommandResult at(FakeNode node, String... args) {
+	public static CommandResult at(FakeNode node, String... args) {
 		return with(Map.of("DOCKERMOD_NODE", node.url()), false, args);
 	}
 
-	static CommandResult with(Map<String, String> env, boolean terminal, String... args) {
+	public static CommandResult with(Map<String, String> env, boolean terminal, String... args) {
 		return withInput("", env, terminal, args);
 	}
 
-	static CommandResult withInput(String in, Map<String, String> env, boolean terminal, String... args) {
+	public static CommandResult withInput(String in, Map<String, String> env, boolean terminal, String... args) {
 		return run(in, env, terminal, Clock.fixed(NOW, ZoneOffset.UTC), args);
 	}
 
 	/** Runs a command that asks this node, while the test sets the time. */
-	static CommandResult at(FakeNode node, Clock clock, String... args) {
+	public static CommandResult at(FakeNode node, Clock clock, String... args) {
 		return run("", Map.of("DOCKERMOD_NODE", node.url()), false, clock, args);
 	}
 
@@ -49,7 +49,7 @@ record CommandResult(int status, String out, String err) {
 		return new CommandResult(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
 	}
 
-	List<String> lines() {
+	public List<String> lines() {
 		return this.out.lines().toList();
 	}
 

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.SocketAccess;
+import com.deblox.dockermod.base.linux.SocketAccess;
+import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.help.Roff;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,11 +19,11 @@ import com.sun.net.httpserver.HttpServer;
 /**
  * An HTTP server on loopback that returns prepared responses, and records requests.
  */
-final class FakeNode implements AutoCloseable {
+public final class FakeNode implements AutoCloseable {
 
-	final List<String> requests = new CopyOnWriteArrayList<>();
+	public final List<String> requests = new CopyOnWriteArrayList<>();
 
-	final List<Map<String, List<String>>> headers = new CopyOnWriteArrayList<>();
+	public final List<Map<String, List<String>>> headers = new CopyOnWriteArrayList<>();
 
 	private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
 
@@ -31,7 +31,7 @@ final class FakeNode implements AutoCloseable {
 
 	private final HttpServer server;
 
-	FakeNode() {
+	public FakeNode() {
 		try {
 			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		}
@@ -43,29 +43,29 @@ final class FakeNode implements AutoCloseable {
 		this.server.start();
 	}
 
-	String url() {
+	public String url() {
 		return "http://127.0.0.1:" + this.server.getAddress().getPort();
 	}
 
-	FakeNode json(String path, String body) {
+	public FakeNode json(String path, String body) {
 		return on(path, (exchange) -> answer(exchange, 200, body));
 	}
 
-	FakeNode error(String path, int status, String body) {
+	public FakeNode error(String path, int status, String body) {
 		return on(path, (exchange) -> answer(exchange, status, body));
 	}
 
 	/** Serves a description of the API with these members of {@code paths}. */
-	FakeNode routes(String paths) {
+	public FakeNode routes(String paths) {
 		return json("/openapi", "{\"paths\": {" + paths + "}}");
 	}
 
-	FakeNode on(String path, Handler handler) {
+	public FakeNode on(String path, Handler handler) {
 		this.handlers.put(path, handler);
 		return this;
 	}
 
-	static void answer(HttpExchange exchange, int status, String body) throws IOException {
+	public static void answer(HttpExchange exchange, int status, String body) throws IOException {
 		byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
 		exchange.sendResponseHeaders(status, (bytes.length > 0) ? bytes.length : -1);
 		try (OutputStream out = exchange.getResponseBody()) {
@@ -92,7 +92,7 @@ final class FakeNode implements AutoCloseable {
 	/**
 	 * Answers one path.
 	 */
-	interface Handler {
+	public interface Handler {
 
 		void handle(HttpExchange exchange) throws IOException;
 

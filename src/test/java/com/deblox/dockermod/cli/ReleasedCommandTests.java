@@ -10,6 +10,9 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.cli.access.LoginFile;
+import com.deblox.dockermod.cli.nodes.ClusterSettings;
+import com.deblox.dockermod.cli.nodes.Invitation;
 import com.deblox.dockermod.released.Inventory;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.lab.Lab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;

@@ -46,12 +46,12 @@ class StoredFilesTests {
 
 	@Test
 	void onlyKnownClassesChooseTheirOwnPath() {
-		Pattern ownPath = Pattern.compile("new CacheFile\\(|\"(STATE|CACHE)_DIRECTORY\"|\\.remembered\\(\\)");
+		Pattern ownPath = Pattern.compile("new DurableFile\\(|\"(STATE|CACHE)_DIRECTORY\"|\\.remembered\\(\\)");
 		assertThat(sources.entrySet()).filteredOn((source) -> ownPath.matcher(source.getValue()).find())
 			.extracting(Map.Entry::getKey)
 			.as("use StateFiles.inCache or inState, so that this test finds the name of the file")
-			.isSubsetOf("features/audit/AuditConfiguration.java", "cluster/discovery/CacheFile.java",
-					"cluster/discovery/StateFiles.java", "cluster/discovery/DiscoveryConfiguration.java",
+			.isSubsetOf("features/audit/AuditConfiguration.java", "base/storage/DurableFile.java",
+					"base/storage/StateFiles.java", "cluster/discovery/DiscoveryConfiguration.java",
 					"cluster/discovery/KnownMembers.java", "features/leases/Guard.java");
 	}
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.docker.DescribedEngine;
 import com.deblox.dockermod.base.engine.DeadlineWatch;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.discovery.GuardedJoin;
 import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
@@ -104,7 +104,7 @@ public final class LoopbackMember implements AutoCloseable {
 
 	public IdentityGuard identity(Nodes nodes) {
 		return new IdentityGuard(nodes, new DescribedEngine(this.self.value()).monitor(Clock.systemUTC()),
-				new HostFile(new CacheFile(null), Clock.systemUTC()), this.notices);
+				new HostFile(new DurableFile(null), Clock.systemUTC()), this.notices);
 	}
 
 	/**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import tools.jackson.databind.JsonNode;
 
 /**

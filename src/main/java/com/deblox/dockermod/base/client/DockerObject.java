@@ -2,7 +2,7 @@ package com.deblox.dockermod.base.client;
 
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import tools.jackson.databind.JsonNode;
 
 /**

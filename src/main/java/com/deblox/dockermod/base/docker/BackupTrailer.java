@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

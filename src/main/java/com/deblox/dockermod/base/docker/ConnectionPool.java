@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.base.tasks.RunOnce;
 import com.github.dockerjava.transport.DockerHttpClient;
 import org.jspecify.annotations.Nullable;
 

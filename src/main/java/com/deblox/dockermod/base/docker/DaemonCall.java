@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.base.tasks.RunOnce;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import org.jspecify.annotations.Nullable;
 

@@ -50,7 +50,8 @@ class DockerConfiguration {
 	}
 
 	@Bean
-	DaemonSubscription daemonSubscription(DockerTransport transport, DaemonMonitor monitor, DockerEngine engine, JsonMapper json, Clock clock) {
+	DaemonSubscription daemonSubscription(DockerTransport transport, DaemonMonitor monitor, DockerEngine engine,
+			JsonMapper json, Clock clock) {
 		DaemonSubscription events = new DaemonSubscription(transport, json, clock);
 		monitor.addListener(events);
 		events.addListener(engine.infoCache());

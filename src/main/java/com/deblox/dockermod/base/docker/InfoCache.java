@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the daemon's answer to {@code GET /info}, which costs it several
- * milliseconds, for the requests that accept an old one. The daemon's settings change only
- * with a restart, which ends the subscription to its events, or with a reload, which is an
- * event. Thread-safe.
+ * milliseconds, for the requests that accept an old one. The daemon's settings change
+ * only with a restart, which ends the subscription to its events, or with a reload, which
+ * is an event. Thread-safe.
  */
 final class InfoCache implements EventListener {
 

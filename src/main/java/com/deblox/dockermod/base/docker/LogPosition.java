@@ -2,7 +2,7 @@ package com.deblox.dockermod.base.docker;
 
 import java.time.Instant;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-import com.deblox.dockermod.base.engine.JsonSize;
+import com.deblox.dockermod.base.capacity.JsonSize;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.base.engine.ApiVersion;
-import com.deblox.dockermod.base.engine.DiskUsage;
-import com.deblox.dockermod.base.engine.DockerFilters;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DiskUsage;
+import com.deblox.dockermod.base.formats.DockerFilters;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -7,7 +7,8 @@
  * and hangs when a live stream is closed. Data that a client does not read stays with the
  * daemon.
  */
-@ApplicationModule(id = "docker", allowedDependencies = { "engine", "linux", "settings" })
+@ApplicationModule(id = "docker",
+		allowedDependencies = { "bytes", "capacity", "engine", "formats", "labels", "linux", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.base.docker;
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.base.engine;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import com.deblox.dockermod.base.linux.SocketAccess;
 import org.jspecify.annotations.Nullable;
 
 /**

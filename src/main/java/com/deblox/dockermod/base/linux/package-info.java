@@ -1,7 +1,8 @@
 /**
- * Calls functions of Linux that Java has no API for: other socket families, WireGuard
+ * The operating system of this host: its paths, ports, firewall and programs. It also
+ * calls functions of Linux that Java has no API for: other socket families, WireGuard
  * links, child processes that inherit sockets, the user of a connection, and the
- * container of a process. It also runs programs with a time limit.
+ * container of a process.
  */
 @ApplicationModule(id = "linux", allowedDependencies = {})
 @NullMarked

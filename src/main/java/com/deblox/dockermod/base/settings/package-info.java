@@ -1,6 +1,7 @@
 /**
  * Checks the settings of a node before it starts, and reports a wrong one in one
- * sentence. It also reads the JSON files that people write, such as templates.
+ * sentence. It also reads the JSON files that people write, such as templates. It knows
+ * the version of this build.
  * <p>
  * A wrong setting ends the start with exit status 78, so that systemd does not try again.
  * Spring Boot's own failure report has ten lines and a status that causes a restart. Bean

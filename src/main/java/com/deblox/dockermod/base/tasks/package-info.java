@@ -1,5 +1,6 @@
 /**
- * Runs work in the background: on request, at an interval, and again after a failure.
+ * Runs work in the background: on request, at an interval, and again after a failure. It
+ * also runs work for several items at once, or only once.
  * <p>
  * Tasks share no pool of threads, so that one that hangs holds up no other.
  */

@@ -6,6 +6,7 @@ import java.time.Clock;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.transport.MemberConnections;
 import com.deblox.dockermod.cluster.transport.StreamPort;
 import com.deblox.dockermod.server.security.ClusterSecret;
@@ -18,13 +19,11 @@ import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomize
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.ResourceLoader;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ ClusterProperties.class, HazelcastProperties.class, MemberProperties.class })
-@Import(StateFiles.class)
 class DiscoveryConfiguration {
 
 	@Bean
@@ -67,6 +66,11 @@ class DiscoveryConfiguration {
 	@Bean
 	MemberShutdownGuard memberShutdownGuard(HazelcastInstance hazelcast) {
 		return new MemberShutdownGuard(hazelcast, () -> System.exit(1));
+	}
+
+	@Bean
+	StateFiles stateFiles(MemberProperties members) {
+		return new StateFiles(members.remembered());
 	}
 
 }

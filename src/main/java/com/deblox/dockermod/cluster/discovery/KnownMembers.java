@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
@@ -40,7 +41,7 @@ public final class KnownMembers implements MembershipListener {
 
 	private static final int LIMIT = 256;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final Clock clock;
 
@@ -58,7 +59,7 @@ public final class KnownMembers implements MembershipListener {
 	private Set<Member> noted = Set.of();
 
 	public KnownMembers(@Nullable Path file, Clock clock) {
-		this.file = new CacheFile(file);
+		this.file = new DurableFile(file);
 		this.clock = clock;
 		read();
 	}

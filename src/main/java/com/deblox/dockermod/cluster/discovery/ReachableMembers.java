@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.PortProbe;
+import com.deblox.dockermod.base.linux.PortProbe;
 
 /**
  * Removes addresses at which no member listens from a search. Hazelcast tries one address

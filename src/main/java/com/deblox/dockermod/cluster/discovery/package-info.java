@@ -8,7 +8,8 @@
  * take the others for another cluster, and the node would go on alone.
  */
 @ApplicationModule(id = "discovery",
-		allowedDependencies = { "hazelcast", "transport", "security", "docker", "engine", "settings" })
+		allowedDependencies = { "hazelcast", "transport", "security", "docker", "engine", "linux", "settings",
+				"storage" })
 @NullMarked
 package com.deblox.dockermod.cluster.discovery;
 

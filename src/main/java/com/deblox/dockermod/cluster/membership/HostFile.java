@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import com.deblox.dockermod.base.engine.FullDisk;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.base.storage.FullDisk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,7 @@ final class HostFile {
 
 	private static final int MOST_NAMES = 10;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final Clock clock;
 
@@ -31,7 +31,7 @@ final class HostFile {
 	/** The identity of a new host whose daemon has not answered yet. No file has it. */
 	private @Nullable HostIdentity provisional;
 
-	HostFile(CacheFile file, Clock clock) {
+	HostFile(DurableFile file, Clock clock) {
 		this.file = file;
 		this.clock = clock;
 		try {

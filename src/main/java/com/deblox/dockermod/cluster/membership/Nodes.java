@@ -68,8 +68,9 @@ public final class Nodes {
 		this.pool = pool;
 		this.retention = retention;
 		this.clock = clock;
-		records.addListener((name, before, now) -> this.renamed.compute(name, (key, known) -> (now != null
-				&& now.identity() != null && !now.identity().formerNames().isEmpty()) ? now : null));
+		records.addListener((name, before, now) -> this.renamed.compute(name,
+				(key, known) -> (now != null && now.identity() != null && !now.identity().formerNames().isEmpty()) ? now
+						: null));
 	}
 
 	public NodeName self() {

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.SortedMap;
 
-import com.deblox.dockermod.base.engine.FullDisk;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.storage.FullDisk;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
 
 /**
  * Writes the state that this node owes to its disk, and reports a notice while it cannot.

@@ -18,7 +18,7 @@
  * still fail.
  */
 @ApplicationModule(id = "membership",
-		allowedDependencies = { "discovery", "docker", "engine", "settings", "shutdown", "tasks" })
+		allowedDependencies = { "discovery", "bytes", "docker", "engine", "settings", "shutdown", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.cluster.membership;
 

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.base.bytes.UploadStream;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.HijackedConnection;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.base.engine.UploadStream;
 import com.deblox.dockermod.base.shutdown.ShutdownParticipant;
 import com.deblox.dockermod.cluster.transport.SecureConnection;
 import org.jspecify.annotations.Nullable;

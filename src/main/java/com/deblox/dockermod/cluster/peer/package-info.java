@@ -7,7 +7,8 @@
  * and address settings would also apply to nodes.
  */
 @ApplicationModule(id = "peer",
-		allowedDependencies = { "membership", "transport", "security", "docker", "engine", "shutdown" })
+		allowedDependencies = { "membership", "transport", "security", "bytes", "capacity", "docker", "engine",
+				"shutdown" })
 @NullMarked
 package com.deblox.dockermod.cluster.peer;
 

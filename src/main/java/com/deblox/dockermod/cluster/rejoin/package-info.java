@@ -11,7 +11,7 @@
  * restart needs a successful join before it, and no file has to count the restarts.
  */
 @ApplicationModule(id = "rejoin",
-		allowedDependencies = { "hazelcast", "membership", "peer", "engine", "shutdown", "tasks" })
+		allowedDependencies = { "hazelcast", "membership", "peer", "engine", "linux", "shutdown", "tasks" })
 @NullMarked
 package com.deblox.dockermod.cluster.rejoin;
 

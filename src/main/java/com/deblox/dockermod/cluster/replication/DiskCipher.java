@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import com.nimbusds.jose.EncryptionMethod;
 import com.nimbusds.jose.JOSEException;
@@ -40,7 +40,7 @@ public final class DiskCipher {
 	 * @param sealed the file or folder with the encrypted texts. A node without a secret
 	 * stores its key beside it
 	 */
-	public DiskCipher(CacheFile sealed, ClusterSecret secret) {
+	public DiskCipher(DurableFile sealed, ClusterSecret secret) {
 		this.ownKey = Path.of(sealed + ".key");
 		this.secret = secret;
 	}

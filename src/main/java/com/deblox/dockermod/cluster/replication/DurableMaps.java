@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
 import com.deblox.dockermod.server.security.ClusterSecret;

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.FullDisk;
-import com.deblox.dockermod.base.engine.Sha256;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ public final class SealedFile {
 
 	private static final Logger logger = LoggerFactory.getLogger(SealedFile.class);
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final DiskCipher seal;
 
@@ -39,7 +39,7 @@ public final class SealedFile {
 
 	private String failure = "has no folder for its state, or cannot read its file there";
 
-	public SealedFile(CacheFile file, ClusterSecret secret) {
+	public SealedFile(DurableFile file, ClusterSecret secret) {
 		this.file = file;
 		this.seal = new DiskCipher(file, secret);
 		this.secret = secret;

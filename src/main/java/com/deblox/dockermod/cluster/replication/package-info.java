@@ -16,7 +16,7 @@
  * would save messages, but would stop the index of all nodes while that member hangs.
  */
 @ApplicationModule(id = "replication",
-		allowedDependencies = { "discovery", "membership", "security", "engine", "tasks" })
+		allowedDependencies = { "membership", "security", "bytes", "engine", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.cluster.replication;
 

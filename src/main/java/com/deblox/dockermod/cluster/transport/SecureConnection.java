@@ -13,8 +13,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.base.docker.Connection;
-import com.deblox.dockermod.base.engine.BulkStream;
 import com.deblox.dockermod.cluster.transport.NodeHandshake.Purpose;
 import com.deblox.dockermod.cluster.transport.NodeHandshake.Session;
 import com.deblox.dockermod.server.security.ClusterSecret;

@@ -7,7 +7,7 @@
  * {@code java-noise} is in no Maven repository. Hazelcast's socket interceptor would
  * block one of 16 threads for each silent stranger.
  */
-@ApplicationModule(id = "transport", allowedDependencies = { "security", "docker", "engine", "linux" })
+@ApplicationModule(id = "transport", allowedDependencies = { "security", "bytes", "docker", "engine", "linux" })
 @NullMarked
 package com.deblox.dockermod.cluster.transport;
 

@@ -10,7 +10,7 @@ import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonListener;
 import com.deblox.dockermod.base.docker.EventListener;
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ContainerOwners;
+import com.deblox.dockermod.base.labels.ContainerOwners;
 
 /**
  * Adds the verified owners of containers to their events. It remembers them, since a

@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Members;
@@ -57,7 +57,8 @@ final class EventsLifecycle implements SmartLifecycle, RelocationListener {
 		this.events = new ClusterEvents(this.self, process, new ReplayBuffer(clusterTime.getAsLong()));
 		this.loop = new EventLoop(nodes, this.events, clock, clusterTime, process);
 		this.publisher = new EventPublisher(this.self, this.epoch, identity::verify, new EventOwners(owners)::addTo,
-				this.loop::receive, this::send, new SendThrottle(() -> hazelcast.getCluster().getMembers().size() - 1, new BatchDelay(System::nanoTime)));
+				this.loop::receive, this::send, new SendThrottle(() -> hazelcast.getCluster().getMembers().size() - 1,
+						new BatchDelay(System::nanoTime)));
 	}
 
 	static void configure(Config config) {

@@ -7,7 +7,8 @@
  * different nodes have no common order, which would cost a hop for each event, while the
  * hosts' clocks differ anyway.
  */
-@ApplicationModule(id = "events", allowedDependencies = { "tasks", "membership", "docker", "engine" })
+@ApplicationModule(id = "events",
+		allowedDependencies = { "tasks", "membership", "capacity", "docker", "engine", "formats", "labels" })
 @NullMarked
 package com.deblox.dockermod.core.events;
 

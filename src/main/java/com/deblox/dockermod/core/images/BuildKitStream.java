@@ -3,7 +3,7 @@ package com.deblox.dockermod.core.images;
 import java.io.IOException;
 import java.io.InputStream;
 
-import com.deblox.dockermod.base.engine.BulkStream;
+import com.deblox.dockermod.base.bytes.BulkStream;
 
 /**
  * The stream of BuildKit's responses to its client: gRPC over HTTP/2. It runs an action

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
 
+import com.deblox.dockermod.base.bytes.BulkStream;
 import com.deblox.dockermod.base.docker.TarHeaders;
-import com.deblox.dockermod.base.engine.BulkStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**

@@ -2,8 +2,8 @@ package com.deblox.dockermod.core.images;
 
 import java.util.List;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.base.engine.Sha256;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.ImageReference;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 

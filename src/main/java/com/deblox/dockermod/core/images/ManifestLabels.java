@@ -3,8 +3,8 @@ package com.deblox.dockermod.core.images;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-import com.deblox.dockermod.base.engine.IdField;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.formats.IdField;
+import com.deblox.dockermod.base.labels.Labels;
 
 /**
  * Writes the image's id into compose's image label, in the pieces of one container list.

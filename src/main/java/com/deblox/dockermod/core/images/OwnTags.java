@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ final class OwnTags {
 
 	private final ShardedMap<ImageTag> map;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	/** The entries from before this node restarted, by tag. */
 	private final Map<String, ImageTag> stored = new HashMap<>();
@@ -37,7 +37,7 @@ final class OwnTags {
 	/**
 	 * Reads the file.
 	 */
-	OwnTags(NodeName self, ShardedMap<ImageTag> map, CacheFile file) {
+	OwnTags(NodeName self, ShardedMap<ImageTag> map, DurableFile file) {
 		this.self = self;
 		this.map = map;
 		this.file = file;

@@ -10,7 +10,8 @@
  * before, or may need for a build, because most others would never be used there.
  */
 @ApplicationModule(id = "images",
-		allowedDependencies = { "discovery", "membership", "replication", "client", "docker", "engine", "tasks" })
+		allowedDependencies = { "membership", "replication", "bytes", "client", "docker", "engine", "formats", "labels",
+				"storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.images;
 

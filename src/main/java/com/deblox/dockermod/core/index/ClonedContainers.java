@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.FullDisk;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.cluster.membership.HostNotice.Kind;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
@@ -39,7 +39,7 @@ final class ClonedContainers {
 
 	private final ShardedMap<ContainerEntry> map;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	/** The node of the original, by the id of the container. */
 	private final Map<String, String> originals = new HashMap<>();
@@ -47,7 +47,7 @@ final class ClonedContainers {
 	private boolean isFirstList = true;
 
 	ClonedContainers(Nodes nodes, IdentityGuard identity, HostNotices notices, ShardedMap<ContainerEntry> map,
-			CacheFile file) {
+			DurableFile file) {
 		this.nodes = nodes;
 		this.identity = identity;
 		this.notices = notices;

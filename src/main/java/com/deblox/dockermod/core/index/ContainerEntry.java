@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -340,8 +340,7 @@ public final class ContainerIndex {
 	 */
 	private void rememberHome(String project, NodeName home) {
 		Set<NodeName> homes = homes(project);
-		if (!homes.isEmpty() && !homes.contains(home)
-				&& byProject(project).stream().anyMatch(this::isSettled)) {
+		if (!homes.isEmpty() && !homes.contains(home) && byProject(project).stream().anyMatch(this::isSettled)) {
 			this.formerHomes.remember(project, home);
 		}
 	}

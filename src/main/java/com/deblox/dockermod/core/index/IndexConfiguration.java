@@ -5,10 +5,10 @@ import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
-import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ContainerOwners;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.base.tasks.TaskClock;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Membership;

@@ -2,12 +2,12 @@ package com.deblox.dockermod.core.index;
 
 import java.util.Set;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.formats.DockerFormat;
 
 /**
  * Updates the index before the client has the response: for a new or removed volume or

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.HostNotice.Kind;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
@@ -30,7 +30,7 @@ final class SnapshotCheck {
 
 	private final HostNotices notices;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final AtomicBoolean isWritePending = new AtomicBoolean();
 
@@ -39,7 +39,7 @@ final class SnapshotCheck {
 
 	private boolean isChecked;
 
-	SnapshotCheck(NodeName self, IdentityGuard identity, HostNotices notices, CacheFile file) {
+	SnapshotCheck(NodeName self, IdentityGuard identity, HostNotices notices, DurableFile file) {
 		this.self = self;
 		this.identity = identity;
 		this.notices = notices;

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import com.deblox.dockermod.base.engine.FileVolume;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.labels.FileVolume;
 import tools.jackson.databind.JsonNode;
 
 /**

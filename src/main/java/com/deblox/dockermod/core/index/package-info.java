@@ -9,8 +9,8 @@
  * daemon.
  */
 @ApplicationModule(id = "index",
-		allowedDependencies = { "networks", "recreation", "discovery", "membership", "replication", "docker", "engine",
-				"settings", "tasks" })
+		allowedDependencies = { "networks", "recreation", "membership", "replication", "bytes", "docker", "engine",
+				"formats", "labels", "settings", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.index;
 

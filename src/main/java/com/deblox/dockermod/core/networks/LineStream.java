@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
-import com.deblox.dockermod.base.engine.BulkStream;
+import com.deblox.dockermod.base.bytes.BulkStream;
 
 /**
  * A stream of lines that change in place before they are read. It passes a line on as

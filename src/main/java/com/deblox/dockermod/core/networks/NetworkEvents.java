@@ -3,9 +3,9 @@ package com.deblox.dockermod.core.networks;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.bytes.BytePattern;
 import com.deblox.dockermod.base.client.EventDetails;
-import com.deblox.dockermod.base.engine.BytePattern;
-import com.deblox.dockermod.base.engine.IdField;
+import com.deblox.dockermod.base.formats.IdField;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 

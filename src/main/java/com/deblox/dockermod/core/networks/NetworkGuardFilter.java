@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -16,6 +15,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cluster.membership.Node;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

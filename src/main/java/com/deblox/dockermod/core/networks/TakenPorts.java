@@ -18,7 +18,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.NodePorts;
 import com.deblox.dockermod.base.engine.Operation;
 import org.springframework.core.env.Environment;
 import tools.jackson.core.JacksonException;

@@ -7,7 +7,8 @@
  * because clients compare them: compose would recreate each container whose network has
  * another id.
  */
-@ApplicationModule(id = "networks", allowedDependencies = { "membership", "client", "docker", "engine", "settings" })
+@ApplicationModule(id = "networks",
+		allowedDependencies = { "membership", "bytes", "client", "docker", "engine", "formats", "labels", "settings" })
 @NullMarked
 package com.deblox.dockermod.core.networks;
 

@@ -3,7 +3,7 @@ package com.deblox.dockermod.core.placement;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.FileVolume;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import com.deblox.dockermod.core.index.SharedFolders;
 import com.deblox.dockermod.core.index.VolumeStorage;

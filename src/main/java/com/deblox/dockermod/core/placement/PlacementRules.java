@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.base.capacity.ClientPattern;
 import com.deblox.dockermod.base.client.CreateRequest;
-import com.deblox.dockermod.base.engine.ClientPattern;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import tools.jackson.core.JacksonException;

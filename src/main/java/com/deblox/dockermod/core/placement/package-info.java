@@ -20,8 +20,8 @@
  * nobody else sees.
  */
 @ApplicationModule(id = "placement",
-		allowedDependencies = { "tasks", "index", "networks", "routing", "membership", "docker", "client", "engine",
-				"settings" })
+		allowedDependencies = { "tasks", "index", "networks", "routing", "membership", "capacity", "docker", "client",
+				"engine", "formats", "labels", "linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.core.placement;
 

@@ -14,7 +14,7 @@ import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.HostConfig;
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

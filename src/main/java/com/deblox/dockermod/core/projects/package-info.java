@@ -3,7 +3,8 @@
  * one-off commands, jobs, dependencies, and shared namespaces. Updates, moves, backups,
  * failovers and deploys ask it, so that they agree.
  */
-@ApplicationModule(id = "projects", allowedDependencies = { "recreation", "traffic", "client", "engine" })
+@ApplicationModule(id = "projects",
+		allowedDependencies = { "recreation", "traffic", "client", "engine", "formats", "labels" })
 @NullMarked
 package com.deblox.dockermod.core.projects;
 

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.FullDisk;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.cluster.replication.DiskCipher;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class CreateRecords implements RecordedImages {
 
 	private final @Nullable Path folder;
 
-	private final CacheFile files;
+	private final DurableFile files;
 
 	private final DiskCipher seal;
 
@@ -49,7 +49,7 @@ final class CreateRecords implements RecordedImages {
 	private byte[] sealedWith = {};
 
 	/** Reads the folder. Blocks. */
-	CreateRecords(CacheFile folder, ClusterSecret secret) {
+	CreateRecords(DurableFile folder, ClusterSecret secret) {
 		// an outdated record would be worse than a guess
 		this.files = folder.neverOutdated();
 		this.folder = folder.path();
@@ -105,7 +105,7 @@ final class CreateRecords implements RecordedImages {
 		}
 	}
 
-	private CacheFile file(String id) {
+	private DurableFile file(String id) {
 		// an id must not act as a path, whatever a daemon sends
 		return this.files.resolve(DockerFormat.isId(id) ? id : "invalid");
 	}
@@ -146,7 +146,7 @@ final class CreateRecords implements RecordedImages {
 	}
 
 	private boolean write(String id, CreateRecord record, boolean isAwaited) {
-		CacheFile file = file(id);
+		DurableFile file = file(id);
 		if (!file.isStored() || !DockerFormat.isId(id)) {
 			return false;
 		}

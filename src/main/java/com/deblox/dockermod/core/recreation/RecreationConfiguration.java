@@ -6,7 +6,7 @@ import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -7,7 +7,8 @@
  * failure in the second after it can cost the record.
  */
 @ApplicationModule(id = "recreation",
-		allowedDependencies = { "discovery", "replication", "security", "client", "docker", "engine" })
+		allowedDependencies = { "replication", "security", "client", "docker", "engine", "formats", "labels", "linux",
+				"storage" })
 @NullMarked
 package com.deblox.dockermod.core.recreation;
 

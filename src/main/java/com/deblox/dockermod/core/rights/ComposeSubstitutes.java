@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.MountRequest;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;

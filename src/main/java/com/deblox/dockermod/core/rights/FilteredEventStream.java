@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.UnaryOperator;
 
-import com.deblox.dockermod.base.engine.EventLines;
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.docker.EventLines;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ImageReference;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.images.ImageIndex;
 import org.jspecify.annotations.Nullable;
 

@@ -3,10 +3,10 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.capacity.JsonSize;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.JsonSize;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

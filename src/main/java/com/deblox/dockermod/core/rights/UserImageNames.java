@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.ImageReference;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
 
 /**
  * The names of the images that users build. A name without a registry belongs to the

@@ -4,7 +4,7 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.base.formats.ImageReference;
 
 /**
  * The refusals that users see. They reveal nothing about objects of others.

@@ -2,11 +2,11 @@ package com.deblox.dockermod.core.rights;
 
 import java.time.Duration;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PermitPool;
 
 /**
  * Limits the requests and streams that users have at this host's daemon at the same time,

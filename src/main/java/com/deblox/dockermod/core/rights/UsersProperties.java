@@ -2,7 +2,7 @@ package com.deblox.dockermod.core.rights;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.settings.Ranges;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -19,7 +19,8 @@
  * would start without its files.
  */
 @ApplicationModule(id = "rights",
-		allowedDependencies = { "images", "networks", "client", "docker", "engine", "settings", "tasks" })
+		allowedDependencies = { "images", "networks", "bytes", "capacity", "client", "docker", "engine", "formats",
+				"labels", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.rights;
 

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import org.jspecify.annotations.Nullable;
 
 /**

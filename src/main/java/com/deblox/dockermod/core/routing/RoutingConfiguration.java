@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.deblox.dockermod.base.engine.DeadlineWatch;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;

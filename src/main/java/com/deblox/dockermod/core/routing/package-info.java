@@ -16,8 +16,8 @@
  * for it.
  */
 @ApplicationModule(id = "routing",
-		allowedDependencies = { "index", "discovery", "membership", "peer", "security", "docker", "engine",
-				"settings" })
+		allowedDependencies = { "index", "membership", "peer", "security", "bytes", "capacity", "docker", "engine",
+				"formats", "labels", "settings", "storage" })
 @NullMarked
 package com.deblox.dockermod.core.routing;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.base.tasks.RunOnce;
 import com.deblox.dockermod.server.web.OpenStream;
 import com.deblox.dockermod.server.web.OpenStreams;
 import com.deblox.dockermod.server.web.WebSockets;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.web.OpenStreams;
 import com.deblox.dockermod.server.web.StreamedResponse;

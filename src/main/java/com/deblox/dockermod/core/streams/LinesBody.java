@@ -3,7 +3,7 @@ package com.deblox.dockermod.core.streams;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.core.streams;
 
-import com.deblox.dockermod.base.engine.JsonLine;
 import com.deblox.dockermod.base.engine.NodeName;
 
 /**

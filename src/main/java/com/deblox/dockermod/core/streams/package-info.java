@@ -3,7 +3,8 @@
  * that it is about.
  */
 @ApplicationModule(id = "streams",
-		allowedDependencies = { "index", "routing", "membership", "security", "web", "engine" })
+		allowedDependencies = { "index", "routing", "membership", "security", "web", "bytes", "capacity", "engine",
+				"formats", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.streams;
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.BodyFields;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.BodyFields;
 import com.deblox.dockermod.base.settings.JsonFile;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;

@@ -1,7 +1,7 @@
 /**
  * Container templates from files.
  */
-@ApplicationModule(id = "templates", allowedDependencies = { "engine", "settings" })
+@ApplicationModule(id = "templates", allowedDependencies = { "engine", "formats", "settings" })
 @NullMarked
 package com.deblox.dockermod.core.templates;
 

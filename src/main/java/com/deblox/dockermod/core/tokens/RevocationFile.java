@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.server.security.SignedToken;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,9 +21,9 @@ final class RevocationFile {
 
 	private static final Logger logger = LoggerFactory.getLogger(RevocationFile.class);
 
-	private final CacheFile file;
+	private final DurableFile file;
 
-	RevocationFile(CacheFile file) {
+	RevocationFile(DurableFile file) {
 		this.file = file;
 	}
 

@@ -2,7 +2,7 @@ package com.deblox.dockermod.core.tokens;
 
 import java.time.Clock;
 
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.MirroredMap;

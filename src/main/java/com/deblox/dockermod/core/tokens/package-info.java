@@ -5,7 +5,7 @@
  * stop. A renewed token keeps its id and its time of issue, so one revocation covers all
  * its renewals.
  */
-@ApplicationModule(id = "tokens", allowedDependencies = { "discovery", "membership", "security", "web", "engine" })
+@ApplicationModule(id = "tokens", allowedDependencies = { "membership", "security", "web", "engine", "storage" })
 @NullMarked
 package com.deblox.dockermod.core.tokens;
 

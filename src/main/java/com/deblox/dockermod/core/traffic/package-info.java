@@ -7,7 +7,7 @@
  * node dies ends by itself.
  */
 @ApplicationModule(id = "traffic",
-		allowedDependencies = { "index", "routing", "membership", "client", "engine", "settings" })
+		allowedDependencies = { "index", "routing", "membership", "client", "engine", "formats", "labels", "settings" })
 @NullMarked
 package com.deblox.dockermod.core.traffic;
 

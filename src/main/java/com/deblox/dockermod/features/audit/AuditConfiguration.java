@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.server.observability.AuditProperties;
 import com.deblox.dockermod.server.observability.AuditSink;
 import com.deblox.dockermod.server.observability.SubjectIndex;

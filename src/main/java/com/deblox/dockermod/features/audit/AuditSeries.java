@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.server.observability.AuditRecord;
 import com.deblox.dockermod.server.observability.RequestObservation;
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.server.observability.AuditRecord;
 import com.deblox.dockermod.server.observability.AuditSink;
 import com.deblox.dockermod.server.observability.Subject;

@@ -8,8 +8,8 @@
  * set no file mode, and do not tell what they have deleted or dropped.
  */
 @ApplicationModule(id = "audit",
-		allowedDependencies = { "index", "routing", "discovery", "membership", "observability", "rest", "security",
-				"web", "client", "engine" })
+		allowedDependencies = { "index", "routing", "membership", "observability", "rest", "security", "web", "bytes",
+				"client", "engine", "formats", "labels", "storage" })
 @NullMarked
 package com.deblox.dockermod.features.audit;
 

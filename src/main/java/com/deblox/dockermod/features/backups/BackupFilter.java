@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.base.tasks.RunOnce;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.features.compose.ProjectBackups;

@@ -7,7 +7,7 @@ import java.util.Objects;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.OwnContainer;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.features.moves.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveHost;

@@ -11,13 +11,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.FileIdentity;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.moves.HelperCommand;
 import com.deblox.dockermod.features.moves.HelperContainer;

@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 
 /**
  * The parts of a backup that a restore brings back.

@@ -10,7 +10,8 @@
  */
 @ApplicationModule(id = "backups",
 		allowedDependencies = { "projects", "compose", "moves", "membership", "provisioning", "index", "placement",
-				"routing", "membership", "observability", "rest", "security", "web", "client", "docker", "engine" })
+				"routing", "membership", "observability", "rest", "security", "web", "bytes", "client", "docker",
+				"engine", "formats", "labels", "linux", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

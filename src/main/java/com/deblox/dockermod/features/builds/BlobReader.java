@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.ProducedStream;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.features.builds.grpc.GrpcCall;
 import com.deblox.dockermod.features.builds.grpc.Http2Connection;
 import com.deblox.dockermod.features.builds.grpc.ProtoMessage;

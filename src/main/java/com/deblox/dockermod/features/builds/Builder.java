@@ -19,7 +19,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.RunOnce;
+import com.deblox.dockermod.base.tasks.RunOnce;
 import com.deblox.dockermod.features.builds.grpc.Http2Connection;
 import com.deblox.dockermod.features.builds.grpc.MemoryBudget;
 import org.jspecify.annotations.Nullable;

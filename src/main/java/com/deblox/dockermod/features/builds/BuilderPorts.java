@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.FirewallRule;
+import com.deblox.dockermod.base.linux.FirewallRule;
 
 /**
  * The ports at which this node serves builders, in their network. They come from a fixed

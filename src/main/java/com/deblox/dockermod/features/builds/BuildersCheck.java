@@ -2,8 +2,8 @@ package com.deblox.dockermod.features.builds;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.Check;
-import com.deblox.dockermod.base.engine.Finding;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.core.tokens.HasUsers;
 
 /**

@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.builds;
 
 import java.nio.file.Path;
 
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.images.ImageIndex;

@@ -10,9 +10,9 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.core.images.ImageTagFilter;
 import com.deblox.dockermod.core.rights.UserImageNames;
 

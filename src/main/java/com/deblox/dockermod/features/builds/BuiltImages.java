@@ -14,10 +14,10 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -147,7 +147,11 @@ final class BuiltImages {
 	}
 
 	private boolean hasContainerdStore() {
-		return this.host.client().daemonSettings().path("DriverStatus").toString().contains("io.containerd.snapshotter");
+		return this.host.client()
+			.daemonSettings()
+			.path("DriverStatus")
+			.toString()
+			.contains("io.containerd.snapshotter");
 	}
 
 	/**

@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.docker.ContainerOutput;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.HijackedConnection;
-import com.deblox.dockermod.base.engine.ProducedStream;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.rights.UserImageNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

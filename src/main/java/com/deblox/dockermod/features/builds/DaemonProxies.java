@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.outgoing.Loopback;
 import com.deblox.dockermod.base.outgoing.ProxyVariables;
 import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;

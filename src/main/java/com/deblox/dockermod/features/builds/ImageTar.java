@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.docker.TarHeaders;
-import com.deblox.dockermod.base.engine.ProducedStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;

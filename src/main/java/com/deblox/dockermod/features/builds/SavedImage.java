@@ -13,8 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.docker.TarReader;
-import com.deblox.dockermod.base.engine.Sha256;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import tools.jackson.databind.JsonNode;

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.rights.UserImageNames;
 import com.deblox.dockermod.features.builds.grpc.ProtoMessage;
 import org.jspecify.annotations.Nullable;

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.docker.ContainerOutput;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.ProducedStream;
 import org.jspecify.annotations.Nullable;
 
 /**

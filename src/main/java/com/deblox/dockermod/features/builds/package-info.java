@@ -14,8 +14,8 @@
  * The node ends HTTP/2 on both sides, because it changes messages.
  */
 @ApplicationModule(id = "builds",
-		allowedDependencies = { "images", "rights", "routing", "tokens", "discovery", "membership", "client", "docker",
-				"engine", "outgoing", "settings", "tasks" })
+		allowedDependencies = { "images", "rights", "routing", "tokens", "membership", "bytes", "client", "docker",
+				"engine", "findings", "formats", "labels", "linux", "outgoing", "settings", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.builds;
 

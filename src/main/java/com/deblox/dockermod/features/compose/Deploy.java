@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.RequestId;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodePorts;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.networks.NodePorts;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

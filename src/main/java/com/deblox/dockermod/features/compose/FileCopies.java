@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.Sha256;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

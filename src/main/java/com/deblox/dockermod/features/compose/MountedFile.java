@@ -1,6 +1,6 @@
 package com.deblox.dockermod.features.compose;
 
-import com.deblox.dockermod.base.engine.FileVolume;
+import com.deblox.dockermod.base.labels.FileVolume;
 
 /**
  * One version of a project's file, as containers mount it. Other versions of the node

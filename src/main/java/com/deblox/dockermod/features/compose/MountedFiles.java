@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.FileVolume;
-import com.deblox.dockermod.base.engine.Sha256;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;

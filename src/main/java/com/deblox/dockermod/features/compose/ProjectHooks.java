@@ -11,12 +11,12 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -82,7 +82,9 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 	}
 
 	private boolean isOlder(NodeName home) {
-		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS));
+		return this.cluster.nodes()
+			.stream()
+			.anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS));
 	}
 
 	private static boolean isUnreadable(NodeResponse response) {

@@ -3,8 +3,8 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

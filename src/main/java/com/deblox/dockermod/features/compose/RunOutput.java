@@ -9,9 +9,9 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.ProducedStream;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 

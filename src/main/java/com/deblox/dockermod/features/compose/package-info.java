@@ -23,9 +23,10 @@
  * that a user has put into the volume, to any file of the host.
  */
 @ApplicationModule(id = "compose",
-		allowedDependencies = { "rights", "projects", "traffic", "updates", "tasks", "files", "index", "placement",
-				"provisioning", "recreation", "routing", "membership", "replication", "observability", "rest",
-				"security", "web", "client", "docker", "engine", "settings" })
+		allowedDependencies = { "rights", "projects", "traffic", "updates", "tasks", "files", "index", "networks",
+				"placement", "provisioning", "recreation", "routing", "membership", "replication", "observability",
+				"rest", "security", "web", "bytes", "capacity", "client", "docker", "engine", "formats", "labels",
+				"linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.compose;
 

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.index.ContainerEntry;

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.engine.Check;
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cluster.membership.Node;
 import org.jspecify.annotations.Nullable;
 

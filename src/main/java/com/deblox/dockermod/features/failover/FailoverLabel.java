@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestId;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.events.Relocation;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

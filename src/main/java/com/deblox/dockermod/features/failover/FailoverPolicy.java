@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.features.leases.LeaseProperties;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.events.RelocatedContainer;
 import com.deblox.dockermod.core.events.Relocation;
 import org.jspecify.annotations.Nullable;

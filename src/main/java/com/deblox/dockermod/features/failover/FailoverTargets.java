@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.CreateOrder;

@@ -172,11 +172,7 @@ final class GuardedCopies {
 					"leave out --cgroup-parent");
 		}
 		String group = this.lease.requireGuard().group();
-		boolean isSystemd = this.local.client()
-			.daemonSettings()
-			.path("CgroupDriver")
-			.asString("")
-			.equals("systemd");
+		boolean isSystemd = this.local.client().daemonSettings().path("CgroupDriver").asString("").equals("systemd");
 		hostConfig.put(PARENT, isSystemd ? group.substring(group.lastIndexOf('/') + 1) : group);
 	}
 

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cluster.membership.LocalCopy;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.index.ContainerEntry;

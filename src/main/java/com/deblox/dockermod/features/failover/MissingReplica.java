@@ -6,9 +6,9 @@ import java.util.Set;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.FileVolume;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.features.leases.LeaseProperties;

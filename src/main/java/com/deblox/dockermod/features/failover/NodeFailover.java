@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.features.leases.LeaseAcquirer;
 import org.slf4j.Logger;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.EventListener;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.shutdown.ShutdownParticipant;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;

@@ -3,9 +3,9 @@ package com.deblox.dockermod.features.failover;
 import java.util.List;
 import java.util.Objects;
 
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.events.RelocatedContainer;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.events.RelocationListener;

@@ -33,7 +33,7 @@
 @ApplicationModule(id = "failover",
 		allowedDependencies = { "projects", "leases", "events", "index", "networks", "placement", "provisioning",
 				"recreation", "routing", "membership", "peer", "replication", "observability", "rest", "security",
-				"client", "docker", "engine", "shutdown", "tasks" })
+				"bytes", "client", "docker", "engine", "findings", "formats", "labels", "shutdown", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.failover;
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.bytes.UploadStream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -15,7 +16,6 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.base.engine.UploadStream;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.rest.ApiController;

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -20,8 +22,6 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
-import com.deblox.dockermod.base.engine.PermitPool;
-import com.deblox.dockermod.base.engine.ProducedStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

@@ -9,7 +9,7 @@ import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.FullDisk;
+import com.deblox.dockermod.base.storage.FullDisk;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.docker.IdMapping;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -20,7 +21,6 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.PermitPool;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.springframework.util.StreamUtils;
 

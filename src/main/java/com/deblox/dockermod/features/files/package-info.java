@@ -7,8 +7,8 @@
  * container meanwhile. A write that fails leaves the old file as it was.
  */
 @ApplicationModule(id = "files",
-		allowedDependencies = { "routing", "membership", "observability", "rest", "security", "web", "client", "docker",
-				"engine", "tasks" })
+		allowedDependencies = { "routing", "membership", "observability", "rest", "security", "web", "bytes",
+				"capacity", "client", "docker", "engine", "labels", "linux", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.files;
 

@@ -13,10 +13,10 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.EventListener;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ContainerOwners;
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.ContainerOwners;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.index.ContainerIndex;
 
 /**

@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.history;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
-import com.deblox.dockermod.base.engine.ContainerOwners;
+import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.core.index.ContainerIndex;
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.core.index.ContainerEntry;

@@ -1,7 +1,7 @@
 package com.deblox.dockermod.features.history;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,12 +14,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Tracked(String id, String name, @Nullable String owner, @Nullable String project) {
 
-	
-
 	private static final int LONGEST = 255;
 
 	static Tracked of(String id, String name, @Nullable String owner, @Nullable String project) {
-		String real = TemporaryName.withoutRetiredSuffix(TemporaryName.withoutComposePrefix(TemporaryName.original(name)));
+		String real = TemporaryName
+			.withoutRetiredSuffix(TemporaryName.withoutComposePrefix(TemporaryName.original(name)));
 		return new Tracked(id, real.substring(0, Math.min(real.length(), LONGEST)), owner,
 				(project != null && project.length() <= LONGEST) ? project : null);
 	}

@@ -8,8 +8,8 @@
  * daemon in a virtual machine, asks the daemon for a few containers in each step.
  */
 @ApplicationModule(id = "history",
-		allowedDependencies = { "stats", "events", "index", "routing", "membership", "replication", "rest", "client",
-				"docker", "engine", "tasks" })
+		allowedDependencies = { "stats", "events", "index", "routing", "membership", "replication", "rest", "capacity",
+				"client", "docker", "engine", "formats", "labels", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.history;
 

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +91,7 @@ public class Guard {
 		List<String> lines = new ArrayList<>();
 		lines.add(permit.term() + " " + permit.until() / HostClock.TICK + " " + (permit.isOpen() ? OPEN : "closed"));
 		permit.held().forEach((lineage, witnesses) -> lines.add(lineage + " " + String.join(" ", witnesses)));
-		new CacheFile(permitFile()).write(lines);
+		new DurableFile(permitFile()).write(lines);
 	}
 
 	private Path permitFile() {

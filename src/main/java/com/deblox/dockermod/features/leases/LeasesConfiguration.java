@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.leases;
 import java.lang.management.ManagementFactory;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

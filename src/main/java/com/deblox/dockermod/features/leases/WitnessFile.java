@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -20,7 +20,7 @@ class WitnessFile {
 
 	private static final Logger logger = LoggerFactory.getLogger(WitnessFile.class);
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final Duration lease;
 
@@ -28,7 +28,7 @@ class WitnessFile {
 	 * Uses a file that need not exist yet.
 	 * @param lease the usual length of a lease
 	 */
-	WitnessFile(CacheFile file, Duration lease) {
+	WitnessFile(DurableFile file, Duration lease) {
 		this.file = file;
 		this.lease = lease;
 	}

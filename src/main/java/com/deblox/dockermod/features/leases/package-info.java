@@ -16,7 +16,7 @@
  * writes to NFS for the container. Version 1 of cgroups cannot kill a group in one step.
  */
 @ApplicationModule(id = "leases",
-		allowedDependencies = { "discovery", "membership", "peer", "engine", "settings", "shutdown", "tasks" })
+		allowedDependencies = { "membership", "peer", "engine", "labels", "settings", "shutdown", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.leases;
 

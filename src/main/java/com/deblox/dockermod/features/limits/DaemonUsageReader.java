@@ -16,11 +16,11 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.client.Refusal;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ContainerOwners;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

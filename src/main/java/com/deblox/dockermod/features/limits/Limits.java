@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Sha256;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 
 /**

@@ -3,8 +3,8 @@ package com.deblox.dockermod.features.limits;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.Check;
-import com.deblox.dockermod.base.engine.Finding;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.core.tokens.HasUsers;
 import com.hazelcast.core.HazelcastInstance;

@@ -5,8 +5,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
-import com.deblox.dockermod.base.engine.ContainerOwners;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.ShardedMap;

@@ -17,8 +17,8 @@
  * special file system.
  */
 @ApplicationModule(id = "limits",
-		allowedDependencies = { "index", "tokens", "membership", "replication", "rest", "security", "client", "docker",
-				"engine", "settings", "tasks" })
+		allowedDependencies = { "index", "tokens", "membership", "replication", "rest", "security", "bytes", "client",
+				"docker", "engine", "findings", "formats", "labels", "settings", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.limits;
 

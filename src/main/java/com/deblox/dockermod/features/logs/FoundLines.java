@@ -11,7 +11,7 @@ import com.deblox.dockermod.base.docker.LogPosition;
 import com.deblox.dockermod.base.docker.LogReader;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.JsonLine;
+import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-import com.deblox.dockermod.base.engine.JsonLine;
+import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import org.jspecify.annotations.Nullable;
 

@@ -5,10 +5,10 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.regex.PatternSyntaxException;
 
+import com.deblox.dockermod.base.capacity.ClientPattern;
 import com.deblox.dockermod.base.docker.LogPosition;
-import com.deblox.dockermod.base.engine.ClientPattern;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.JsonLine;
 import com.deblox.dockermod.core.streams.ContainerSelection;
+import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.JsonLines;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import com.deblox.dockermod.server.web.BadRequests;

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.docker.LogPosition;
 import com.deblox.dockermod.base.docker.LogReader;
-import com.deblox.dockermod.base.engine.JsonLine;
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.core.streams.JsonLine;
 import org.jspecify.annotations.Nullable;
 
 /**

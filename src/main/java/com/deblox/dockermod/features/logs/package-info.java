@@ -14,7 +14,8 @@
  * MiB unread.
  */
 @ApplicationModule(id = "logs",
-		allowedDependencies = { "index", "routing", "streams", "rest", "security", "web", "docker", "engine" })
+		allowedDependencies = { "index", "routing", "streams", "rest", "security", "web", "bytes", "capacity", "docker",
+				"engine", "formats" })
 @NullMarked
 package com.deblox.dockermod.features.logs;
 

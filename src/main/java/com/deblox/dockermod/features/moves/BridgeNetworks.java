@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.NetworkDetails;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 

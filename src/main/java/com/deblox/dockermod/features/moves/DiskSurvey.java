@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;

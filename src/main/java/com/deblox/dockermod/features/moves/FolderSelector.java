@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 

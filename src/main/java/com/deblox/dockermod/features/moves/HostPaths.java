@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.moves;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 
 /**
  * The paths of a host that belong to its kernel, its system or its daemon.

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 
 /**
  * A folder or a file of the source that is copied to the same path on the target.

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 
 /**
  * Selects the volumes that moves have left, and that a client wants to delete.

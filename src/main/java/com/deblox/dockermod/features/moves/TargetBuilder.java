@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.engine.Concurrently;
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.images.SpecImages;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.provisioning.ImageCopier;

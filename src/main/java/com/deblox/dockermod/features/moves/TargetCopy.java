@@ -12,8 +12,8 @@ import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.VolumeDetails;
-import com.deblox.dockermod.base.engine.Concurrently;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 

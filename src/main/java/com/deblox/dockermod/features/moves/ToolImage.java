@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

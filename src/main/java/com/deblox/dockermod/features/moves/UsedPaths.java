@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
-import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.features.compose.ProjectLayout;
 import org.jspecify.annotations.Nullable;

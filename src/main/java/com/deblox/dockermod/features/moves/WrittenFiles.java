@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.engine.FileVolume;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerFiles;
 

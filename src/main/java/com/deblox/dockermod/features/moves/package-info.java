@@ -11,9 +11,9 @@
  * {@code comm}, so a node needs no memory for millions of files. They avoid Docker's
  * archive API, which cannot delete, and loses the owner of a volume's own folder,
  * extended attributes, holes and fractions of seconds. They avoid rsync, whose search
- * through the changed files of a database needs as much CPU time as a copy.
- * A move avoids {@code docker commit}, because compose would
- * recreate a container that has another image.
+ * through the changed files of a database needs as much CPU time as a copy. A move avoids
+ * {@code docker commit}, because compose would recreate a container that has another
+ * image.
  * <p>
  * A repair first kills the processes that a crashed daemon has lost, because they would
  * write to a copy that counts as stopped. It checks again after the start, because the
@@ -24,7 +24,7 @@
 @ApplicationModule(id = "moves",
 		allowedDependencies = { "projects", "traffic", "compose", "images", "index", "networks", "placement",
 				"provisioning", "recreation", "routing", "membership", "peer", "observability", "rest", "security",
-				"web", "client", "docker", "engine", "linux", "tasks" })
+				"web", "bytes", "client", "docker", "engine", "formats", "labels", "linux", "storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.moves;
 

@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.oidc;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
 
 /**
  * Turns a provider's name for a person into a name of the cluster. The result has an

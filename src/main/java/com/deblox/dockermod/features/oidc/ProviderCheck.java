@@ -3,7 +3,7 @@ package com.deblox.dockermod.features.oidc;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Finding;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.settings.WrongSettingException;
 
 /**

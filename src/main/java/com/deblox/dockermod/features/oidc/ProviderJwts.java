@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.Sha256;
 import com.deblox.dockermod.core.tokens.SignInTokens;
 import com.deblox.dockermod.server.security.ProviderTokens;
 import com.deblox.dockermod.server.security.SignInException;

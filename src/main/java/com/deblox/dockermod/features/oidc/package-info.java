@@ -13,7 +13,8 @@
  * Nimbus's own cache of keys makes clients wait when it expires.
  */
 @ApplicationModule(id = "oidc",
-		allowedDependencies = { "tokens", "observability", "security", "web", "engine", "settings", "outgoing" })
+		allowedDependencies = { "tokens", "observability", "security", "web", "bytes", "engine", "findings", "settings",
+				"outgoing" })
 @NullMarked
 package com.deblox.dockermod.features.oidc;
 

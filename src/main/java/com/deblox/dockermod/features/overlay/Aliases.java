@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.overlay;
 
 import java.nio.charset.StandardCharsets;
 
-import com.deblox.dockermod.base.engine.BytePattern;
+import com.deblox.dockermod.base.bytes.BytePattern;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

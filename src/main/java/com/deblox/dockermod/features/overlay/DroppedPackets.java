@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.FirewallRule;
+import com.deblox.dockermod.base.linux.FirewallRule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,7 +9,7 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.FirewallKind;
+import com.deblox.dockermod.base.linux.FirewallKind;
 import tools.jackson.core.JacksonException;
 
 /**

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.WireGuardDevice;
 import com.deblox.dockermod.core.networks.Overlay;
 import tools.jackson.core.JacksonException;

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.bytes.BytePattern;
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.engine.BytePattern;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

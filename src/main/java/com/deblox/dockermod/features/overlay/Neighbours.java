@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,14 +33,14 @@ final class Neighbours implements AutoCloseable {
 
 	private final ChangeSignal signal;
 
-	private final CacheFile file;
+	private final DurableFile file;
 
 	private final Map<NodeName, Neighbour> neighbours = new ConcurrentSkipListMap<>();
 
 	/** The content of the file, or {@code null} until this class has read it. */
 	private @Nullable List<Stored> stored;
 
-	Neighbours(OverlayDirectory directory, Neighbour.Transport transport, ChangeSignal signal, CacheFile file) {
+	Neighbours(OverlayDirectory directory, Neighbour.Transport transport, ChangeSignal signal, DurableFile file) {
 		this.directory = directory;
 		this.transport = transport;
 		this.signal = signal;

@@ -4,11 +4,10 @@ import java.nio.file.Path;
 
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.traffic.Departures;
-
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.ProducedStream;
 import com.deblox.dockermod.core.networks.OverlayHost;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;

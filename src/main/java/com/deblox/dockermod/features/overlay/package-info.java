@@ -26,8 +26,8 @@
  * query for the substitute would double the traffic.
  */
 @ApplicationModule(id = "overlay",
-		allowedDependencies = { "traffic", "index", "networks", "discovery", "membership", "peer", "client", "docker",
-				"engine", "linux" })
+		allowedDependencies = { "traffic", "index", "networks", "discovery", "membership", "peer", "bytes", "client",
+				"docker", "engine", "findings", "formats", "labels", "linux", "storage" })
 @NullMarked
 package com.deblox.dockermod.features.overlay;
 

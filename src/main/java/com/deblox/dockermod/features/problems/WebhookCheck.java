@@ -7,10 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import com.deblox.dockermod.base.engine.Check;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
 import com.hazelcast.map.IMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,7 +1,7 @@
 package com.deblox.dockermod.features.problems;
 
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.RoleRights;

@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.stats;
 
 import java.time.Instant;
 
-import com.deblox.dockermod.base.engine.JsonLine;
+import com.deblox.dockermod.core.streams.JsonLine;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

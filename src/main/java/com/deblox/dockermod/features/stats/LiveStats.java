@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Engine;
-import com.deblox.dockermod.base.engine.JsonLine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.streams.ContainerSelection;
+import com.deblox.dockermod.core.streams.JsonLine;
 import com.deblox.dockermod.core.streams.JsonLines;
 import com.deblox.dockermod.core.streams.StreamedContainer;
 import com.deblox.dockermod.server.web.BadRequests;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import org.jspecify.annotations.Nullable;
 
 /**

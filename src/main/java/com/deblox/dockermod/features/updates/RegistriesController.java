@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.ImageReference;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.ImageReference;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.outgoing.OutgoingException;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.routing.Claim;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.hazelcast.core.HazelcastException;

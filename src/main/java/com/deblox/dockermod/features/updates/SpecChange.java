@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.MergePatch;
+import com.deblox.dockermod.base.formats.MergePatch;
 import com.deblox.dockermod.core.recreation.SpecDiff;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

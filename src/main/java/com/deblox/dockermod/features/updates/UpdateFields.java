@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.BodyFields;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.BodyFields;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.rest.NameSyntax;

@@ -2,13 +2,13 @@ package com.deblox.dockermod.features.updates;
 
 import java.util.Objects;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.ImageReference;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -13,7 +13,8 @@
 @ApplicationModule(id = "updates",
 		allowedDependencies = { "projects", "traffic", "images", "index", "placement", "provisioning", "recreation",
 				"rights", "routing", "tokens", "membership", "replication", "observability", "rest", "security", "web",
-				"client", "docker", "engine", "outgoing", "settings", "tasks" })
+				"bytes", "capacity", "client", "docker", "engine", "formats", "labels", "linux", "outgoing", "settings",
+				"storage", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.updates;
 

@@ -3,12 +3,12 @@ package com.deblox.dockermod.frontends.actions;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.engine.AnswerBudget;
+import com.deblox.dockermod.base.capacity.AnswerBudget;
+import com.deblox.dockermod.base.capacity.JsonSize;
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.JsonSize;
 import com.deblox.dockermod.base.engine.LogContext;
-import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.shutdown.ShutdownParticipant;

@@ -1,7 +1,7 @@
 package com.deblox.dockermod.frontends.actions;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.provisioning.ContainerCreator;

@@ -3,9 +3,9 @@ package com.deblox.dockermod.frontends.actions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.shutdown.ShutdownParticipant;
 
 /**

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.BodyFields;
-import com.deblox.dockermod.base.engine.MergePatch;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.formats.BodyFields;
+import com.deblox.dockermod.base.formats.MergePatch;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.routing.Cluster;

@@ -3,15 +3,15 @@ package com.deblox.dockermod.frontends.actions;
 import java.io.IOException;
 import java.time.Duration;
 
+import com.deblox.dockermod.base.capacity.AnswerBudget;
+import com.deblox.dockermod.base.capacity.JsonSize;
 import com.deblox.dockermod.base.docker.ContainerOutput;
-import com.deblox.dockermod.base.engine.AnswerBudget;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.JsonSize;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.OperationDeadlines;

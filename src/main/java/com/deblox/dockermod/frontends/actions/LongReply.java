@@ -3,7 +3,7 @@ package com.deblox.dockermod.frontends.actions;
 import java.io.IOException;
 import java.io.OutputStream;
 
-import com.deblox.dockermod.base.engine.AnswerBudget;
+import com.deblox.dockermod.base.capacity.AnswerBudget;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.core.routing.ListMerger;

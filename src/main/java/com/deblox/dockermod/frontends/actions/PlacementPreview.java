@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.function.Function;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.provisioning.CreatePreview;

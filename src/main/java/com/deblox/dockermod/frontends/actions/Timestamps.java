@@ -5,7 +5,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.server.rest.MessageField;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -4,7 +4,8 @@
  */
 @ApplicationModule(id = "actions",
 		allowedDependencies = { "moves", "updates", "index", "placement", "provisioning", "rights", "routing",
-				"templates", "membership", "observability", "rest", "security", "web", "docker", "engine", "shutdown" })
+				"templates", "membership", "observability", "rest", "security", "web", "capacity", "docker", "engine",
+				"formats", "settings", "shutdown" })
 @NullMarked
 package com.deblox.dockermod.frontends.actions;
 

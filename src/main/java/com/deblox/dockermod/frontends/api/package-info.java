@@ -10,7 +10,8 @@
  */
 @ApplicationModule(id = "api",
 		allowedDependencies = { "traffic", "actions", "doctor", "failover", "moves", "events", "index", "routing",
-				"templates", "tokens", "membership", "observability", "rest", "security", "web", "client", "engine" })
+				"templates", "tokens", "membership", "observability", "rest", "security", "web", "capacity", "client",
+				"engine", "formats", "labels" })
 @NullMarked
 package com.deblox.dockermod.frontends.api;
 

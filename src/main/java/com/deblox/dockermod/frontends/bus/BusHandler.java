@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.PermitPool;
 import com.deblox.dockermod.server.web.WebSockets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.BinaryMessage;

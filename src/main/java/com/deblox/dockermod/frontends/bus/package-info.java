@@ -10,8 +10,8 @@
  * browser needs SockJS.
  */
 @ApplicationModule(id = "bus",
-		allowedDependencies = { "actions", "events", "rest", "security", "web", "engine", "settings", "shutdown",
-				"tasks" })
+		allowedDependencies = { "actions", "events", "rest", "security", "web", "capacity", "engine", "settings",
+				"shutdown", "tasks" })
 @NullMarked
 package com.deblox.dockermod.frontends.bus;
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 
-import com.deblox.dockermod.base.engine.ClientPattern;
+import com.deblox.dockermod.base.capacity.ClientPattern;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.cluster.membership.Node;

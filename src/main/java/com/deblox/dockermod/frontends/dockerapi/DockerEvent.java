@@ -14,11 +14,11 @@ import java.util.Comparator;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.EventDetails;
-import com.deblox.dockermod.base.engine.DockerFormat;
-import com.deblox.dockermod.base.engine.EventLines;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.docker.EventLines;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.placement.Locations;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DockerObject;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.server.observability.RequestObservation;
 import com.deblox.dockermod.server.observability.RequestSubjects;
 import com.deblox.dockermod.server.observability.Subject;

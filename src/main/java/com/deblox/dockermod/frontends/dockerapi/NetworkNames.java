@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.client.CreateRequest;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

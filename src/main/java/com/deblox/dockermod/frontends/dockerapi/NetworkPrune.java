@@ -21,7 +21,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.base.engine.PruneFilter;
+import com.deblox.dockermod.base.formats.PruneFilter;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.routing.NetworkUse;
 import tools.jackson.databind.JsonNode;

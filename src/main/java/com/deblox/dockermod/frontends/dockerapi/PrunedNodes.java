@@ -3,12 +3,12 @@ package com.deblox.dockermod.frontends.dockerapi;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.DockerFilters;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.core.routing.Cluster;
 
 /**

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import com.deblox.dockermod.base.engine.BodyFields;
+import com.deblox.dockermod.base.bytes.UploadStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -20,7 +20,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.StreamMode;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.base.engine.UploadStream;
+import com.deblox.dockermod.base.formats.BodyFields;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.web.BodyReader;
 import jakarta.servlet.http.HttpServletRequest;

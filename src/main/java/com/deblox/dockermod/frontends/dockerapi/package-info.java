@@ -13,8 +13,8 @@
  */
 @ApplicationModule(id = "dockerapi",
 		allowedDependencies = { "client", "traffic", "builds", "failover", "images", "index", "networks", "placement",
-				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "docker",
-				"engine", "tasks" })
+				"provisioning", "rights", "routing", "membership", "observability", "security", "web", "bytes",
+				"capacity", "docker", "engine", "formats", "labels", "tasks" })
 @NullMarked
 package com.deblox.dockermod.frontends.dockerapi;
 

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PortProbe;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.discovery.MemberList;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;

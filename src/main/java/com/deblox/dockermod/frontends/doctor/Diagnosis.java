@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.FirewallKind;
-import com.deblox.dockermod.base.engine.FirewallRule;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.linux.FirewallKind;
+import com.deblox.dockermod.base.linux.FirewallRule;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.features.oidc.ProviderCheck;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-import com.deblox.dockermod.base.engine.FirewallKind;
+import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
 import com.hazelcast.nio.serialization.compact.CompactReader;

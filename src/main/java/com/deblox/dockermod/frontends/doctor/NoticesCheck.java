@@ -3,8 +3,8 @@ package com.deblox.dockermod.frontends.doctor;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.Check;
-import com.deblox.dockermod.base.engine.Finding;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.cluster.membership.HostNotice;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 

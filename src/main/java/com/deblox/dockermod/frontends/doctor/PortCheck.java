@@ -11,8 +11,8 @@ import java.util.List;
 
 import com.deblox.dockermod.base.docker.DockerBridges;
 import com.deblox.dockermod.base.docker.HostAddress;
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.PortProbe;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.linux.PortProbe;
 
 /**
  * Checks that the node's ports are free or its own, and that other hosts can reach its

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.Finding;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.server.security.SecretFile;
 import com.deblox.dockermod.server.security.TokenText;
 import org.jspecify.annotations.Nullable;

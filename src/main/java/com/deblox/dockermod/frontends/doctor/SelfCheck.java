@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.FirewallKind;
-import com.deblox.dockermod.base.engine.PortProbe;
+import com.deblox.dockermod.base.linux.FirewallKind;
+import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.Sha256;
 import com.deblox.dockermod.core.templates.Templates;
 
 /**

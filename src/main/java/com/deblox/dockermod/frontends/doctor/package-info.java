@@ -3,7 +3,8 @@
  */
 @ApplicationModule(id = "doctor",
 		allowedDependencies = { "builds", "failover", "limits", "oidc", "overlay", "problems", "images", "templates",
-				"tokens", "discovery", "membership", "security", "client", "docker", "engine", "linux", "settings" })
+				"tokens", "discovery", "membership", "security", "bytes", "client", "docker", "engine", "findings",
+				"linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.frontends.doctor;
 

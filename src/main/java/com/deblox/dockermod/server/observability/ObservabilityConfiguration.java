@@ -1,7 +1,7 @@
 package com.deblox.dockermod.server.observability;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.settings.ProgramVersion;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.EngineTracing;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ProgramVersion;
+import com.deblox.dockermod.base.settings.ProgramVersion;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;

@@ -6,7 +6,7 @@
  * add libraries, and make trace ids of its own. Only the node that received a request
  * writes its audit record, so that changes can be counted.
  */
-@ApplicationModule(id = "observability", allowedDependencies = { "security", "web", "engine", "settings" })
+@ApplicationModule(id = "observability", allowedDependencies = { "security", "web", "engine", "formats", "settings" })
 @NullMarked
 package com.deblox.dockermod.server.observability;
 

@@ -2,8 +2,8 @@ package com.deblox.dockermod.server.rest;
 
 import java.util.regex.Pattern;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**

@@ -2,7 +2,7 @@
  * What the controllers of the cluster's API share: request bodies, responses, and the
  * audit of a request.
  */
-@ApplicationModule(id = "rest", allowedDependencies = { "observability", "security", "web", "engine" })
+@ApplicationModule(id = "rest", allowedDependencies = { "observability", "security", "web", "engine", "formats" })
 @NullMarked
 package com.deblox.dockermod.server.rest;
 

@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
 
 /**
  * The certificate authority (CA) of one secret of the cluster. Each node derives the same

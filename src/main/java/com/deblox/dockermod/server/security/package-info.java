@@ -25,7 +25,7 @@
  * origin. So a user gets a ticket only at an address that the node knows as its own, and
  * cannot sign in the visitors of a foreign website as that user.
  */
-@ApplicationModule(id = "security", allowedDependencies = { "web", "docker", "engine", "linux", "settings" })
+@ApplicationModule(id = "security", allowedDependencies = { "web", "bytes", "docker", "engine", "linux", "settings" })
 @NullMarked
 package com.deblox.dockermod.server.security;
 

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 
+import com.deblox.dockermod.base.capacity.JsonSize;
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.JsonSize;
-import com.deblox.dockermod.base.engine.PermitPool;
 
 /**
  * Reads the body of a request into memory. A body that trickles in holds memory, and

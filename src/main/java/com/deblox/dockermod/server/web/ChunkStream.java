@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-import com.deblox.dockermod.base.engine.ProducedStream;
+import com.deblox.dockermod.base.bytes.ProducedStream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.DockerFormat;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 
 import static org.assertj.core.api.Assertions.assertThat;

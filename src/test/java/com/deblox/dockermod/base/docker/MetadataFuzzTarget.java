@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.EventLines;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

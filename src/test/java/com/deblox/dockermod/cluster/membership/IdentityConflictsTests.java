@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.discovery.HazelcastSettings;
 import com.deblox.dockermod.cluster.membership.IdentityConflicts.Conflict;
 import com.hazelcast.cluster.Address;
@@ -74,7 +74,7 @@ class IdentityConflictsTests {
 
 	@Test
 	void successorOfAnUnregisteredHostKeepsTheNameWhenThatComesBack() {
-		HostFile file = new HostFile(new CacheFile(null), this.clock);
+		HostFile file = new HostFile(new DurableFile(null), this.clock);
 		HostIdentity successor = file.begin(file.find("a", "f", "10.0.0.2"), true);
 		Member first = member(successor);
 		Member second = member(ORIGINAL);
@@ -109,7 +109,7 @@ class IdentityConflictsTests {
 	}
 
 	private HostFile reopen() {
-		return new HostFile(new CacheFile(this.folder.resolve("host")), this.clock);
+		return new HostFile(new DurableFile(this.folder.resolve("host")), this.clock);
 	}
 
 	private static @Nullable Conflict find(HostIdentity own, String rival, NodeRecord lost) {

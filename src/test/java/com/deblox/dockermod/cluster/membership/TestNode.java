@@ -15,7 +15,7 @@ import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineTracing;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.peer.Engines;
 import com.deblox.dockermod.cluster.peer.PeerCalls;
 import com.deblox.dockermod.cluster.peer.PeerRequestHandler;
@@ -87,7 +87,7 @@ public final class TestNode implements AutoCloseable {
 		this.lostNodes = new LostNodes(this.nodes, this.records, this.pool);
 		this.monitor = this.daemon.monitor(clock);
 		this.notices = new HostNotices(name, hazelcast, clock);
-		this.identity = new IdentityGuard(this.nodes, this.monitor, new HostFile(new CacheFile(null), clock),
+		this.identity = new IdentityGuard(this.nodes, this.monitor, new HostFile(new DurableFile(null), clock),
 				this.notices);
 		NodeRecordPublisher publisher = new NodeRecordPublisher(name, "1.2.3", Map.of("zone", name.value()),
 				this.monitor, this.identity, this.records, this.lostNodes, hazelcast);

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.core.routing.RoutingCluster;
@@ -124,7 +124,7 @@ class DurableMapConvergenceTests {
 
 	private static DurableMap<Note> open(HazelcastInstance member, String name, @Nullable Path disk) {
 		return new DurableMap<>(member, TestTasks.handlers(member), name,
-				new SealedFile(new CacheFile(disk), TestMembers.SECRET), Note.class);
+				new SealedFile(new DurableFile(disk), TestMembers.SECRET), Note.class);
 	}
 
 	private static String json(Note note) {

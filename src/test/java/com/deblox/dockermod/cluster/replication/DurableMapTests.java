@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.core.routing.RoutingCluster;
@@ -131,7 +131,7 @@ class DurableMapTests {
 
 	private DurableMap<Note> open(TestNode node, @Nullable String disk) {
 		DurableMap<Note> map = new DurableMap<>(node.hazelcast, node.handlers, this.name,
-				new SealedFile(new CacheFile((disk != null) ? this.folder.resolve(disk) : null), TestMembers.SECRET),
+				new SealedFile(new DurableFile((disk != null) ? this.folder.resolve(disk) : null), TestMembers.SECRET),
 				Note.class);
 		map.restore();
 		return map;

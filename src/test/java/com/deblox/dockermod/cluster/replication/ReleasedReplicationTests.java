@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.InflaterInputStream;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.ValueBytes;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
@@ -59,7 +59,7 @@ class ReleasedReplicationTests {
 			if (!hasSecret) {
 				Files.write(Path.of(path + ".key"), sample.bytes("key"));
 			}
-			SealedFile file = new SealedFile(new CacheFile(path),
+			SealedFile file = new SealedFile(new DurableFile(path),
 					hasSecret ? Released.SECRET : new ClusterSecret(null));
 			String entry = sample.read((text) -> file.read()).getFirst();
 			assertThat(file.write(Map.of(sample.text("name"), entry))).isTrue();

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -20,16 +20,16 @@ class SealedFileTests {
 	@EnabledOnOs(OS.LINUX)
 	void writeWhenTheDiskIsFullKeepsTheOldTextsAndSaysSo(@TempDir Path folder) throws IOException {
 		Path path = folder.resolve("state");
-		SealedFile file = new SealedFile(new CacheFile(path), TestMembers.SECRET);
+		SealedFile file = new SealedFile(new DurableFile(path), TestMembers.SECRET);
 		assertThat(file.write(Map.of("a", "old"))).isTrue();
 		Path full = Files.createSymbolicLink(folder.resolve("state.new"), Path.of("/dev/full"));
 		assertThat(file.write(Map.of("a", "new"))).isFalse();
 		assertThat(file.failure()).contains(folder.toString()).endsWith("free space on its disk");
-		assertThat(new SealedFile(new CacheFile(path), TestMembers.SECRET).read()).containsExactly("old");
+		assertThat(new SealedFile(new DurableFile(path), TestMembers.SECRET).read()).containsExactly("old");
 		assertThat(file.isCurrent()).as("the next round writes it again").isFalse();
 		Files.delete(full);
 		assertThat(file.write(Map.of("a", "new"))).isTrue();
-		assertThat(new SealedFile(new CacheFile(path), TestMembers.SECRET).read()).containsExactly("new");
+		assertThat(new SealedFile(new DurableFile(path), TestMembers.SECRET).read()).containsExactly("new");
 	}
 
 }

@@ -21,7 +21,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
@@ -93,7 +93,7 @@ class ImageTrackerTests {
 	}
 
 	private ImageTracker tracker(ImageIdFilter ids) {
-		OwnTags tags = new OwnTags(SELF, this.map, new CacheFile(this.folder.resolve("tags")));
+		OwnTags tags = new OwnTags(SELF, this.map, new DurableFile(this.folder.resolve("tags")));
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
 				tags, this.index, ids, this.time::get);
 	}

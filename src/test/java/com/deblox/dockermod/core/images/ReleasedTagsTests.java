@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ReleasedTagsTests {
 	void fileKeepsItsColumns(@TempDir Path folder) throws IOException {
 		for (Sample sample : Released.samples("image-tags")) {
 			Path file = Files.writeString(folder.resolve("image-tags"), sample.written());
-			OwnTags tags = new OwnTags(new NodeName("node1"), mock(), new CacheFile(file));
+			OwnTags tags = new OwnTags(new NodeName("node1"), mock(), new DurableFile(file));
 			ImageTag tag = sample.read((text) -> Objects.requireNonNull(tags.former(sample.text("tag"))));
 			Files.delete(file);
 			tags.write(List.of(tag));

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.ShardFixtures;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
@@ -44,7 +44,7 @@ class StoredImageIdsTests {
 	}
 
 	private ImageTracker tracker(TestNode node, ShardedMap<ImageTag> map) {
-		OwnTags tags = new OwnTags(SELF, map, new CacheFile(this.folder.resolve("tags")));
+		OwnTags tags = new OwnTags(SELF, map, new DurableFile(this.folder.resolve("tags")));
 		ImageIndex index = new ImageIndex(map, (name) -> false, (name) -> "");
 		return new ImageTracker(new DaemonImages(this.images, SELF, Clock.systemUTC(), () -> true), SELF, node.identity,
 				tags, index, new ImageIdFilter(map, () -> true), () -> 1000);

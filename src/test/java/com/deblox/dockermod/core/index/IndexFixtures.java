@@ -7,8 +7,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.MemberProperties;
-import com.deblox.dockermod.cluster.discovery.StateFiles;
+import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -42,9 +41,8 @@ public final class IndexFixtures {
 
 	static HostChanges host(Nodes nodes, IdentityGuard identity, HostNotices notices,
 			ShardedMap<ContainerEntry> containers) {
-		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers,
-				new StateFiles(MemberProperties.NONE), index(containers),
-				resourceIndex(resources(nodes.self().value())), "of-the-node"::equals);
+		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers, new StateFiles(null),
+				index(containers), resourceIndex(resources(nodes.self().value())), "of-the-node"::equals);
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {

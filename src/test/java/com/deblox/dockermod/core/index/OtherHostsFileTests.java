@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.SealedFile;
@@ -79,7 +79,7 @@ class OtherHostsFileTests {
 		this.resources = IndexFixtures.resources("a");
 		this.ownCopies.clear();
 		OtherHostsFile file = new OtherHostsFile(node.nodes, node.pool, this.containers, this.resources, this.ownCopies,
-				new SealedFile(new CacheFile(this.folder.resolve("other-hosts")), TestMembers.SECRET));
+				new SealedFile(new DurableFile(this.folder.resolve("other-hosts")), TestMembers.SECRET));
 		file.start();
 		return file;
 	}

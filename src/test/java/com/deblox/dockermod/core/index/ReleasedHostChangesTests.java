@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
@@ -24,14 +24,14 @@ class ReleasedHostChangesTests {
 	void fileOfTheNewestContainerKeepsItsLine(@TempDir Path folder) throws IOException {
 		Path path = folder.resolve("newest-container");
 		assertFile("newest-container", path, "newest",
-				() -> new SnapshotCheck(new NodeName("node1"), mock(), mock(), new CacheFile(path)));
+				() -> new SnapshotCheck(new NodeName("node1"), mock(), mock(), new DurableFile(path)));
 	}
 
 	@Test
 	void fileOfClonedContainersKeepsItsLines(@TempDir Path folder) throws IOException {
 		Path path = folder.resolve("cloned-containers");
 		assertFile("cloned-containers", path, "originals",
-				() -> new ClonedContainers(mock(), mock(), mock(), mock(), new CacheFile(path)));
+				() -> new ClonedContainers(mock(), mock(), mock(), mock(), new DurableFile(path)));
 	}
 
 	/** Both classes read their file into a field when they are created. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;

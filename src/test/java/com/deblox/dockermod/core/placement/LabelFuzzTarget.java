@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import tools.jackson.databind.JsonNode;

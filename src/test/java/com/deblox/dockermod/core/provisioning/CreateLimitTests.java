@@ -3,9 +3,9 @@ package com.deblox.dockermod.core.provisioning;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PermitPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

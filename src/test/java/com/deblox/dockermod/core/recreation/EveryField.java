@@ -3,7 +3,7 @@ package com.deblox.dockermod.core.recreation;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.MergePatch;
+import com.deblox.dockermod.base.formats.MergePatch;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.BooleanNode;

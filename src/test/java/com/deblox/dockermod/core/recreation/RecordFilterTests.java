@@ -10,7 +10,7 @@ import java.util.List;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.server.security.ClusterSecret;
 import com.deblox.dockermod.server.security.SecurityFixtures;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class RecordFilterTests {
 		assertThat(open(NEW_SECRET).read(id)).isNull();
 		ClusterSecret both = SecurityFixtures
 			.secretOf(Files.writeString(this.state.resolve("secret"), NEW_SECRET + "\n" + OLD_SECRET));
-		new CreateRecords(new CacheFile(folder()), both).reseal();
+		new CreateRecords(new DurableFile(folder()), both).reseal();
 		assertThat(open(NEW_SECRET).read(id)).isNotNull();
 	}
 
@@ -138,7 +138,7 @@ class RecordFilterTests {
 	}
 
 	private CreateRecords open(String secret) {
-		return new CreateRecords(new CacheFile(folder()), new ClusterSecret(secret));
+		return new CreateRecords(new DurableFile(folder()), new ClusterSecret(secret));
 	}
 
 }

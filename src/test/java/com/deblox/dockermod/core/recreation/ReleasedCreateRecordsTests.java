@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import com.nimbusds.jose.JWEObject;
@@ -20,7 +20,7 @@ class ReleasedCreateRecordsTests {
 
 	@Test
 	void recordKeepsItsFileEncryptionAndFields(@TempDir Path folder) throws Exception {
-		CreateRecords records = new CreateRecords(new CacheFile(folder), Released.SECRET);
+		CreateRecords records = new CreateRecords(new DurableFile(folder), Released.SECRET);
 		Path file = folder.resolve(ID);
 		for (Sample sample : Released.samples("create-record")) {
 			records.add(ID, JsonMapper.shared().readValue(sample.text("sent"), CreateRecord.class));

@@ -6,7 +6,7 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
-import com.deblox.dockermod.base.engine.MergePatch;
+import com.deblox.dockermod.base.formats.MergePatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 import java.util.Set;
 
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,8 +3,8 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Labels;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

@@ -3,9 +3,9 @@ package com.deblox.dockermod.core.routing;
 import java.util.List;
 import java.util.function.Supplier;
 
-import com.deblox.dockermod.base.engine.BodyFields;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.formats.BodyFields;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

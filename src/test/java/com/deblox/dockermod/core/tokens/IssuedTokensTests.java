@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
@@ -75,7 +75,7 @@ class IssuedTokensTests {
 	private IssuedTokens tokens(@Nullable Path file, Clock clock) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(node.hazelcast, this.map);
 		return new IssuedTokens(SecurityFixtures.signedTokens(), records,
-				new WriteBarrier(node.hazelcast, node.handlers, records), new RevocationFile(new CacheFile(file)),
+				new WriteBarrier(node.hazelcast, node.handlers, records), new RevocationFile(new DurableFile(file)),
 				() -> this.older, clock);
 	}
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,7 @@ class RevocationFileTests {
 	@ValueSource(strings = { "", "alice:2 2026-01-0", "alice:2 yesterday today user/alice/" })
 	void readWhenOneLineIsDamagedKeepsTheLaterOnes(String damaged, @TempDir Path folder) throws IOException {
 		Path file = Files.write(folder.resolve("revoked-tokens"), List.of("alice:1" + REST, damaged, "alice:3" + REST));
-		assertThat(new RevocationFile(new CacheFile(file)).read()).extracting((revoked) -> revoked.token().id())
+		assertThat(new RevocationFile(new DurableFile(file)).read()).extracting((revoked) -> revoked.token().id())
 			.containsExactly("alice:1", "alice:3");
 	}
 

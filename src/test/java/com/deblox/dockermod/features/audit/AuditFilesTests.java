@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.Sha256;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.observability.SubjectIndex;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;

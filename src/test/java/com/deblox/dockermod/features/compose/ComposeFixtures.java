@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.compose;
 
 import java.time.Clock;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
@@ -23,7 +23,7 @@ public final class ComposeFixtures {
 		return new Projects(cluster, new RoleRights(), org.mockito.Mockito.mock(ProjectContainers.class),
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
-								new SealedFile(new CacheFile(null), new ClusterSecret(null)), StoredProject.class),
+								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
 				org.mockito.Mockito.mock(DeployHistory.class));
 	}

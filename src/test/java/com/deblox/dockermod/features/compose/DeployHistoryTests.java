@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
@@ -25,7 +25,7 @@ class DeployHistoryTests {
 	private static final TestNode node = TestNode.start("node1", null);
 
 	private final DeployHistory history = new DeployHistory(new DurableMap<>(node.hazelcast, node.handlers,
-			UUID.randomUUID().toString(), new SealedFile(new CacheFile(null), new ClusterSecret(null)), Deploy.class),
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), new ClusterSecret(null)), Deploy.class),
 			Clock.systemUTC());
 
 	@AfterAll

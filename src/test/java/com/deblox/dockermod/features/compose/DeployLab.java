@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabDaemon;

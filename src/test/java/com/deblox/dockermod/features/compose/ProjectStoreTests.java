@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
@@ -157,7 +157,7 @@ class ProjectStoreTests {
 
 	private ProjectStore start(@Nullable String disk, @Nullable String secret) {
 		this.durable = new DurableMap<>(node.hazelcast, node.handlers, this.map,
-				new SealedFile(new CacheFile((disk != null) ? this.folder.resolve(disk) : null),
+				new SealedFile(new DurableFile((disk != null) ? this.folder.resolve(disk) : null),
 						new ClusterSecret(secret)),
 				StoredProject.class);
 		this.durable.restore();

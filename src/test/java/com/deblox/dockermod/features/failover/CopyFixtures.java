@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.LocalCopy;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.cluster.replication.DurableMap;

@@ -3,8 +3,8 @@ package com.deblox.dockermod.features.failover;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

@@ -6,7 +6,7 @@ import java.util.Map;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.Labels;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,7 +16,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.base.engine.ReschedulePolicy;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.placement.PlacementProperties;

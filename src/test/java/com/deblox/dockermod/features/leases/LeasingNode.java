@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 
 /**
  * A node with real files, which has held the container "web" since its last process. Its
@@ -39,7 +39,7 @@ final class LeasingNode implements LeaseTransport {
 				"0123456789abcdef 2000 open\nweb a b c\n");
 		setGuard("open");
 		this.lease = newLease();
-		this.witness = new Witness(new WitnessFile(new CacheFile(Files.createFile(folder.resolve("leases"))), LENGTH),
+		this.witness = new Witness(new WitnessFile(new DurableFile(Files.createFile(folder.resolve("leases"))), LENGTH),
 				this.clock::now, Runnable::run);
 	}
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class ReleasedLeasesTests {
 	@Test
 	void fileOfAWitnessKeepsItsLines(@TempDir Path folder) throws IOException {
 		Path path = folder.resolve("leases");
-		WitnessFile file = new WitnessFile(new CacheFile(path), Duration.ofSeconds(10));
+		WitnessFile file = new WitnessFile(new DurableFile(path), Duration.ofSeconds(10));
 		Released.assertFile("leases", path, file::read, file::write);
 	}
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Status;
 
@@ -191,7 +191,7 @@ final class SimulatedHost {
 	}
 
 	WitnessFile promiseFile() {
-		return new WitnessFile(new CacheFile(null), Simulation.LEASE) {
+		return new WitnessFile(new DurableFile(null), Simulation.LEASE) {
 
 			@Override
 			List<LeaseRenewal> read() {

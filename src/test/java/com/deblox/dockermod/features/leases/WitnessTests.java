@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +98,7 @@ class WitnessTests {
 
 	private Witness restart() {
 		this.clock.set(0);
-		return new Witness(new WitnessFile(new CacheFile(this.folder.resolve("leases")), Duration.ofSeconds(20)),
+		return new Witness(new WitnessFile(new DurableFile(this.folder.resolve("leases")), Duration.ofSeconds(20)),
 				this.clock::now, Runnable::run);
 	}
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.Labels;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

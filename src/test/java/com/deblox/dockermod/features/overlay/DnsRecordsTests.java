@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.core.networks.Overlay;
@@ -39,7 +39,7 @@ class DnsRecordsTests {
 			.willReturn(List.of(endpoint(OLD, "10.9.0.2", ""), endpoint("b".repeat(64), "10.9.0.3", "")));
 		OverlayDirectory directory = new OverlayDirectory(mock(),
 				IndexFixtures.resourceIndex(IndexFixtures.resources("a")), this.index);
-		try (Neighbours neighbours = new Neighbours(directory, mock(), new ChangeSignal(), new CacheFile(null))) {
+		try (Neighbours neighbours = new Neighbours(directory, mock(), new ChangeSignal(), new DurableFile(null))) {
 			DnsRecords names = new DnsRecords(NETWORK, local, neighbours, new ChangeSignal(), mock(), mock());
 			assertThat(find(names, "web")).hasSize(2);
 			this.index.setSuperseded((node, id) -> id.equals(OLD.substring(0, 12)));

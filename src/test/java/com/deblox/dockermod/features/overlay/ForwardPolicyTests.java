@@ -1,7 +1,7 @@
 package com.deblox.dockermod.features.overlay;
 
 import com.deblox.dockermod.base.engine.FakeEngine;
-import com.deblox.dockermod.base.engine.FirewallKind;
+import com.deblox.dockermod.base.linux.FirewallKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerFormat;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,8 +2,8 @@ package com.deblox.dockermod.features.overlay;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.Finding.Severity;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.findings.Finding.Severity;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Random;
 
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.networks.Subnet;
 import org.awaitility.Awaitility;
@@ -151,7 +151,7 @@ class OverlayReportTests {
 
 	private Neighbours load(String line) throws IOException {
 		Neighbours neighbours = new Neighbours(this.directory, new FakeWire(), new ChangeSignal(),
-				new CacheFile(Files.writeString(this.folder.resolve("neighbours"), line + "\n")));
+				new DurableFile(Files.writeString(this.folder.resolve("neighbours"), line + "\n")));
 		neighbours.update(List.of(NETWORK));
 		return neighbours;
 	}

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Set;
 
 import com.deblox.dockermod.base.engine.FakeEngine;
-import com.deblox.dockermod.base.engine.JsonLine;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
+import com.deblox.dockermod.core.streams.JsonLine;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

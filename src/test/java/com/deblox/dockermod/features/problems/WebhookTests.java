@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-import com.deblox.dockermod.base.engine.Finding;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
 import com.deblox.dockermod.base.outgoing.TestProxy;
 import com.deblox.dockermod.base.settings.WrongSettingException;

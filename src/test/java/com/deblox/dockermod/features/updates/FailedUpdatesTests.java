@@ -10,7 +10,7 @@ import java.util.UUID;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -38,7 +38,8 @@ class FailedUpdatesTests {
 	private final ContainerIndex index = IndexFixtures.index(IndexFixtures.containers("a"));
 
 	private final DurableMap<FailedUpdate> map = new DurableMap<>(NODE.hazelcast, NODE.handlers,
-			UUID.randomUUID().toString(), new SealedFile(new CacheFile(null), TestMembers.SECRET), FailedUpdate.class);
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), TestMembers.SECRET),
+			FailedUpdate.class);
 
 	@BeforeEach
 	void fail() {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.base.engine.Sha256;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

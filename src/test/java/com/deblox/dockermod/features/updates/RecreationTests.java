@@ -17,7 +17,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.base.engine.TemporaryName;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.recreation.RecreationDaemon;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.traffic.NoTraffic;

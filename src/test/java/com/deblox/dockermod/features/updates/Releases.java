@@ -2,7 +2,7 @@ package com.deblox.dockermod.features.updates;
 
 import java.nio.charset.StandardCharsets;
 
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 
-import com.deblox.dockermod.cluster.discovery.CacheFile;
+import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
@@ -53,7 +53,7 @@ public class UpdateBeans {
 	StoredLogins storedLogins(TestNode node) throws IOException {
 		Path folder = Files.createTempDirectory(Path.of("target"), "logins");
 		return new StoredLogins(new DurableMap<>(node.hazelcast, node.handlers, "registry-logins",
-				new SealedFile(new CacheFile(folder.resolve("registry-logins")), TestMembers.SECRET),
+				new SealedFile(new DurableFile(folder.resolve("registry-logins")), TestMembers.SECRET),
 				StoredLogins.Login.class), node.nodes.self(), Clock.systemUTC());
 	}
 

@@ -3,7 +3,7 @@ package com.deblox.dockermod.frontends.actions;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.MergePatch;
+import com.deblox.dockermod.base.formats.MergePatch;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.engine.UnixPaths;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import org.springframework.web.util.UriUtils;
 

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.FirewallKind;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.PortProbe;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.linux.FirewallKind;
+import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;

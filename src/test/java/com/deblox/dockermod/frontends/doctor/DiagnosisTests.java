@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.Finding.Severity;
-import com.deblox.dockermod.base.engine.FirewallKind;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.findings.Finding.Severity;
+import com.deblox.dockermod.base.linux.FirewallKind;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.cluster.membership.NodeState;

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.docker.DockerBridges;
-import com.deblox.dockermod.base.engine.Finding;
-import com.deblox.dockermod.base.engine.Finding.Severity;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.findings.Finding.Severity;
 import com.sun.net.httpserver.HttpServer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import com.deblox.dockermod.base.engine.Sha256;
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;

@@ -1,0 +1,108 @@
+package com.deblox.dockermod.base.labels;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestId;
+
+/**
+ * The labels of containers, volumes and networks by which the nodes find what belongs
+ * together. The objects keep them, so these names cannot change.
+ *
+ * @see Caller#OWNER
+ * @see RequestId#LABEL
+ */
+public final class Labels {
+
+	/** The name of the compose project. */
+	public static final String PROJECT = "com.docker.compose.project";
+
+	/** The name of the service in the compose project. */
+	public static final String SERVICE = "com.docker.compose.service";
+
+	/** {@code True} for a container of {@code compose run}, else {@code False}. */
+	public static final String ONE_OFF = "com.docker.compose.oneoff";
+
+	/** The number of a replica in its service. */
+	public static final String NUMBER = "com.docker.compose.container-number";
+
+	/**
+	 * Compose recreates a container if this label differs from the hash of its service.
+	 */
+	public static final String CONFIG_HASH = "com.docker.compose.config-hash";
+
+	/**
+	 * Its value looks like {@code db:service_healthy:false,cache:service_started:true}.
+	 */
+	public static final String DEPENDS_ON = "com.docker.compose.depends_on";
+
+	/** Compose recreates a container if this label differs from the id of its image. */
+	public static final String COMPOSE_IMAGE = "com.docker.compose.image";
+
+	/**
+	 * The node on which the compose project of a container or a network was first
+	 * created. Objects that were created directly at the daemon do not have it.
+	 */
+	public static final String HOME = "dockermod.home";
+
+	/** The cluster-wide id of a network that was created through the cluster. */
+	public static final String NETWORK_ID = "dockermod.network";
+
+	/** The volume whose files a node reads or writes through this helper container. */
+	public static final String FILES = "dockermod.files";
+
+	/** Chooses how the node of a new compose project is found. */
+	public static final String PLACEMENT = "dockermod.placement";
+
+	/** With this value of {@link #PLACEMENT}, a new network spans hosts. */
+	public static final String SPREAD = "spread";
+
+	/** The addresses of a network that spans hosts, and those of this host, as JSON. */
+	public static final String OVERLAY = "dockermod.overlay";
+
+	/**
+	 * The data about the container that this one replaced. The label has a meaning only
+	 * as long as the old container exists.
+	 */
+	public static final String REPLACES = "dockermod.replaces";
+
+	/** With the value {@code auto}, the node of a container updates it by itself. */
+	public static final String UPDATE = "dockermod.update";
+
+	/** The journal of a move from this host, as JSON. */
+	public static final String MOVE = "dockermod.move";
+
+	/**
+	 * The id of the move or backup for which a node has created a container or a volume.
+	 */
+	public static final String HELPER = "dockermod.helper";
+
+	/** The name of the project, container or volume whose move has left this volume. */
+	public static final String MOVED = "dockermod.moved";
+
+	/** Only in the index: marks the container in which a node runs. */
+	public static final String RUNS_NODE = "dockermod.runs-node";
+
+	/** The owner of that project, container or volume. Empty for the administrators. */
+	public static final String MOVED_OWNER = "dockermod.moved.owner";
+
+	/** The user of a builder and of its cache. Empty for the network of all builders. */
+	public static final String BUILDER = "dockermod.builder";
+
+	/**
+	 * Marks a container that has asked for failover, and describes this copy of it, as
+	 * JSON.
+	 */
+	public static final String FAILOVER = "dockermod.restart";
+
+	/** The id that all copies of a container with {@link #FAILOVER} share. */
+	public static final String LINEAGE = "dockermod.restart.id";
+
+	/**
+	 * Stands in an event or in the description of an image for labels that were too large
+	 * to show. No object has it.
+	 */
+	public static final String OMITTED = "dockermod.omitted";
+
+	private Labels() {
+	}
+
+}

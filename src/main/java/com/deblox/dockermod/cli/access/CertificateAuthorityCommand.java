@@ -1,0 +1,64 @@
+package com.deblox.dockermod.cli.access;
+
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.ClusterTrust;
+import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.server.security.Pem;
+import com.deblox.dockermod.server.security.SignedTokens;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * {@code dockermod authority}: prints the certificate of the cluster's certificate
+ * authority (CA).
+ */
+@Command(name = "authority",
+		description = "Prints the certificate of the cluster's certificate authority (CA), for --cacert, curl and browsers. "
+				+ "With it, they trust port 2376 of all nodes.",
+		footer = { "", "Save it with 'dockermod authority >ca.pem'. With a personal token, the command checks that "
+				+ "this is the CA that the token names." })
+public final class CertificateAuthorityCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Override
+	public Integer call() {
+		NodeAddress address = this.parent.options.address(this.parent.environment());
+		String token = address.isUnix() ? null : this.parent.options.token(this.parent.environment());
+		try (NodeClient node = new NodeClient(address,
+				address.dialer(this.parent.options.cacert(this.parent.environment()), token), null,
+				this.parent.options.closedSocket(this.parent.environment()))) {
+			List<X509Certificate> authorities = ClusterTrust.authoritiesIn(ask(node), token, address);
+			this.parent.out().printNow(Pem.of(authorities).strip());
+		}
+		if (!address.isLocal() && !address.isTls() && (token == null || SignedTokens.authorityIn(token) == null)) {
+			this.parent.err()
+				.printNow("This certificate came in plain text, so the network can have changed it. To be sure, "
+						+ "run this command on a node's host, or with a personal token.");
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	private static JsonNode ask(NodeClient node) {
+		try {
+			return node.get(DockerPath.of("cluster", "authority"));
+		}
+		catch (CommandException ex) {
+			throw !ex.isAboutRights() ? ex : new CommandException(ExitStatus.FAILED, "The node at " + node.address()
+					+ " shows no certificate authority, perhaps because it has an older version: name another with --node",
+					ex);
+		}
+	}
+
+}

@@ -1,0 +1,246 @@
+package com.deblox.dockermod.cli.access;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeAddress;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.LinePrinter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code dockermod login}: signs in with the identity provider, and sets up a docker
+ * context.
+ */
+@Command(name = "login", description = "Signs you in with your company's provider, and sets up the docker command. "
+		+ "Later commands ask this node, and renew the sign-in themselves. If you are signed in, it only renews.")
+public final class LoginCommand implements Callable<Integer> {
+
+	/** A node forgets an unfinished sign-in after this time. */
+	private static final Duration TIME = Duration.ofMinutes(15);
+
+	/**
+	 * The OAuth device flow adds this time to the polling interval if the provider
+	 * answers {@code slow_down}.
+	 */
+	private static final Duration SLOWER = Duration.ofSeconds(5);
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Option(names = "--browser",
+			description = "Use a browser on this machine, also if the provider offers a code for " + "any device")
+	private boolean browser;
+
+	@Option(names = "--browser-port", paramLabel = "PORT",
+			description = "The port of 127.0.0.1 to which the provider sends the browser back (default: a free one)")
+	private int port;
+
+	@Option(names = "--keep-context",
+			description = "Create the docker context, but let the docker command go on using its present one")
+	private boolean keepContext;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		CliEnvironment environment = this.parent.environment();
+		LoginFile file = new LoginFile(environment);
+		NodeAddress node = this.parent.options.namedAddress(environment);
+		if (node.isUnix()) {
+			throw new CommandException(ExitStatus.USAGE, "You are an administrator at " + node
+					+ " without a sign-in: name a node with --node, as in http://host-a:8080");
+		}
+		if (this.dryRun) {
+			preview(file, node);
+		}
+		else if (!file.locked(() -> renew(file, node))) {
+			Path cacert = node.isTls() ? this.parent.options.cacert(environment) : null;
+			// a user without a token does not know the CA yet, so this only stops
+			// eavesdroppers
+			TlsEndpoint tls = node.isTls() ? null : TlsEndpoint.find(node, null, "", (reason) -> {
+			});
+			try (NodeClient client = (tls != null) ? tls.client(null)
+					: new NodeClient(node, node.dialer(cacert), null)) {
+				JsonNode answer = signIn(client);
+				file.locked(() -> keep(file, target(node, client.address(), cacert, file.read()), answer,
+						!this.keepContext));
+			}
+		}
+		return ExitStatus.SUCCESS;
+	}
+
+	private void preview(LoginFile file, NodeAddress node) {
+		CliEnvironment environment = this.parent.environment();
+		DryRun.checkCreatable(file.path().resolveSibling(""));
+		Login former = file.read();
+		Path cacert = node.isTls() ? this.parent.options.cacert(environment) : null;
+		try (NodeClient client = new NodeClient(node, node.dialer(cacert), null);
+				LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
+			// neither the node nor the provider stores anything for this step
+			begin(client, "browser", Map.of("redirect", redirect.address()));
+		}
+		this.parent.out()
+			.printNow(((former != null && former.isAt(node)) ? "You would renew your sign-in at "
+					: "You would sign in at ") + node + ", if the provider accepts you. That writes " + file.path()
+					+ " and the docker context " + LoginContext.NAME + ".");
+	}
+
+	/** Returns whether the provider has renewed the sign-in without the user's help. */
+	private boolean renew(LoginFile file, NodeAddress node) {
+		Login former = file.read();
+		if (former == null || former.renewal().isEmpty() || !former.isAt(node)) {
+			return false;
+		}
+		JsonNode answer;
+		try {
+			answer = former.send("renew");
+		}
+		catch (CommandException ex) {
+			// a new sign-in meets the same problem, or fixes it
+			return false;
+		}
+		// the user may have chosen another context since
+		return keep(file, former.target(), answer, false);
+	}
+
+	private Login.Target target(NodeAddress node, NodeAddress address, @Nullable Path cacert, @Nullable Login former) {
+		Path folder = new LoginContext(this.parent.environment()).dockerConfig();
+		String context = new DockerFolder(folder).currentContext();
+		return new Login.Target(node, address, (cacert != null) ? cacert.toAbsolutePath() : null, folder,
+				!context.equals(LoginContext.NAME) ? context : (former != null) ? former.target().formerContext() : "");
+	}
+
+	private boolean keep(LoginFile file, Login.Target target, JsonNode answer, boolean use) {
+		Login login = Login.of(target, answer, this.parent.environment().clock().instant());
+		file.write(login);
+		List<String> groups = CliJson.texts(answer, "groups");
+		LinePrinter out = this.parent.out();
+		out.print("You are signed in as " + CliJson.text(answer, "name") + ", with the role "
+				+ CliJson.text(answer, "role")
+				+ (groups.isEmpty() ? "" : " and the groups " + String.join(", ", groups)) + ", until "
+				+ CliJson.text(answer, "expires") + ".");
+		out.print(login.renewal().isEmpty() ? "The provider sent no refresh token, so you must sign in again then."
+				: "Each dockermod command renews the sign-in when it is time.");
+		out.printNow(new LoginContext(this.parent.environment()).begin(login, use));
+		return true;
+	}
+
+	private JsonNode signIn(NodeClient client) {
+		if (!client.address().isTls() && !client.address().isLocal()) {
+			this.parent.err()
+				.printNow("This command reaches no port with TLS at " + client.address()
+						+ ", so your token will travel in plain text.");
+		}
+		JsonNode device = (this.browser || this.port != 0) ? CliJson.read("{}") : begin(client, "device", Map.of());
+		JsonNode answer = device.has("flow") ? onDevice(client, device) : null;
+		return (answer != null) ? answer : inBrowser(client);
+	}
+
+	/** Returns {@code null} if the flow fails, and not because of the user. */
+	private @Nullable JsonNode onDevice(NodeClient client, JsonNode begun) {
+		show("Open this address in a browser on any device, and confirm the code " + CliJson.text(begun, "code") + ":",
+				begun);
+		Duration interval = Duration.ofSeconds(Math.clamp(begun.path("interval").asInt(5), 1, 60));
+		Deadline deadline = Deadline.in(TIME);
+		// the first poll does not wait, so a wrong setting shows at once
+		while (!deadline.isExpired()) {
+			JsonNode answer = poll(client, begun);
+			if (answer == null || answer.has("token")) {
+				return answer;
+			}
+			interval = answer.path("slowDown").asBoolean(false) ? interval.plus(SLOWER) : interval;
+			try {
+				Thread.sleep(interval);
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				break;
+			}
+		}
+		throw LoopbackRedirect.nobodyCame();
+	}
+
+	private @Nullable JsonNode poll(NodeClient client, JsonNode begun) {
+		try {
+			return step(client, "poll", Map.of("flow", begun.path("flow").asString("")));
+		}
+		catch (CommandException ex) {
+			if (ex.isAboutRights()) {
+				throw ex;
+			}
+			this.parent.err().printNow("The sign-in with a code failed. " + ex.getMessage());
+			return null;
+		}
+	}
+
+	private JsonNode inBrowser(NodeClient client) {
+		try (LoopbackRedirect redirect = new LoopbackRedirect(this.port)) {
+			JsonNode begun = begin(client, "browser", Map.of("redirect", redirect.address()));
+			String state = begun.path("state").asString("");
+			redirect.expect(state);
+			show("Open this address in a browser on this machine:", begun);
+			return step(client, "code",
+					Map.of("flow", begun.path("flow").asString(""), "state", state, "code", redirect.awaitCode(TIME)));
+		}
+	}
+
+	private static JsonNode begin(NodeClient client, String step, Map<String, String> fields) {
+		try {
+			return step(client, step, fields);
+		}
+		catch (CommandException ex) {
+			throw !ex.isAboutRights() ? ex
+					: new CommandException(ExitStatus.FAILED,
+							"The node at " + client.address()
+									+ " offers no sign-in: ask an administrator for a token, or to upgrade the node",
+							ex);
+		}
+	}
+
+	private static JsonNode step(NodeClient client, String step, Map<String, String> fields) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode();
+		fields.forEach(body::put);
+		return client.exchange("POST", DockerPath.of("sign-in", step), body);
+	}
+
+	/** Prints the address, and also opens it if the user has a desktop. */
+	private void show(String request, JsonNode begun) {
+		String address = CliJson.text(begun, "address");
+		this.parent.err().printNow(request + "\n  " + address);
+		CliEnvironment environment = this.parent.environment();
+		Path opener = environment.program("xdg-open");
+		if (opener != null && environment.terminal() && address.startsWith("https://")
+				&& (environment.variable("DISPLAY") != null || environment.variable("WAYLAND_DISPLAY") != null)) {
+			try {
+				new ProcessBuilder(opener.toString(), address).redirectErrorStream(true)
+					.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+					.start();
+			}
+			catch (IOException ex) {
+				// the user opens the printed address
+			}
+		}
+	}
+
+}

@@ -1,0 +1,68 @@
+package com.deblox.dockermod.cli.access;
+
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/**
+ * {@code dockermod logout}: deletes the sign-in and its docker context, and ends its
+ * renewal at the provider.
+ */
+@Command(name = "logout", description = "Deletes your sign-in and its docker context from this machine, and ends its "
+		+ "renewal at the provider.")
+public final class LogoutCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		LoginFile file = new LoginFile(this.parent.environment());
+		Login stored = file.read();
+		if (stored != null && this.dryRun) {
+			DryRun.checkCreatable(file.path().resolveSibling(""));
+			String current = new DockerFolder(stored.target().dockerConfig()).currentContext();
+			this.parent.out()
+				.printNow("You would be signed out at " + stored.target().node() + ", and lose the docker context "
+						+ LoginContext.NAME
+						+ (current.equals(LoginContext.NAME) ? ", which the docker command uses now." : "."));
+			return ExitStatus.SUCCESS;
+		}
+		Login login = (stored == null) ? null : file.locked(() -> {
+			Login last = file.read();
+			if (last != null) {
+				new LoginContext(this.parent.environment()).end(last);
+			}
+			file.delete();
+			return last;
+		});
+		if (login == null) {
+			this.parent.out().printNow("You are not signed in.");
+			return ExitStatus.SUCCESS;
+		}
+		this.parent.out().printNow("You are signed out.");
+		try {
+			if (!login.renewal().isEmpty()) {
+				login.send("end");
+			}
+			return ExitStatus.SUCCESS;
+		}
+		catch (CommandException ex) {
+			this.parent.err()
+				.printNow("The provider has not heard of it, so a copy of your files could still renew the sign-in. "
+						+ ex.getMessage());
+			return ExitStatus.PARTIAL;
+		}
+	}
+
+}

@@ -1,0 +1,127 @@
+package com.deblox.dockermod.cli.containers;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.CheckedBackup;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A backup from a file or from standard input, which is compared with its checksums while
+ * it is read. An older node would not do that. It remembers a failure, which the HTTP
+ * client would report only as a broken connection.
+ */
+final class BackupInput extends FilterInputStream {
+
+	private static final int FORMAT = 1;
+
+	private final Path file;
+
+	private final CheckedBackup checked = new CheckedBackup(this);
+
+	private volatile @Nullable IOException failure;
+
+	private BackupInput(Path file, InputStream in) {
+		super(in);
+		this.file = file;
+	}
+
+	/** Opens a backup, and turns a failure to read it into that of the command. */
+	static <T> T read(Path file, CliEnvironment environment, Reader<T> reader) {
+		if (isStandardInput(file) && environment.terminal()) {
+			throw new CommandException(ExitStatus.USAGE,
+					"Standard input is a terminal: name the file of the backup, or redirect the input");
+		}
+		try (BackupInput input = new BackupInput(file,
+				isStandardInput(file) ? environment.in() : Files.newInputStream(file))) {
+			return input.use(reader);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					(isStandardInput(file) ? "Standard input" : file) + " cannot be read (" + TextFormat.reason(ex)
+							+ "): name a file that 'dockermod backup' has written",
+					ex);
+		}
+	}
+
+	private <T> T use(Reader<T> reader) throws IOException {
+		try {
+			return reader.read(this.checked);
+		}
+		catch (CommandException | IOException ex) {
+			IOException cause = this.failure;
+			String damage = this.checked.damage();
+			if (cause != null) {
+				throw cause;
+			}
+			if (damage != null) {
+				throw new CommandException(ExitStatus.FAILED, damage, ex);
+			}
+			throw ex;
+		}
+	}
+
+	private static boolean isStandardInput(Path file) {
+		return file.toString().equals("-");
+	}
+
+	/** Returns the data that a backup lacks, according to its manifest. */
+	static List<String> errorsOf(JsonNode manifest) {
+		List<String> errors = new ArrayList<>(CliJson.texts(manifest, "errors"));
+		if (BackupTrailer.mayLackFiles(manifest)) {
+			errors
+				.add("An older version of DockerMod made this backup, which leaves small new files with names such as "
+						+ "*.gpg, *.age and *.gz out of folders: upgrade the nodes, and repeat the backup.");
+		}
+		return errors;
+	}
+
+	/** Reads a backup to its end. */
+	static JsonNode manifestOf(CheckedBackup archive) throws IOException {
+		JsonNode manifest = archive.readManifest();
+		if (manifest == null || manifest.path("format").asInt(0) != FORMAT) {
+			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
+					+ "name a whole backup of this version of DockerMod, as a tar without compression");
+		}
+		return manifest;
+	}
+
+	@Override
+	public int read(byte[] bytes, int offset, int length) throws IOException {
+		try {
+			return super.read(bytes, offset, length);
+		}
+		catch (IOException ex) {
+			this.failure = ex;
+			throw ex;
+		}
+	}
+
+	/** After an early refusal, another thread can still wait for standard input. */
+	@Override
+	public void close() throws IOException {
+		if (!isStandardInput(this.file)) {
+			super.close();
+		}
+	}
+
+	/** What a command does with a backup. */
+	interface Reader<T> {
+
+		T read(CheckedBackup archive) throws IOException;
+
+	}
+
+}

@@ -1,0 +1,90 @@
+package com.deblox.dockermod.cli.nodes;
+
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * {@code dockermod undrain}, {@code register} and {@code unregister}: each changes the
+ * state of one node.
+ */
+@Command
+public final class NodeStateCommand implements Callable<Integer> {
+
+	private final String name;
+
+	private final String result;
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(paramLabel = "NODE", description = "The name of the node, as 'dockermod nodes' lists it")
+	private String node = "";
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	private NodeStateCommand(String name, String result) {
+		this.name = name;
+		this.result = result;
+	}
+
+	public static CommandLine undrain() {
+		return of("undrain", "Lets a node take new containers again.", " takes new containers again.");
+	}
+
+	public static CommandLine register() {
+		return of("register", "Takes an unregistered node back into use.", " is in the pool.");
+	}
+
+	public static CommandLine unregister() {
+		return of("unregister", "Takes a node out of use: it gets no new containers, and lists leave it out. Its "
+				+ "containers keep running. The cluster forgets a lost node, which frees the names of its containers and volumes.",
+				" is out of the pool.");
+	}
+
+	private static CommandLine of(String name, String description, String result) {
+		CommandLine command = new CommandLine(new NodeStateCommand(name, result));
+		command.getCommandSpec().usageMessage().description(description);
+		return command;
+	}
+
+	@Override
+	public Integer call() {
+		if (this.dryRun) {
+			DryRun dryRun = new DryRun(this.parent);
+			dryRun.checkAdministration(this.name + " a node");
+			dryRun.say(this.node + " " + preview(dryRun.node(this.node)) + ".");
+			return ExitStatus.SUCCESS;
+		}
+		this.parent.node().post(DockerPath.of("cluster", "nodes", this.node, this.name));
+		this.parent.out().printNow(this.node + this.result);
+		return ExitStatus.SUCCESS;
+	}
+
+	private String preview(JsonNode node) {
+		boolean isRegistered = node.path("registered").asBoolean(true);
+		if (this.name.equals("undrain")) {
+			return node.path("draining").asBoolean() ? "would take new containers again" : "is not draining";
+		}
+		if (this.name.equals("register")) {
+			return isRegistered ? "is in the pool already" : "would be in the pool again";
+		}
+		if (DryRun.isLost(node)) {
+			return "is lost, so the cluster would forget it, and free the names of its containers and volumes";
+		}
+		return isRegistered ? "would leave the pool, and its containers would keep running"
+				: "is out of the pool already";
+	}
+
+}

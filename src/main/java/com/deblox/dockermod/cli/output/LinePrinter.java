@@ -1,0 +1,57 @@
+package com.deblox.dockermod.cli.output;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Prints lines of UTF-8, and notices when nobody reads them any more, as with
+ * {@code | head}. Safe for use by several threads.
+ */
+public final class LinePrinter {
+
+	private static final int BUFFER = 32 * 1024;
+
+	private final OutputStream out;
+
+	public LinePrinter(OutputStream out) {
+		this.out = new BufferedOutputStream(out, BUFFER);
+	}
+
+	/** Prints a line into the buffer. */
+	public synchronized void print(String line) {
+		try {
+			this.out.write(line.getBytes(StandardCharsets.UTF_8));
+			this.out.write('\n');
+		}
+		catch (IOException ex) {
+			throw new ClosedPipe(ex);
+		}
+	}
+
+	/** Prints a line, and flushes the buffer. */
+	public void printNow(String line) {
+		print(line);
+		flush();
+	}
+
+	public synchronized void flush() {
+		try {
+			this.out.flush();
+		}
+		catch (IOException ex) {
+			throw new ClosedPipe(ex);
+		}
+	}
+
+	/** The reader of the output has closed the pipe. */
+	public static final class ClosedPipe extends RuntimeException {
+
+		public ClosedPipe(IOException cause) {
+			super(cause);
+		}
+
+	}
+
+}

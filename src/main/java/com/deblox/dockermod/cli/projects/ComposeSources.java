@@ -1,0 +1,226 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
+
+import static com.deblox.dockermod.cli.projects.YamlNodes.entries;
+import static com.deblox.dockermod.cli.projects.YamlNodes.get;
+import static com.deblox.dockermod.cli.projects.YamlNodes.items;
+import static com.deblox.dockermod.cli.projects.YamlNodes.text;
+
+/**
+ * The further files and the variables that compose reads for a project. Its model has no
+ * trace of them, so this class follows the references in files that compose has accepted.
+ */
+final class ComposeSources {
+
+	private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
+
+	/** A name without a value takes that of the shell. */
+	private static final Pattern BARE_NAME = Pattern.compile("(?m)^[ \\t]*(?:export +)?([A-Za-z_]\\w*)[ \\t]*$");
+
+	/** Compose replaces no variables in the comments and single quotes of an env file. */
+	private static final Pattern LITERAL = Pattern.compile("(?m)^[ \\t]*#.*|^[\\w .-]+[=:] *'[^']*'");
+
+	private final LocalProject project;
+
+	/** The files, and whether a relative path names them. */
+	private final Map<Path, Boolean> files = new LinkedHashMap<>();
+
+	private final Set<String> variables = new TreeSet<>();
+
+	private final Set<List<Object>> visited = new HashSet<>();
+
+	ComposeSources(LocalProject project) {
+		this.project = project;
+		project.envFiles().forEach(this::readEnvFile);
+		project.composeFiles().forEach((file) -> readProject(file, new Scope(project.directory(), project.envFiles())));
+	}
+
+	/** An absolute path outside the project directory names a file of the host. */
+	List<Path> files() {
+		return this.files.entrySet()
+			.stream()
+			.filter((file) -> file.getValue() || this.project.contains(file.getKey()))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	/** Returns the values that the files use, and that a node cannot find in them. */
+	Map<String, String> variables() {
+		Set<String> names = new TreeSet<>(this.variables);
+		names.removeIf((name) -> name.startsWith("COMPOSE_") || name.equals("PWD"));
+		if (!this.project.envFiles().stream().allMatch(this.project::contains) && !names.isEmpty()) {
+			// an env file from elsewhere has no place in the project, but its values do
+			return this.project.compose().evaluate(this.project.name(), this.project.envFiles(), names);
+		}
+		Map<String, String> values = new TreeMap<>(this.project.compose().environment().env());
+		values.keySet().retainAll(names);
+		return values;
+	}
+
+	private void readProject(Path file, Scope scope) {
+		for (Node document : documents(file)) {
+			items(get(document, "include")).forEach((include) -> readInclude(include, scope));
+			entries(get(document, "services")).forEach((name, service) -> readService(service, document, scope,
+					this.project.model().path("services").has(name)));
+			Stream.of("configs", "secrets")
+				.flatMap((section) -> entries(get(document, section)).values().stream())
+				.forEach((entry) -> this.variables.add(text(get(entry, "environment"))));
+		}
+	}
+
+	private void readInclude(Node include, Scope outer) {
+		List<Path> paths = add((include instanceof MappingNode) ? get(include, "path") : include, outer);
+		if (paths.isEmpty()) {
+			return;
+		}
+		String named = interpolate(get(include, "project_directory"), outer);
+		Path directory = named.isEmpty() ? paths.getFirst().resolveSibling("")
+				: outer.directory().resolve(named).normalize();
+		List<Path> envFiles = new ArrayList<>(add(get(include, "env_file"), outer));
+		if (get(include, "env_file") == null && Files.isRegularFile(directory.resolve(".env"))) {
+			envFiles.add(directory.resolve(".env"));
+			this.files.putIfAbsent(directory.resolve(".env"), false);
+		}
+		envFiles.forEach(this::readEnvFile);
+		envFiles.addAll(outer.envFiles());
+		paths.forEach((path) -> readProject(path, new Scope(directory, envFiles)));
+	}
+
+	/**
+	 * Of a service whose profile is off, compose reads only the files that it extends.
+	 */
+	private void readService(@Nullable Node service, Node document, Scope scope, boolean isActive) {
+		if (service == null || !this.visited.add(List.of(service, isActive))) {
+			return;
+		}
+		if (isActive) {
+			Stream.of("env_file", "label_file")
+				.flatMap((key) -> items(get(service, key)).stream())
+				.flatMap((item) -> add((item instanceof MappingNode) ? get(item, "path") : item, scope).stream())
+				.forEach(this::readEnvFile);
+			readEnvironment(get(service, "environment"));
+		}
+		Node parent = get(service, "extends");
+		String name = interpolate((parent instanceof MappingNode) ? get(parent, "service") : parent, scope);
+		if (get(parent, "file") == null) {
+			readService(get(get(document, "services"), name), document, scope, isActive);
+		}
+		for (Path file : add(get(parent, "file"), scope)) {
+			documents(file).forEach((other) -> readService(get(get(other, "services"), name), other,
+					new Scope(file.resolveSibling(""), scope.envFiles()), isActive));
+		}
+	}
+
+	private void readEnvironment(@Nullable Node environment) {
+		items(environment).stream()
+			.map(YamlNodes::text)
+			.filter((entry) -> !entry.contains("="))
+			.forEach(this.variables::add);
+		entries(environment).forEach((name, value) -> {
+			if (value.getTag().equals(Tag.NULL)) {
+				this.variables.add(name);
+			}
+		});
+	}
+
+	private void readEnvFile(Path file) {
+		String text = LITERAL.matcher(read(file)).replaceAll("");
+		findVariables(text);
+		BARE_NAME.matcher(text).results().forEach((found) -> this.variables.add(found.group(1)));
+	}
+
+	private void findVariables(String text) {
+		VARIABLE.matcher(text.replace("$$", "")).results().forEach((found) -> this.variables.add(found.group(1)));
+	}
+
+	/** Adds the files that exist. Compose has not missed the others. */
+	private List<Path> add(@Nullable Node paths, Scope scope) {
+		List<Path> added = new ArrayList<>();
+		for (Node item : items(paths)) {
+			String path = interpolate(item, scope);
+			// a URL of git or of a registry is no path on Windows
+			Path file = scope.directory().resolve(path.matches("(\\w+://|git@).*") ? "" : path).normalize();
+			if (Files.isRegularFile(file)) {
+				this.files.merge(file, !Path.of(path).isAbsolute(), Boolean::logicalOr);
+				added.add(file);
+			}
+		}
+		return added;
+	}
+
+	private String interpolate(@Nullable Node node, Scope scope) {
+		String text = text(node);
+		return !text.contains("$") ? text
+				: this.project.compose()
+					.evaluate(this.project.name(), scope.envFiles(), List.of("TEXT=" + text))
+					.getOrDefault("TEXT", "");
+	}
+
+	private List<Node> documents(Path file) {
+		LoaderOptions options = new LoaderOptions();
+		options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+		options.setTagInspector((tag) -> true);
+		String text = read(file);
+		try {
+			new Yaml(options).parse(new StringReader(text))
+				.forEach((event) -> findVariables((event instanceof ScalarEvent scalar) ? scalar.getValue() : ""));
+			// this builds a tree of strings, and no objects
+			List<Node> documents = new ArrayList<>();
+			new Yaml(options).composeAll(new StringReader(text)).forEach(documents::add);
+			return documents;
+		}
+		catch (YAMLException ex) {
+			throw new CommandException(ExitStatus.FAILED, file + " is not standard YAML: correct this place\n"
+					+ CliJson.printable(String.valueOf(ex.getMessage())), ex);
+		}
+	}
+
+	private static String read(Path file) {
+		try {
+			byte[] bytes = Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+			String text = new String(bytes, StandardCharsets.UTF_8);
+			if (text.indexOf('\0') >= 0) {
+				throw new CommandException(ExitStatus.FAILED,
+						file + " is no text in UTF-8: save it with this encoding");
+			}
+			return text.replace("\uFEFF", "");
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED,
+					file + " cannot be read (" + TextFormat.reason(ex) + "): let this user read it", ex);
+		}
+	}
+
+	/** Where the paths of a file start, and where its variables come from. */
+	private record Scope(Path directory, List<Path> envFiles) {
+	}
+
+}

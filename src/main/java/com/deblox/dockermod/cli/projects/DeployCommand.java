@@ -1,0 +1,138 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.LinePrinter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/**
+ * {@code dockermod deploy}: sends the compose project of the current folder to its home,
+ * which replaces the services that have changed.
+ */
+@Command(name = "deploy",
+		description = "Deploys the compose project of this folder: builds and pulls its images, shows the plan, and "
+				+ "replaces the services that have changed. If a new version fails, the old one stays.",
+		footer = { "",
+				"The command needs 'docker compose', and finds the project as that does. It sends the compose files, "
+						+ "the files that they name or mount, the folders that all services mount with :ro, the "
+						+ "variables that the files use, and your logins for the registries of the images. These "
+						+ "replace all files that the cluster has of the project. A folder that a service may write "
+						+ "to is never sent, and an absolute path outside the project directory is one of the host.",
+				"", "Ctrl-C ends a build, and leaves a deploy running." })
+public final class DeployCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Mixin
+	private ComposeOptions compose = new ComposeOptions();
+
+	@Option(names = "--on", paramLabel = "NODE", description = ProjectRun.HOME_HELP)
+	private @Nullable String node;
+
+	@Option(names = "--pull", paramLabel = "WHEN",
+			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always)")
+	private Pull pull = Pull.ALWAYS;
+
+	@Option(names = "--no-build", description = "Do not build the services that have 'build'")
+	private boolean noBuild;
+
+	@Option(names = "--force-recreate", description = "Also replace the containers that have not changed")
+	private boolean recreate;
+
+	@Option(names = "--force", description = "Go on in spite of objections, and of files that cannot be sent")
+	private boolean force;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		LocalProject project = this.compose.find(LocalCompose.here(this.parent.environment()));
+		DeployFiles files = new DeployFiles(project);
+		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
+		ObjectNode request = JsonNodeFactory.instance.objectNode();
+		files.addTo(request);
+		request.put("pull", this.pull.toString()).put("recreate", this.recreate).put("accept", this.force);
+		built.forEach(request.putArray("built")::add);
+		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow)
+			.of(project.imagesWithout(built)));
+
+		ProjectRun run = new ProjectRun(this.parent, project.name());
+		JsonNode preview = preview(run, request, files.problems());
+		String home = text(preview, "dockerInstance");
+		LinePrinter out = this.parent.out();
+		files.print(out, preview.path("sameFolder").asBoolean(false));
+		if (!request.path("logins").isEmpty()) {
+			out.printNow("Logins: " + String.join(", ", request.path("logins").propertyNames()));
+		}
+		if (!built.isEmpty()) {
+			out.printNow("Builds: " + String.join(", ", built));
+		}
+		if (this.dryRun) {
+			run.printPlan(preview);
+			out.printNow("A dry run pulls and builds nothing. New images can add to this plan.");
+			run.printWarnings(preview);
+			return ExitStatus.SUCCESS;
+		}
+		if (!built.isEmpty()) {
+			new ProjectBuild(this.parent).run(project);
+		}
+		run.follow("deploy", home, request);
+		out.printNow("The project " + project.name() + " is deployed on " + home + ".");
+		return ExitStatus.SUCCESS;
+	}
+
+	/** Only the node knows whether it needs the files that cannot be sent. */
+	private JsonNode preview(ProjectRun run, JsonNode request, List<String> problems) {
+		String unsent = String.join("\n", problems) + "\n";
+		JsonNode preview;
+		try {
+			preview = run.preview("deploy", this.node, null, request);
+		}
+		catch (CommandException ex) {
+			// a file that is not sent can be the cause
+			throw problems.isEmpty() ? ex : new CommandException(ex.status(), unsent + ex.getMessage(), ex);
+		}
+		if (!problems.isEmpty() && !preview.path("sameFolder").asBoolean(false)) {
+			if (!this.force) {
+				throw new CommandException(ExitStatus.FAILED,
+						unsent + "Nothing has changed. If the host has these files already, add --force");
+			}
+			problems.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
+		}
+		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		return preview;
+	}
+
+	/** The values of {@code --pull}. */
+	private enum Pull {
+
+		ALWAYS, MISSING, NEVER;
+
+		@Override
+		public String toString() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+}

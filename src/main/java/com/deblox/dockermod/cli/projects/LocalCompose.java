@@ -1,0 +1,124 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import com.deblox.dockermod.base.linux.ProgramRun;
+import com.deblox.dockermod.cli.CliEnvironment;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.CliJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Runs the user's own {@code docker compose}.
+ *
+ * @param folder the folder in which it runs
+ */
+public record LocalCompose(CliEnvironment environment, Path folder) {
+
+	private static final Duration READING_TIME = Duration.ofMinutes(1);
+
+	/**
+	 * Like compose, this keeps the shell's path to the current folder, because a symbolic
+	 * link in it can give the project its name.
+	 */
+	static LocalCompose here(CliEnvironment environment) {
+		Path real = Path.of("").toAbsolutePath();
+		try {
+			Path shell = Path.of(environment.env().getOrDefault("PWD", ""));
+			return new LocalCompose(environment, (shell.isAbsolute() && Files.isSameFile(shell, real)) ? shell : real);
+		}
+		catch (IOException ex) {
+			return new LocalCompose(environment, real);
+		}
+	}
+
+	ProcessBuilder command(List<String> flags, String... arguments) {
+		Path docker = this.environment.program("docker");
+		if (docker == null) {
+			throw notInstalled();
+		}
+		ProcessBuilder builder = new ProcessBuilder(docker.toAbsolutePath().toString(), "compose");
+		builder.command().addAll(flags);
+		builder.command().addAll(List.of(arguments));
+		builder.environment().clear();
+		builder.environment().putAll(this.environment.env());
+		builder.environment().put("PWD", this.folder.toString());
+		return builder.directory(this.folder.toFile());
+	}
+
+	/** Returns the model of the project that these flags select. */
+	JsonNode config(List<String> flags, String... options) {
+		ProcessBuilder command = command(flags, "config", "--format", "json");
+		command.command().addAll(List.of(options));
+		return read(command, "");
+	}
+
+	/**
+	 * Lets compose read env files, so that this command needs no parser for them.
+	 * @param entries as below {@code environment}: {@code NAME}, or {@code NAME=$TEXT}
+	 * @return the entries that have a value
+	 */
+	Map<String, String> evaluate(String project, List<Path> envFiles, Collection<String> entries) {
+		ObjectNode file = JsonNodeFactory.instance.objectNode();
+		entries
+			.forEach(file.putObject("services").putObject("probe").put("image", "probe").putArray("environment")::add);
+		List<String> flags = new ArrayList<>(List.of("--project-name=" + project, "--file=-"));
+		envFiles.forEach((envFile) -> flags.add("--env-file=" + envFile));
+		Map<String, String> values = new TreeMap<>();
+		read(command(flags, "config", "--format", "json"), file.toString()).at("/services/probe/environment")
+			.forEachEntry((name, value) -> {
+				if (!value.isNull()) {
+					values.put(name, text(value));
+				}
+			});
+		return values;
+	}
+
+	/** Reads a text of a model, in which compose doubles each dollar sign. */
+	static String text(JsonNode value) {
+		return value.asString("").replace("$$", "$");
+	}
+
+	private JsonNode read(ProcessBuilder command, String input) {
+		String reason;
+		try {
+			ProgramRun run = ProgramRun.of(command, input, READING_TIME);
+			if (run.succeeded()) {
+				return CliJson.read(run.output());
+			}
+			reason = run.timedOut() ? "It did not end within a minute" : run.errors().strip().replace("\r", "");
+		}
+		catch (IOException | JacksonException ex) {
+			reason = String.valueOf(ex.getMessage());
+		}
+		throw !isInstalled() ? notInstalled() : new CommandException(ExitStatus.FAILED,
+				"'docker compose config' fails for this project:\n" + CliJson.printable(reason));
+	}
+
+	private boolean isInstalled() {
+		try {
+			return ProgramRun.of(command(List.of(), "version"), "", READING_TIME).succeeded();
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	private static CommandException notInstalled() {
+		return new CommandException(ExitStatus.FAILED, "This machine lacks 'docker compose', which reads the project: "
+				+ "install the docker command with the compose plugin, version 2.20 or later. It needs no daemon here");
+	}
+
+}

@@ -1,0 +1,64 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the paths that the services of a project mount, also as configs and secrets.
+ */
+final class ProjectMounts {
+
+	private ProjectMounts() {
+	}
+
+	/**
+	 * Returns the paths, and whether a service may write to them. An absolute path
+	 * outside the project directory belongs to the host, and is left out.
+	 */
+	static Map<Path, Boolean> of(LocalProject project) {
+		Map<Path, Boolean> mounts = new TreeMap<>();
+		visit(project.model(), (source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes,
+				Boolean::logicalOr));
+		if (!mounts.keySet().stream().allMatch(project::contains)) {
+			Set<Path> above = writtenAsRelative(project);
+			mounts.keySet().removeIf((path) -> !project.contains(path) && !above.contains(path));
+		}
+		return mounts;
+	}
+
+	private static Set<Path> writtenAsRelative(LocalProject project) {
+		Map<String, Boolean> sources = new TreeMap<>();
+		visit(project.compose().config(project.flags(), "--no-path-resolution", "--no-consistency"), sources::put);
+		return sources.keySet()
+			.stream()
+			.filter((source) -> source.startsWith("."))
+			.map((source) -> project.directory().resolve(source).normalize())
+			.collect(Collectors.toSet());
+	}
+
+	private static void visit(JsonNode model, BiConsumer<String, Boolean> visitor) {
+		for (JsonNode service : model.path("services")) {
+			for (JsonNode mount : service.path("volumes")) {
+				if (mount.path("type").asString("").equals("bind")) {
+					visitor.accept(LocalCompose.text(mount.path("source")), !mount.path("read_only").asBoolean(false));
+				}
+			}
+			// a secret that only a build uses stays on this machine
+			for (String section : List.of("configs", "secrets")) {
+				service.path(section)
+					.valueStream()
+					.map((use) -> model.path(section).path(use.path("source").asString("")).path("file"))
+					.filter(JsonNode::isString)
+					.forEach((file) -> visitor.accept(LocalCompose.text(file), false));
+			}
+		}
+	}
+
+}

@@ -1,0 +1,106 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.MoveCommand;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/**
+ * The requests that preview and change a compose project at its home.
+ *
+ * @param name the name of the project
+ */
+record ProjectRun(DockerModCommand command, String name) {
+
+	static final String HOME_HELP = "The home of the project, if it is new or several nodes have the name "
+			+ "(default: the node that has it, else the one that you are connected to)";
+
+	/** Several times the interval at which a node sends an empty line as a keep-alive. */
+	private static final Duration SILENCE = Duration.ofMinutes(1);
+
+	DockerPath path(String verb, @Nullable String node) {
+		return DockerPath.of("cluster", "projects", this.name, verb).with("node", node);
+	}
+
+	/** {@code to} is the number of the deploy to which a rollback returns. */
+	JsonNode preview(String verb, @Nullable String node, @Nullable Integer to, JsonNode body) {
+		return ask("POST",
+				DockerPath.of("cluster", "projects", this.name, verb, "preview").with("node", node).with("to", to),
+				body);
+	}
+
+	/** Returns the last deploys, the current one first. */
+	JsonNode deploys(@Nullable String node) {
+		return ask("GET", path("deploys", node), null).path("deploys");
+	}
+
+	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+		return this.command.node()
+			.exchangeIfKnown(method, path, body, MoveCommand.PLANNING_TIME, "lacks deploys: upgrade it first");
+	}
+
+	static void checkObjections(List<String> objections, boolean force) {
+		if (!objections.isEmpty() && !force) {
+			throw new CommandException(ExitStatus.FAILED,
+					String.join(" ", objections) + " Nothing has changed. To go on all the same, add --force");
+		}
+	}
+
+	void printPlan(JsonNode preview) {
+		new ProjectPlan(this.name, text(preview, "dockerInstance")).print(preview.path("services"), this.command.out());
+	}
+
+	/** Only a dry run needs this, because a run prints them itself. */
+	void printWarnings(JsonNode preview) {
+		Stream.concat(CliJson.texts(preview, "objections").stream(), CliJson.texts(preview, "warnings").stream())
+			.forEach((warning) -> this.command.err().printNow("Warning: " + warning));
+	}
+
+	void follow(String verb, String home, JsonNode body) {
+		follow(verb, home, null, body);
+	}
+
+	/** Starts a run, and prints its plan and its output until it ends. */
+	void follow(String verb, String home, @Nullable Integer to, JsonNode body) {
+		String brokeOff = "The response broke off, and compose goes on: 'dockermod ps -a' shows the containers";
+		try (BufferedReader lines = new BufferedReader(new InputStreamReader(
+				this.command.node().download(path(verb, home).with("to", to), body, MoveCommand.PLANNING_TIME, SILENCE),
+				StandardCharsets.UTF_8))) {
+			for (String next = lines.readLine(); next != null; next = lines.readLine()) {
+				JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
+				if (line.has("plan")) {
+					new ProjectPlan(this.name, home).print(line.path("plan"), this.command.out());
+				}
+				if (line.has("line")) {
+					this.command.out().printNow(text(line, "line"));
+				}
+				if (line.has("error")) {
+					throw new CommandException(ExitStatus.FAILED, text(line, "error"));
+				}
+				if (line.has("done")) {
+					return;
+				}
+			}
+			throw new CommandException(ExitStatus.NO_NODE, brokeOff);
+		}
+		catch (IOException | JacksonException ex) {
+			throw new CommandException(ExitStatus.NO_NODE, brokeOff, ex);
+		}
+	}
+
+}

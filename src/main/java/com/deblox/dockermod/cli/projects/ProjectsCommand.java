@@ -1,0 +1,110 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.containers.IndexedContainers;
+import com.deblox.dockermod.cli.containers.MoveCommand;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/**
+ * {@code dockermod projects}: lists, applies and removes compose projects.
+ */
+@Command(name = "projects", synopsisSubcommandLabel = "[COMMAND]", subcommands = ProjectApplyCommand.class,
+		description = "Lists, applies and removes compose projects. Without a command, it lists them.")
+public final class ProjectsCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Option(names = "--json", description = "Print the response of GET /cluster/projects")
+	private boolean json;
+
+	@Override
+	public Integer call() {
+		return list(this.output, this.json);
+	}
+
+	@Command(aliases = "ls",
+			description = "Lists the projects of you and your groups, also those that compose has started.")
+	int list(@Mixin ListOptions output,
+			@Option(names = "--json", description = "Print the response of GET /cluster/projects") boolean json) {
+		// the options can also stand before the word
+		boolean printsJson = json || this.json;
+		Listing listing = (this.output.isSet() ? this.output : output).listing(printsJson, "Name",
+				List.of("Name", "Node", "Applied", "By"));
+		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects").with("all", 1));
+		if (printsJson) {
+			this.parent.out().printNow(CliJson.pretty(response));
+			return ExitStatus.SUCCESS;
+		}
+		Instant now = this.parent.environment().clock().instant();
+		for (JsonNode project : response.path("projects")) {
+			listing.row(text(project, "name"), text(project, "dockerInstance"),
+					TextFormat.ago(project.path("changed"), now), text(project, "by"));
+		}
+		listing.print(this.parent.out());
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(aliases = { "rm", "down" },
+			description = "Removes the containers and networks of a project, as 'docker compose down' does. Its volumes "
+					+ "and its files stay.")
+	int remove(@Parameters(paramLabel = "PROJECT", description = "The compose project") String name,
+			@Option(names = "--on", paramLabel = "NODE",
+					description = "The home of the project, if several nodes have the name") @Nullable String node,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		JsonNode opened = open(name, node);
+		String home = text(opened, "dockerInstance");
+		if (opened.path("files").isEmpty()
+				&& new IndexedContainers(this.parent.node()).ofProject(name).containers().isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					"No such project: " + name + ". 'dockermod projects' lists the names");
+		}
+		if (dryRun) {
+			DockerPath preview = DockerPath.of("cluster", "projects", name, "down", "preview").with("node", home);
+			List<String> names = CliJson.texts(new DryRun(this.parent).preview(preview, null), "containers");
+			this.parent.out()
+				.printNow("The project " + name + " on " + home + " would lose its networks"
+						+ (names.isEmpty() ? "." : ", and these containers: " + String.join(", ", names)));
+			return ExitStatus.SUCCESS;
+		}
+		new ProjectRun(this.parent, name).follow("down", home, JsonNodeFactory.instance.objectNode());
+		this.parent.out().printNow("The project " + name + " is removed from " + home + ".");
+		return ExitStatus.SUCCESS;
+	}
+
+	DockerModCommand parent() {
+		return this.parent;
+	}
+
+	/** Returns the home and the files of a project. A new one has no files. */
+	JsonNode open(String name, @Nullable String node) {
+		return this.parent.node()
+			.exchange("GET", new ProjectRun(this.parent, name).path("files", node), null, MoveCommand.PLANNING_TIME);
+	}
+
+}

@@ -1,0 +1,124 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.access.DockerLogins;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.TextFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.cli.output.CliJson.text;
+
+/**
+ * {@code dockermod rollback}: lists the deploys of a project, and returns to one of them.
+ */
+@Command(name = "rollback",
+		description = "Returns a project to an earlier deploy, with its files and the same images. The cluster keeps "
+				+ "the last five deploys.",
+		footer = { "", "Volumes keep their data. Ctrl-C leaves the rollback running." })
+public final class RollbackCommand implements Callable<Integer> {
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Parameters(arity = "0..1", paramLabel = "PROJECT",
+			description = "The compose project (default: that of this folder)")
+	private @Nullable String name;
+
+	@Option(names = "--to", paramLabel = "NUMBER",
+			description = "The deploy to return to (default: the one before the current one)")
+	private @Nullable Integer to;
+
+	@Option(names = "--list", description = "Only list the deploys, the current one first")
+	private boolean list;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Option(names = "--on", paramLabel = "NODE",
+			description = "The home of the project, if several nodes have the name")
+	private @Nullable String node;
+
+	@Option(names = "--force", description = "Go on in spite of objections")
+	private boolean force;
+
+	@Option(names = "--dry-run", description = DryRun.HELP)
+	private boolean dryRun;
+
+	@Override
+	public Integer call() {
+		this.output.checkOnlyWithList(this.list);
+		if (this.list && this.to != null) {
+			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
+		}
+		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : projectOfFolder());
+		JsonNode deploys = run.deploys(this.node);
+		if (this.list) {
+			print(deploys);
+			return ExitStatus.SUCCESS;
+		}
+		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
+		request.set("logins",
+				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));
+		JsonNode preview = run.preview("rollback", this.node, this.to, request);
+		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		if (this.dryRun) {
+			run.printPlan(preview);
+			run.printWarnings(preview);
+			return ExitStatus.SUCCESS;
+		}
+		String home = text(preview, "dockerInstance");
+		run.follow("rollback", home, this.to, request);
+		this.parent.out().printNow("The project " + run.name() + " is rolled back on " + home + ".");
+		return ExitStatus.SUCCESS;
+	}
+
+	private String projectOfFolder() {
+		try {
+			return new ComposeOptions().find(LocalCompose.here(this.parent.environment())).name();
+		}
+		catch (CommandException ex) {
+			throw new CommandException(ex.status(),
+					ex.getMessage() + "\nOr name the project, as in 'dockermod rollback shop'", ex);
+		}
+	}
+
+	/** Returns none if there is no such deploy, which the node then explains. */
+	private List<String> imagesOfTarget(JsonNode deploys) {
+		int number = (this.to != null) ? this.to : deploys.path(1).path("number").asInt(-1);
+		return deploys.valueStream()
+			.filter((deploy) -> deploy.path("number").asInt(0) == number)
+			.flatMap((deploy) -> deploy.path("images").valueStream())
+			.map((image) -> image.asString(""))
+			.toList();
+	}
+
+	private void print(JsonNode deploys) {
+		Listing listing = this.output.listing(false, "Number", List.of("Number", "Deployed", "By", "Images", "Note"));
+		Instant now = this.parent.environment().clock().instant();
+		for (JsonNode deploy : deploys) {
+			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now), text(deploy, "by"),
+					TextFormat.labels(deploy.path("images")),
+					deploy.hasNonNull("rollbackTo") ? "rollback to " + text(deploy, "rollbackTo") : "");
+		}
+		listing.print(this.parent.out());
+	}
+
+}

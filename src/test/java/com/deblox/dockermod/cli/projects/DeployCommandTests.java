@@ -1,0 +1,227 @@
+package com.deblox.dockermod.cli.projects;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+import com.deblox.dockermod.cli.CommandResult;
+import com.deblox.dockermod.cli.output.CliJson;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.deblox.dockermod.cli.projects.DeployFixture.PATH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@code deploy} and {@code rollback}, with a script in place of compose.
+ */
+class DeployCommandTests {
+
+	private static final String PLAN = """
+			[{"service": "web", "action": "recreate", "image": "shop:2", "order": "stop-first", \
+			"reason": "It has a fixed port."}]""";
+
+	private DeployFixture user;
+
+	@BeforeEach
+	void setUp(@TempDir Path home) throws IOException {
+		this.user = new DeployFixture(home);
+		this.user.write("compose.yaml", "services: {web: {image: 'shop:${TAG}'}} # $SECRET");
+		this.user.program("docker", """
+				case "$*" in
+				  *' build') echo "$*"; env; cat "$DOCKER_CONFIG/config.json"; exit "${BUILD_STATUS:-0}" ;;
+				  *--no-path-resolution*) cat "$HOME/model.json" ;;
+				  *) sed "s|\\"\\\\./|\\"$PWD/|g" "$HOME/model.json" ;;
+				esac
+				""");
+		model("");
+	}
+
+	@AfterEach
+	void close() {
+		this.user.close();
+	}
+
+	private void model(String fields) throws IOException {
+		this.user.write("../../model.json", """
+				{"name": "shop", "services": {"web": {%s "image": "registry.example.com/shop:2"},
+				"db": {"image": "postgres"}}}""".formatted(fields));
+	}
+
+	/** Takes mounts such as {@code ./conf:ro}. */
+	private void mounts(String... mounts) throws IOException {
+		StringBuilder list = new StringBuilder("\"volumes\": [{\"type\": \"volume\", \"source\": \"conf\"}");
+		for (String mount : mounts) {
+			list.append(", {\"type\": \"bind\", \"source\": \"%s\", \"read_only\": %s}"
+				.formatted(mount.replace(":ro", ""), mount.endsWith(":ro")));
+		}
+		model(list + "],");
+	}
+
+	@Test
+	void deployPrintsThePlanAndTheProgressOfItsHome() {
+		this.user.variables.put("TAG", "2");
+		this.user.variables.put("SECRET", "x");
+		this.user.answer("deploy", "{\"line\": \"Pulled\"}\n\n{\"plan\": " + PLAN + "}\n{\"done\": true}\n");
+		assertThat(this.user.deploy("--pull", "missing", "--profile", "jobs")).isEqualTo(new CommandResult(0, """
+				Files: compose.yaml
+				Variables: TAG
+				Pulled
+				The plan for the project shop on node2:
+				   service   web   recreate   shop:2   stop-first
+				web: It has a fixed port.
+				The project shop is deployed on node2.
+				""", ""));
+		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "deploy/preview",
+				"POST " + PATH + "deploy?node=node2");
+		assertThat(this.user.deploys).containsExactly(CliJson.read("""
+				{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
+				"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
+				"variables": {"TAG": "2"}, "modes": {}}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
+				"recreate": false, "accept": false}""".formatted(this.user.project)));
+	}
+
+	@Test
+	void deployWithDryRunNeitherBuildsNorDeploys() throws IOException {
+		model("\"build\": {},");
+		this.user.preview("\"warnings\": [\"Look.\"], \"services\": " + PLAN + ",");
+		CommandResult result = this.user.deploy("--dry-run", "--on", "node2");
+		assertThat(result.out()).contains("Builds: web", "stop-first", "New images can add").doesNotContain("DOCKER_");
+		assertThat(result.err()).isEqualTo("Warning: Look.\n");
+		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "deploy/preview?node=node2");
+	}
+
+	@Test
+	void deployWhenItIsRefusedOrFailsSaysWhy() throws IOException {
+		this.user.preview("\"objections\": [\"A file is missing.\"],");
+		assertThat(this.user.deploy().err()).startsWith("A file is missing.").contains("--force");
+		assertThat(this.user.deploys).isEmpty();
+		this.user.answer("deploy", "{\"error\": \"web is unhealthy\\nno database\", \"done\": true}");
+		assertThat(this.user.deploy("--force"))
+			.isEqualTo(new CommandResult(1, "Files: compose.yaml\n", "web is unhealthy\nno database\n"));
+		assertThat(this.user.sent("/accept").asBoolean()).isTrue();
+		this.user.node.routes("").error(PATH + "deploy/preview", 404, "{\"error\": \"There is nothing at this path\"}");
+		assertThat(this.user.deploy().err()).contains("older version of DockerMod, which lacks deploys: upgrade");
+		this.user.program("docker", "[ \"$2\" = version ] || { echo 'bad yaml' >&2; exit 1; }");
+		assertThat(this.user.deploy().err()).endsWith("fails for this project:\nbad yaml\n");
+		this.user.program("docker", "exit 1");
+		assertThat(this.user.deploy().err()).startsWith("This machine lacks 'docker compose'");
+		assertThat(this.user.deploy("-f", "-").err()).startsWith("There is no file ");
+	}
+
+	@Test
+	void deploySendsMountedFilesWithTheirModesAndNoData() throws IOException {
+		Path acme = this.user.write("acme.json", "\uFEFF{}\r\n");
+		Files.setPosixFilePermissions(acme, PosixFilePermissions.fromString("rw-------"));
+		this.user.write("conf/sites/a b.conf", "a");
+		Files.createSymbolicLink(this.user.project.resolve("conf/link"), Path.of("sites/a b.conf"));
+		this.user.write("conf/cache/page", "data");
+		this.user.write("data/uploads/page", "data");
+		Files.createSymbolicLink(this.user.project.resolve("alias"), Path.of("data"));
+		mounts("./acme.json", "./conf:ro", "./conf/cache", "./data:ro", "./data", "./data/uploads:ro", "./alias:ro",
+				"./missing", this.user.write("../host.conf", "host") + ":ro");
+		assertThat(this.user.deploy().out()).contains("sends a folder): alias, conf/cache, data, data/uploads\n");
+		assertThat(this.user.sent("/files").propertyNames()).containsExactly("compose.yaml", "acme.json", "conf/link",
+				"conf/sites/a b.conf");
+		assertThat(this.user.sent("/files/acme.json").asString()).isEqualTo("\uFEFF{}\r\n");
+		assertThat(this.user.sent("/options/modes/acme.json/mode").asInt()).isEqualTo(0b110_000_000);
+		assertThat(this.user.sent("/options/modes/acme.json/user").asInt())
+			.isEqualTo(Files.getAttribute(acme, "unix:uid"));
+		this.user.preview("\"sameFolder\": true,");
+		assertThat(this.user.deploy().out()).doesNotContain("Left out");
+	}
+
+	@Test
+	void deployWhenAFileCannotBeSentNeedsTheSameFolderOrForce() throws IOException {
+		Files.write(this.user.project.resolve("logo.png"), new byte[] { (byte) 0x89 });
+		this.user.write("big.sql", "x".repeat(120_000));
+		this.user.write("../shared/a", "a");
+		this.user.write("names/a:b", "a");
+		Files.createSymbolicLink(Files.createDirectory(this.user.project.resolve("links")).resolve("out"),
+				Path.of("../../shared/a"));
+		for (int i = 0; i < 39; i++) {
+			this.user.write("many/" + i, "a");
+		}
+		mounts("./logo.png:ro", "./big.sql:ro", "../shared:ro", "./many:ro", "./links:ro", "./names:ro");
+		assertThat(this.user.deploy().err()).contains("logo.png is no text in UTF-8",
+				"big.sql cannot be sent, because a project can have", "many cannot be sent, because a project can have",
+				"../shared cannot be sent, because it is outside", "the link links/out leads to no file of the project",
+				"does not accept the name names/a:b", "add --force");
+		assertThat(this.user.deploys).isEmpty();
+		assertThat(this.user.deploy("--force").err()).contains("Warning: big.sql");
+		assertThat(this.user.sent("/files").propertyNames()).containsExactly("compose.yaml");
+		this.user.preview("\"sameFolder\": true,");
+		assertThat(this.user.deploy().err()).isEmpty();
+		assertThat(this.user.deploys).hasSize(2);
+	}
+
+	@Test
+	void deploySendsOnlyTheLoginsOfItsRegistries() throws IOException {
+		this.user.dockerConfig("""
+				{"auths": {"https://registry.example.com/v1/": {"auth": "YTpi"}, "other.example.com": {"auth": "eDp5"}},
+				"credHelpers": {"https://index.docker.io/v1/": "safe"}}""");
+		CommandResult result = this.user.deploy();
+		assertThat(result.err()).startsWith("Warning: docker-credential-safe gives no login");
+		assertThat(result.status()).isZero();
+		this.user.program("docker-credential-safe", """
+				echo "{\\"Username\\": \\"<token>\\", \\"Secret\\": \\"for $(cat)\\"}"
+				""");
+		assertThat(this.user.deploy().out()).contains("Logins: ").doesNotContain("YTpi");
+		assertThat(this.user.sent("/logins")).isEqualTo(CliJson.read("""
+				{"https://registry.example.com/v1/": {"auth": "YTpi"},
+				"https://index.docker.io/v1/": {"identitytoken": "for https://index.docker.io/v1/"}}"""));
+		this.user.dockerConfig("{\"credsStore\": \"safe\"}");
+		this.user.program("docker-credential-safe", """
+				[ "$(cat)" = registry.example.com ] || { echo 'credentials not found in native keychain'; exit 1; }
+				echo '{"Username": "a", "Secret": "b"}'
+				""");
+		assertThat(this.user.deploy().err()).isEmpty();
+		assertThat(this.user.sent("/logins")).hasToString("{\"registry.example.com\":{\"auth\":\"YTpi\"}}");
+	}
+
+	@Test
+	void deployBuildsFirstAtItsNodeWithItsToken() throws IOException {
+		model("\"build\": {},");
+		this.user.dockerConfig("{\"currentContext\": \"other\", \"proxies\": {}}");
+		this.user.variables.put("DOCKERMOD_TOKEN", "secret");
+		this.user.variables.put("DOCKER_CONTEXT", "other");
+		CommandResult result = this.user.deploy("-p", "shop");
+		assertThat(result.out())
+			.contains("--project-name=shop build\n", "DOCKER_HOST=" + this.user.node.url().replace("http", "tcp"),
+					"DOCKER_BUILDKIT=0", "\"Authorization\":\"Bearer secret\"", "\"proxies\"")
+			.doesNotContain("DOCKER_CONTEXT", "currentContext");
+		assertThat(result.lines()).filteredOn((line) -> line.startsWith("DOCKER_CONFIG="))
+			.singleElement()
+			.satisfies((line) -> assertThat(Path.of(line.substring("DOCKER_CONFIG=".length()))).doesNotExist());
+		assertThat(this.user.sent("/built")).hasToString("[\"web\"]");
+		this.user.variables.put("BUILD_STATUS", "1");
+		assertThat(this.user.deploy().err()).contains("The build has failed");
+		assertThat(this.user.deploys).hasSize(1);
+		assertThat(this.user.deploy("--no-build").status()).isZero();
+		assertThat(this.user.sent("/built")).isEmpty();
+	}
+
+	@Test
+	void rollbackListsPreviewsAndReturnsWithTheLoginsOfItsTarget() throws IOException {
+		this.user.dockerConfig("{\"auths\": {\"old.example.com\": {\"auth\": \"YTpi\"}}}");
+		this.user.node.json(PATH + "deploys", """
+				{"deploys": [{"number": 7, "time": "2026-11-28T03:00:00Z", "by": "ada", "images": {"web": "shop:2"},
+				"rollbackTo": 5}, {"number": 6, "images": {"web": "old.example.com/shop"}}, {"number": 5}]}""")
+			.json(PATH + "rollback/preview", "{\"dockerInstance\": \"node2\", \"services\": " + PLAN + "}");
+		this.user.answer("rollback", "{\"done\": true}");
+		assertThat(this.user.run("rollback", "shop", "--list").lines().get(1))
+			.matches("7 +10 min ago +ada +web=shop:2 +rollback to 5");
+		assertThat(this.user.run("rollback", "shop", "--dry-run").out()).contains("web: It has a fixed port.");
+		assertThat(this.user.deploys).isEmpty();
+		assertThat(this.user.run("rollback", "shop").out()).isEqualTo("The project shop is rolled back on node2.\n");
+		assertThat(this.user.sent("/logins").propertyNames()).containsExactly("old.example.com");
+		assertThat(this.user.run("rollback", "shop", "--to", "5", "--force").status()).isZero();
+		assertThat(this.user.node.requests).endsWith("POST " + PATH + "rollback/preview?to=5",
+				"POST " + PATH + "rollback?node=node2&to=5");
+		assertThat(this.user.sent("")).isEqualTo(CliJson.read("{\"accept\": true, \"logins\": {}}"));
+	}
+
+}
