@@ -1,52 +1,37 @@
 package com.deblox.dockermod.core.routing;
 
+import java.util.Map;
+
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.NodeLoad;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON of a node, the same in every API.
  */
-public final class NodeJson {
-
-	private NodeJson() {
-	}
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record NodeJson(String dockerInstance, String state, boolean registered, boolean draining, String since,
+		String address, @Nullable Integer containers, @Nullable Integer running, int cpus, long memory,
+		@Nullable Long diskFree, @Nullable Long diskTotal, String engineVersion, String version, boolean leaving,
+		@Nullable String page, Map<String, String> labels) {
 
 	/**
 	 * Describes a node. A user does not see its load.
 	 */
-	public static ObjectNode of(Node node, NodeLoad load, Caller caller) {
-		ObjectNode out = JsonNodeFactory.instance.objectNode();
-		out.put("dockerInstance", node.name().value());
-		out.put("state", node.state().label());
-		out.put("registered", node.registered());
-		out.put("draining", node.draining());
-		out.put("since", node.since().toString());
-		out.put("address", node.address());
-		if (caller.isAdmin() || caller.role() == Caller.Role.VIEWER) {
-			out.put("containers", load.containers());
-			out.put("running", load.running());
-		}
+	public static NodeJson of(Node node, NodeLoad load, Caller caller) {
+		boolean seesLoad = caller.isAdmin() || caller.role() == Caller.Role.VIEWER;
 		DaemonInfo engine = node.engine();
-		out.put("cpus", (engine != null) ? engine.cpus() : 0);
-		out.put("memory", (engine != null) ? engine.memory() : 0);
 		DiskSpace disk = node.disk();
-		if (disk != null) {
-			out.put("diskFree", disk.free()).put("diskTotal", disk.total());
-		}
-		out.put("engineVersion", (engine != null) ? engine.version() : "");
-		out.put("version", node.version());
-		out.put("leaving", node.leaving());
-		if (!node.page().isEmpty()) {
-			out.put("page", node.page());
-		}
-		ObjectNode labels = out.putObject("labels");
-		node.labels().forEach(labels::put);
-		return out;
+		return new NodeJson(node.name().value(), node.state().label(), node.registered(), node.draining(),
+				node.since().toString(), node.address(), seesLoad ? load.containers() : null,
+				seesLoad ? load.running() : null, (engine != null) ? engine.cpus() : 0,
+				(engine != null) ? engine.memory() : 0, (disk != null) ? disk.free() : null,
+				(disk != null) ? disk.total() : null, (engine != null) ? engine.version() : "", node.version(),
+				node.leaving(), node.page().isEmpty() ? null : node.page(), node.labels());
 	}
 
 }

@@ -16,9 +16,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.formats.BodyFields;
 import com.deblox.dockermod.base.settings.JsonFile;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -69,15 +68,14 @@ public final class Templates {
 	 * Describes all templates. One that cannot be read does not hide the others.
 	 * @return the name of each, with its spec or an error
 	 */
-	public ArrayNode describe() {
-		ArrayNode list = JsonNodeFactory.instance.arrayNode();
+	public List<Described> describe() {
+		List<Described> list = new ArrayList<>();
 		for (String name : names()) {
-			ObjectNode template = list.addObject().put("name", name);
 			try {
-				template.set("spec", get(name));
+				list.add(new Described(name, get(name), null));
 			}
 			catch (EngineException ex) {
-				template.put("error", ex.getMessage());
+				list.add(new Described(name, null, ex.getMessage()));
 			}
 		}
 		return list;
@@ -148,6 +146,11 @@ public final class Templates {
 	private static EngineException unusable(String name, String why, @Nullable Throwable cause) {
 		return new EngineException(ErrorCode.CONFLICT, null, "The template file " + name + EXTENSION + " " + why,
 				cause);
+	}
+
+	/** A template with its spec, or with the reason why the node cannot read it. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Described(String name, @Nullable ObjectNode spec, @Nullable String error) {
 	}
 
 }

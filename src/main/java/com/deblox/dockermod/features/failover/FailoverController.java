@@ -1,12 +1,15 @@
 package com.deblox.dockermod.features.failover;
 
+import java.util.List;
+import java.util.Map;
+
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.rest.ApiController;
-import com.deblox.dockermod.server.rest.JsonResponses;
 import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +18,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lists the containers with a reschedule policy, and forces or gives up a failover.
@@ -35,15 +35,13 @@ class FailoverController {
 	}
 
 	@GetMapping("/cluster/restarts")
-	ObjectNode list(HttpServletRequest request) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode containers = body.putArray("containers");
-		this.failovers.list(ObservedRequests.context(request)).forEach((status) -> containers.add(describe(status)));
-		return body;
+	Map<String, List<Row>> list(HttpServletRequest request) {
+		return Map.of("containers",
+				this.failovers.list(ObservedRequests.context(request)).stream().map(this::describe).toList());
 	}
 
 	@PostMapping("/cluster/restarts/{name}/force")
-	ObjectNode force(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+	Row force(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request) {
 		FailoverStatus status = this.failovers.force(reference(name, node, request), ObservedRequests.context(request));
 		ObservedRequests.about(request, Subject.Kind.CONTAINER, status.id());
@@ -64,18 +62,18 @@ class FailoverController {
 		return reference;
 	}
 
-	private ObjectNode describe(FailoverStatus status) {
-		ObjectNode out = JsonNodeFactory.instance.objectNode();
+	private Row describe(FailoverStatus status) {
 		ContainerEntry entry = this.index.on(status.node(), status.id());
-		JsonResponses.putIfKnown(out, "containerId", status.id().isEmpty() ? null : status.id());
-		out.put("dockerInstance", status.node().value()).put("name", status.name()).put("image", status.image());
-		JsonResponses.putIfKnown(out, "owner", status.owner());
-		out.put("policy", status.policy().value()).put("shouldRun", status.runs());
-		JsonResponses.putIfKnown(out, "state", (entry != null) ? entry.state() : null);
-		JsonResponses.putIfKnown(out, "waiting", status.waiting());
-		status.witnesses().stream().map(NodeName::value).forEach(out.putArray("witnesses")::add);
-		status.relocations().stream().map(FailoverJson::describe).forEach(out.putArray("moves")::add);
-		return out;
+		return new Row(status.id().isEmpty() ? null : status.id(), status.node().value(), status.name(), status.image(),
+				status.owner(), status.policy().value(), status.runs(), (entry != null) ? entry.state() : null,
+				status.waiting(), status.witnesses().stream().map(NodeName::value).toList(),
+				status.relocations().stream().map(FailoverJson::describe).toList());
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Row(@Nullable String containerId, String dockerInstance, String name, String image, @Nullable String owner,
+			String policy, boolean shouldRun, @Nullable String state, @Nullable String waiting, List<String> witnesses,
+			List<FailoverJson.Moved> moves) {
 	}
 
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 import com.deblox.dockermod.core.events.Relocation;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,18 +23,17 @@ public final class FailoverJson {
 		if (status != null) {
 			ObjectNode summary = row.putObject("reschedule").put("policy", status.policy().value());
 			if (!status.relocations().isEmpty()) {
-				summary.set("moved", describe(status.relocations().getLast()));
+				summary.set("moved", JsonMapper.shared().valueToTree(describe(status.relocations().getLast())));
 			}
 		}
 	}
 
-	static ObjectNode describe(Relocation relocation) {
-		return JsonNodeFactory.instance.objectNode()
-			.put("from", relocation.from())
-			.put("to", relocation.to())
-			.put("time", Instant.ofEpochMilli(relocation.time()).toString())
-			.put("reason", relocation.reason())
-			.put("planned", relocation.planned());
+	static Moved describe(Relocation relocation) {
+		return new Moved(relocation.from(), relocation.to(), Instant.ofEpochMilli(relocation.time()).toString(),
+				relocation.reason(), relocation.planned());
+	}
+
+	record Moved(String from, String to, String time, String reason, boolean planned) {
 	}
 
 }

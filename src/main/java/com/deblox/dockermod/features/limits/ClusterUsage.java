@@ -20,10 +20,9 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.cluster.Member;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The usage of each owner on all hosts. Any thread may read it from memory.
@@ -101,26 +100,20 @@ public final class ClusterUsage {
 	 * administrator, who gets those of each owner that has something
 	 * @return the list of owners, without those that have no limit
 	 */
-	ObjectNode describe(Caller caller) {
+	List<Row> describe(Caller caller) {
 		Collection<String> owners = caller.isAdmin()
 				? this.uses.values().stream().map(ResourceUse::owner).collect(Collectors.toCollection(TreeSet::new))
 				: caller.owners();
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode list = body.putArray("limits");
+		List<Row> rows = new ArrayList<>();
 		for (String owner : owners) {
 			OwnerUsage usage = of(owner, (key, use) -> true);
 			usage.limits().forEach((limit, most) -> {
 				if (applies(limit, usage.limits())) {
-					ObjectNode row = list.addObject().put("owner", owner).put("name", limit.key());
-					row.put("limit", most).put("limitText", limit.show(most));
-					if (Limit.SUMS.contains(limit)) {
-						row.put("used", usage.sum(limit)).put("usedText", limit.show(usage.sum(limit)));
-						row.put("usedBy", usage.largest(limit));
-					}
+					rows.add(Row.of(owner, limit, most, usage));
 				}
 			});
 		}
-		return body;
+		return rows;
 	}
 
 	private static boolean applies(Limit limit, Map<Limit, Long> limits) {
@@ -144,6 +137,21 @@ public final class ClusterUsage {
 	 */
 	boolean differs(Member member) {
 		return !this.limits.digest().equals(Objects.requireNonNullElse(member.getAttribute(ATTRIBUTE), ""));
+	}
+
+	/** One limit of one owner. Only a limit of a sum has a use. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Row(String owner, String name, long limit, String limitText, @Nullable Long used, @Nullable String usedText,
+			@Nullable String usedBy) {
+
+		static Row of(String owner, Limit limit, long most, OwnerUsage usage) {
+			if (!Limit.SUMS.contains(limit)) {
+				return new Row(owner, limit.key(), most, limit.show(most), null, null, null);
+			}
+			long used = usage.sum(limit);
+			return new Row(owner, limit.key(), most, limit.show(most), used, limit.show(used), usage.largest(limit));
+		}
+
 	}
 
 }

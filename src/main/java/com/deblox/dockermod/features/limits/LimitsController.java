@@ -1,12 +1,14 @@
 package com.deblox.dockermod.features.limits;
 
+import java.util.List;
+import java.util.Map;
+
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.RoleRights;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.web.bind.annotation.GetMapping;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the limits of users and groups and their use, from the memory of this node.
@@ -24,10 +26,10 @@ class LimitsController {
 	}
 
 	@GetMapping("/cluster/limits")
-	ObjectNode list(HttpServletRequest request) {
+	Map<String, List<ClusterUsage.Row>> list(HttpServletRequest request) {
 		RequestContext context = ObservedRequests.context(request);
 		this.rights.checkUse(context, "read the limits");
-		return this.usage.describe(context.caller());
+		return Map.of("limits", this.usage.describe(context.caller()));
 	}
 
 }

@@ -17,7 +17,6 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -45,14 +44,14 @@ class BrowserSignInController {
 
 	/** The cross-site filter has checked that the origin is this node's. */
 	@PostMapping("/ui/sign-in")
-	ObjectNode begin(HttpServletRequest request, HttpServletResponse response) {
+	Begun begin(HttpServletRequest request, HttpServletResponse response) {
 		String origin = request.getHeader(HttpHeaders.ORIGIN);
 		if (origin == null) {
 			throw BadRequests.badRequest("The header Origin is missing: without a browser, use 'dockermod login'");
 		}
 		SignIns.InBrowser begun = SignIns.require(this.signIns).beginInBrowser(origin + BACK, false);
 		this.sessions.keepSignIn(request, response, BACK, begun.flow(), SignIns.TIME);
-		return JsonNodeFactory.instance.objectNode().put("address", begun.address()).put("state", begun.state());
+		return new Begun(begun.address(), begun.state());
 	}
 
 	@PostMapping(BACK)
@@ -68,6 +67,10 @@ class BrowserSignInController {
 	@ExceptionHandler
 	void handle(EngineException failure, HttpServletResponse response) throws IOException {
 		ErrorWriter.send(response, failure);
+	}
+
+	/** Has no flow, because the browser gets that in a cookie. */
+	record Begun(String address, String state) {
 	}
 
 }

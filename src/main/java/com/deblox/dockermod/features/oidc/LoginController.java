@@ -38,13 +38,9 @@ class LoginController {
 
 	/** The answer is empty if the person must use a browser instead. */
 	@PostMapping("/sign-in/device")
-	ObjectNode beginOnDevice() {
+	Object beginOnDevice() {
 		SignIns.OnDevice begun = signIns().beginOnDevice();
-		return (begun == null) ? object()
-				: object().put("address", begun.address())
-					.put("code", begun.code())
-					.put("interval", begun.interval())
-					.put(FLOW, begun.flow());
+		return (begun != null) ? begun : object();
 	}
 
 	@PostMapping("/sign-in/poll")
@@ -54,14 +50,13 @@ class LoginController {
 	}
 
 	@PostMapping("/sign-in/browser")
-	ObjectNode beginInBrowser(HttpServletRequest request) throws IOException {
+	SignIns.InBrowser beginInBrowser(HttpServletRequest request) throws IOException {
 		String redirect = SignInBody.of(request).text("redirect");
 		if (!REDIRECT.matcher(redirect).matches()) {
 			throw BadRequests.badRequest(
 					"The redirect is \"" + BadRequests.shown(redirect) + "\": use http://127.0.0.1:PORT/signed-in");
 		}
-		SignIns.InBrowser begun = signIns().beginInBrowser(redirect, true);
-		return object().put("address", begun.address()).put("state", begun.state()).put(FLOW, begun.flow());
+		return signIns().beginInBrowser(redirect, true);
 	}
 
 	@PostMapping("/sign-in/code")

@@ -11,12 +11,11 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.deblox.dockermod.cluster.membership.HostNotice;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Something that is wrong with a container or a node.
@@ -99,29 +98,21 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				&& !ProblemClassifier.isExit(this.reason);
 	}
 
-	ObjectNode toJson(Caller caller) {
-		ObjectNode out = JsonNodeFactory.instance.objectNode()
-			.put("kind", this.kind.label())
-			.put("dockerInstance", this.node.value())
-			.put("since", Instant.ofEpochSecond(this.since).toString())
-			.put("summary", summary());
-		if (isOfContainer()) {
-			out.put("containerId", this.containerId).put("name", this.name);
-		}
-		if (this.owner != null) {
-			out.put("owner", this.owner);
-		}
-		if (this.restarts > 0) {
-			out.put("restarts", this.restarts);
-		}
+	Shown shownTo(Caller caller) {
 		// the notice of a host names the containers of all owners
-		if (!this.reason.isEmpty() && (!NOTICES.contains(this.kind) || caller.sees(null))) {
-			out.put("reason", (mayQuoteDaemon() && !caller.owns(this.owner)) ? Caller.HIDDEN_ERROR : this.reason);
-		}
-		if (!this.output.isEmpty() && caller.owns(this.owner)) {
-			out.put("output", this.output);
-		}
-		return out;
+		boolean hasReason = !this.reason.isEmpty() && (!NOTICES.contains(this.kind) || caller.sees(null));
+		String shownReason = (mayQuoteDaemon() && !caller.owns(this.owner)) ? Caller.HIDDEN_ERROR : this.reason;
+		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
+				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
+				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
+				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null);
+	}
+
+	/** What one client sees of a problem. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Shown(String kind, String dockerInstance, String since, String summary, @Nullable String containerId,
+			@Nullable String name, @Nullable String owner, @Nullable Integer restarts, @Nullable String reason,
+			@Nullable String output) {
 	}
 
 	/** The kinds of problems, the most severe first. */

@@ -26,8 +26,6 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.problems.Problem.Kind;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The problems of the whole cluster. Every method answers from memory, on any thread.
@@ -62,15 +60,13 @@ public final class Problems {
 	 * @param limit the maximum number of problems in the list
 	 * @return the list, and the total number
 	 */
-	ObjectNode describe(Caller caller, @Nullable String id, int limit) {
+	Page describe(Caller caller, @Nullable String id, int limit) {
 		List<Problem> seen = all().stream()
 			.filter((problem) -> !problem.isOfContainer() || caller.sees(problem.owner(), projectOf(problem)))
 			.filter((problem) -> id == null || id.equals(problem.containerId()))
 			.sorted(Problem.ORDER)
 			.toList();
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		body.putArray("problems").addAll(seen.stream().limit(limit).map((problem) -> problem.toJson(caller)).toList());
-		return body.put("total", seen.size());
+		return new Page(seen.stream().limit(limit).map((problem) -> problem.shownTo(caller)).toList(), seen.size());
 	}
 
 	private @Nullable String projectOf(Problem problem) {
@@ -131,6 +127,9 @@ public final class Problems {
 	static Map<String, Problem> byKey(Collection<Problem> problems) {
 		return problems.stream()
 			.collect(Collectors.toMap(Problem::key, (problem) -> problem, (first, second) -> first));
+	}
+
+	record Page(List<Problem.Shown> problems, int total) {
 	}
 
 }

@@ -8,7 +8,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the problems of the cluster, from the memory of this node.
@@ -25,7 +24,7 @@ class ProblemsController {
 	}
 
 	@GetMapping("/cluster/problems")
-	ObjectNode list(@RequestParam(required = false) @Nullable String id, @RequestParam(defaultValue = "100") int limit,
+	Problems.Page list(@RequestParam(required = false) @Nullable String id, @RequestParam(defaultValue = "100") int limit,
 			HttpServletRequest request) {
 		BadRequests.checkRange("limit", limit, MAX_LIMIT);
 		if (id != null && !DockerFormat.isId(id)) {

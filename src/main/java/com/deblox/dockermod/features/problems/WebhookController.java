@@ -5,10 +5,11 @@ import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import com.deblox.dockermod.server.security.RoleRights;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.bind.annotation.PostMapping;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -33,16 +34,17 @@ class WebhookController {
 	}
 
 	@PostMapping("/cluster/webhook/test")
-	ObjectNode test(HttpServletRequest request) {
+	Result test(HttpServletRequest request) {
 		this.rights.checkAdministration(ObservedRequests.context(request), "test the webhook");
 		WebhookCheck check = this.check.getIfAvailable();
 		Finding failure = (check != null) ? check.test(Problems.byKey(this.problems.all()).size())
 				: Finding.error(WebhookCheck.NAME, this.self.value(), this.self + " has no webhook",
 						"No test message was sent.", "set dockermod.webhook.url-file, and restart the node");
-		ObjectNode result = JsonNodeFactory.instance.objectNode()
-			.put("dockerInstance", this.self.value())
-			.put("delivered", failure == null);
-		return (failure != null) ? result.set("finding", failure.json()) : result;
+		return new Result(this.self.value(), failure == null, (failure != null) ? failure.json() : null);
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Result(String dockerInstance, boolean delivered, @Nullable ObjectNode finding) {
 	}
 
 }

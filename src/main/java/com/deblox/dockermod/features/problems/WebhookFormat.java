@@ -7,6 +7,7 @@ import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -107,7 +108,10 @@ enum WebhookFormat {
 	}
 
 	private static List<ObjectNode> describe(List<Problem> problems) {
-		return problems.stream().limit(MOST_PROBLEMS).map((problem) -> problem.toJson(Caller.NODE)).toList();
+		return problems.stream()
+			.limit(MOST_PROBLEMS)
+			.map((problem) -> JsonMapper.shared().<ObjectNode>valueToTree(problem.shownTo(Caller.NODE)))
+			.toList();
 	}
 
 }

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.updates;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -20,9 +21,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores, lists and removes the cluster's registry logins, and never reveals a password.
@@ -42,19 +40,16 @@ class RegistriesController {
 	}
 
 	@GetMapping("/cluster/registries")
-	ObjectNode list(HttpServletRequest request) {
+	Logins list(HttpServletRequest request) {
 		this.rights.checkAdministration(ObservedRequests.context(request), "list the logins for registries");
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode list = body.putArray("registries");
-		this.logins.all()
-			.forEach((login) -> list.addObject()
-				.put("registry", login.registry())
-				.put("stored", Instant.ofEpochMilli(login.changed()).toString()));
-		return body;
+		return new Logins(this.logins.all()
+			.stream()
+			.map((login) -> new Login(login.registry(), Instant.ofEpochMilli(login.changed()).toString()))
+			.toList());
 	}
 
 	@PutMapping("/cluster/registries/{registry}")
-	ObjectNode store(@PathVariable String registry, HttpServletRequest request) throws IOException {
+	Logins store(@PathVariable String registry, HttpServletRequest request) throws IOException {
 		String name = check(registry, request);
 		byte[] body = BodyReader.read(request.getInputStream(), MAX_BODY + 1,
 				ObservedRequests.context(request).caller());
@@ -69,7 +64,7 @@ class RegistriesController {
 	}
 
 	@DeleteMapping("/cluster/registries/{registry}")
-	ObjectNode remove(@PathVariable String registry, HttpServletRequest request) {
+	Logins remove(@PathVariable String registry, HttpServletRequest request) {
 		String name = check(registry, request);
 		if (this.logins.find(name) == null) {
 			throw new EngineException(ErrorCode.NOT_FOUND, null,
@@ -87,6 +82,12 @@ class RegistriesController {
 					+ "\" is no registry: write it as in the name of an image, such as registry.example.com:5000 or docker.io");
 		}
 		return name;
+	}
+
+	record Logins(List<Login> registries) {
+	}
+
+	record Login(String registry, String stored) {
 	}
 
 }

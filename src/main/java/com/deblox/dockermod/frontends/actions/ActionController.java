@@ -17,7 +17,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Serves the JSON API, {@code POST /}. It is not an {@code ApiController}, because its
@@ -32,11 +31,8 @@ class ActionController {
 
 	ActionController(ActionService actions, NodeName self, String version) {
 		this.actions = actions;
-		this.greeting = new ActionResult(200, StrictJson.write(JsonNodeFactory.instance.objectNode()
-			.put("product", "DockerMod")
-			.put("version", version)
-			.put("dockerInstance", self.value())
-			.put("usage", "POST / with a JSON action, as in {\"action\": \"list-containers\", \"all\": true}")));
+		this.greeting = new ActionResult(200, StrictJson.write(new Greeting("DockerMod", version, self.value(),
+				"POST / with a JSON action, as in {\"action\": \"list-containers\", \"all\": true}")));
 	}
 
 	@GetMapping("/")
@@ -75,6 +71,9 @@ class ActionController {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private record Greeting(String product, String version, String dockerInstance, String usage) {
 	}
 
 }

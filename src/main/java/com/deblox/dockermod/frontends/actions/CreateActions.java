@@ -2,6 +2,7 @@ package com.deblox.dockermod.frontends.actions;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -53,9 +54,7 @@ final class CreateActions {
 
 	ActionResult listTemplates(ActionRequest request) {
 		this.rights.checkUse(request.context(), "read the templates");
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		body.set("templates", this.templates.describe());
-		return new ActionResult(200, StrictJson.write(body));
+		return new ActionResult(200, StrictJson.write(Map.of("templates", this.templates.describe())));
 	}
 
 	ActionResult create(ActionRequest request) {

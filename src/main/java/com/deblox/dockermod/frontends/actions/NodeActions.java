@@ -1,18 +1,16 @@
 package com.deblox.dockermod.frontends.actions;
 
+import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.NodeLoad;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.NodeJson;
 import com.deblox.dockermod.server.rest.StrictJson;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The actions that list, register and unregister nodes.
@@ -36,12 +34,11 @@ final class NodeActions {
 	}
 
 	ActionResult list(ActionRequest request) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode nodes = body.putArray("nodes");
-		for (Node node : this.cluster.nodes()) {
-			nodes.add(NodeJson.of(node, this.loads.apply(node.name()), request.context().caller()));
-		}
-		return new ActionResult(200, StrictJson.write(body));
+		List<NodeJson> nodes = this.cluster.nodes()
+			.stream()
+			.map((node) -> NodeJson.of(node, this.loads.apply(node.name()), request.context().caller()))
+			.toList();
+		return new ActionResult(200, StrictJson.write(Map.of("nodes", nodes)));
 	}
 
 	ActionResult register(ActionRequest request) {

@@ -2,11 +2,12 @@ package com.deblox.dockermod.frontends.actions;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.provisioning.CreatePreview;
@@ -15,9 +16,9 @@ import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.rest.StrictJson;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.deblox.dockermod.server.web.BodyReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -55,7 +56,7 @@ public final class PlacementPreview {
 	 * @throws com.deblox.dockermod.base.engine.EngineException if the message is wrong,
 	 * or the create would fail on each node
 	 */
-	public ObjectNode of(InputStream message, RequestContext context) throws IOException {
+	public Answer of(InputStream message, RequestContext context) throws IOException {
 		try (PermitPool.Permit _ = this.limit.acquire(context.caller(), false)) {
 			int limit = context.caller().bodyLimit(JsonBodies.LIMIT);
 			byte[] body = BodyReader.read(message, limit + 1, context.caller());
@@ -81,18 +82,27 @@ public final class PlacementPreview {
 		return Objects.requireNonNull(this.actions.actions().get(action));
 	}
 
-	private static ObjectNode describe(CreatePreview preview) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode().put("instances", preview.instances());
-		ArrayNode nodes = body.putArray("nodes");
-		preview.nodes()
-			.forEach((share) -> add(nodes, share.node()).put("count", share.count()).put("reason", share.reason()));
-		ArrayNode excluded = body.putArray("excluded");
-		preview.excluded().forEach((node, reason) -> add(excluded, node).put("reason", reason));
-		return (preview.shortage() != null) ? body.put("error", preview.shortage()) : body;
+	private static Answer describe(CreatePreview preview) {
+		List<Chosen> nodes = preview.nodes()
+			.stream()
+			.map((share) -> new Chosen(share.node().value(), share.count(), share.reason()))
+			.toList();
+		List<Excluded> excluded = new ArrayList<>();
+		preview.excluded().forEach((node, reason) -> excluded.add(new Excluded(node.value(), reason)));
+		return new Answer(preview.instances(), nodes, excluded, preview.shortage());
 	}
 
-	private static ObjectNode add(ArrayNode nodes, NodeName node) {
-		return nodes.addObject().put("dockerInstance", node.value());
+	/** A {@link CreatePreview} as clients see it. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Answer(int instances, List<Chosen> nodes, List<Excluded> excluded, @Nullable String error) {
+	}
+
+	/** A node that would get containers. */
+	public record Chosen(String dockerInstance, int count, String reason) {
+	}
+
+	/** A node that would get none. */
+	public record Excluded(String dockerInstance, String reason) {
 	}
 
 }

@@ -13,14 +13,13 @@ import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
 import com.deblox.dockermod.server.security.PersonalCertificates;
 import com.deblox.dockermod.server.security.SignedToken;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the certificate of the cluster's CA without authentication, and issues client
@@ -41,10 +40,8 @@ class CertificatesController {
 	}
 
 	@GetMapping("/cluster/authority")
-	ObjectNode authority(HttpServletRequest request) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode().put("authority", authorities());
-		String url = this.tlsUrl.apply(request);
-		return (url != null) ? body.put("url", url) : body;
+	Authority authority(HttpServletRequest request) {
+		return new Authority(authorities(), this.tlsUrl.apply(request));
 	}
 
 	@GetMapping("/cluster/authority.pem")
@@ -53,22 +50,25 @@ class CertificatesController {
 	}
 
 	@PostMapping("/cluster/certificates")
-	ObjectNode issue(HttpServletRequest request) throws IOException {
+	Issued issue(HttpServletRequest request) throws IOException {
 		JsonFields body = JsonFields.read(request, "{\"publicKey\": \"-----BEGIN PUBLIC KEY-----…\"}",
 				List.of("publicKey"));
 		X509Certificate certificate = this.certificates.issue(request, body.text("publicKey", ""));
 		SignedToken token = Objects.requireNonNull(PersonalCertificates.read(certificate));
 		ObservedRequests.describe(request, "id=" + token.id());
-		return JsonNodeFactory.instance.objectNode()
-			.put("certificate", Pem.of(List.of(certificate)))
-			.put("authority", authorities())
-			.put("id", token.id())
-			.put("name", token.caller().name())
-			.put("expires", token.expires().toString());
+		return new Issued(Pem.of(List.of(certificate)), authorities(), token.id(), token.caller().name(),
+				token.expires().toString());
 	}
 
 	private String authorities() {
 		return Pem.of(this.certificates.authorities().stream().map(CertificateAuthority::certificate).toList());
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Authority(String authority, @Nullable String url) {
+	}
+
+	record Issued(String certificate, String authority, String id, String name, String expires) {
 	}
 
 }

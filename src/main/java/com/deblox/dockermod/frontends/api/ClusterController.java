@@ -1,5 +1,8 @@
 package com.deblox.dockermod.frontends.api;
 
+import java.util.List;
+import java.util.Map;
+
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -18,9 +21,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the nodes, the container templates of this node, and the cluster's part of
@@ -52,19 +52,16 @@ class ClusterController {
 	}
 
 	@GetMapping("/cluster/nodes")
-	ObjectNode nodes(HttpServletRequest request) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode nodes = body.putArray("nodes");
-		this.cluster.nodes().forEach((node) -> nodes.add(describe(node, request)));
-		return body;
+	Map<String, List<NodeJson>> nodes(HttpServletRequest request) {
+		return Map.of("nodes", this.cluster.nodes().stream().map((node) -> describe(node, request)).toList());
 	}
 
 	@GetMapping("/cluster/nodes/{name}")
-	ObjectNode node(@PathVariable String name, HttpServletRequest request) {
+	NodeJson node(@PathVariable String name, HttpServletRequest request) {
 		return describe(this.cluster.node(name), request);
 	}
 
-	private ObjectNode describe(Node node, HttpServletRequest request) {
+	private NodeJson describe(Node node, HttpServletRequest request) {
 		return NodeJson.of(node, this.index.load(node.name()), ObservedRequests.context(request).caller());
 	}
 
@@ -81,20 +78,16 @@ class ClusterController {
 	}
 
 	@GetMapping("/cluster/templates")
-	ObjectNode templates(HttpServletRequest request) {
+	Map<String, List<Templates.Described>> templates(HttpServletRequest request) {
 		checkTemplates(request);
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		body.set("templates", this.templates.describe());
-		return body;
+		return Map.of("templates", this.templates.describe());
 	}
 
 	@GetMapping("/cluster/templates/{name}")
-	ObjectNode template(@PathVariable String name, HttpServletRequest request) {
+	Templates.Described template(@PathVariable String name, HttpServletRequest request) {
 		checkTemplates(request);
 		try {
-			ObjectNode body = JsonNodeFactory.instance.objectNode().put("name", name);
-			body.set("spec", this.templates.get(name));
-			return body;
+			return new Templates.Described(name, this.templates.get(name), null);
 		}
 		catch (EngineException ex) {
 			// an unknown template is a bad request in the JSON API, but 404 here
@@ -109,7 +102,7 @@ class ClusterController {
 	}
 
 	@GetMapping("/cluster/doctor")
-	ObjectNode examine(HttpServletRequest request) {
+	ClusterCheck.Result examine(HttpServletRequest request) {
 		this.rights.checkAdministration(ObservedRequests.context(request), "examine the cluster");
 		return this.check.examine();
 	}

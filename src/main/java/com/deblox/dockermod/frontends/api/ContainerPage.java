@@ -16,6 +16,8 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.server.rest.JsonResponses;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -88,20 +90,17 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 	 * @param nodes the nodes that the page covers
 	 * @param moreFields adds the fields of features to each row
 	 */
-	ObjectNode toJson(int offset, int limit, Collection<Node> nodes, Instant now,
+	Answer toJson(int offset, int limit, Collection<Node> nodes, Instant now,
 			BiConsumer<ContainerEntry, ObjectNode> moreFields) {
-		ObjectNode body = JsonNodeFactory.instance.objectNode();
-		ArrayNode containers = body.putArray("containers");
+		List<ObjectNode> rows = new ArrayList<>();
 		for (ContainerEntry container : this.containers) {
-			ObjectNode row = containers.addObject();
+			ObjectNode row = JsonNodeFactory.instance.objectNode();
 			describe(container, row);
 			moreFields.accept(container, row);
+			rows.add(row);
 		}
-		body.put("total", this.total).put("offset", offset).put("limit", limit);
-		body.put("complete", nodes.stream().allMatch(Node::isTracked));
-		ArrayNode list = body.putArray("nodes");
-		nodes.forEach((node) -> describe(node, now, this.counts.getOrDefault(node.name(), 0), list.addObject()));
-		return body;
+		return new Answer(rows, this.total, offset, limit, nodes.stream().allMatch(Node::isTracked),
+				nodes.stream().map((node) -> describe(node, now)).toList());
 	}
 
 	private static void describe(ContainerEntry container, ObjectNode out) {
@@ -126,17 +125,10 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 		out.put("created", container.created());
 	}
 
-	private static void describe(Node node, Instant now, int count, ObjectNode out) {
-		out.put("dockerInstance", node.name().value());
-		out.put("state", node.state().label());
+	private CoveredNode describe(Node node, Instant now) {
 		Instant asOf = node.trackedAsOf(now);
-		if (asOf != null) {
-			out.put("asOf", asOf.toString());
-		}
-		out.put("count", count);
-		if (!node.isTracked()) {
-			out.put("error", describeError(node));
-		}
+		return new CoveredNode(node.name().value(), node.state().label(), (asOf != null) ? asOf.toString() : null,
+				this.counts.getOrDefault(node.name(), 0), node.isTracked() ? null : describeError(node));
 	}
 
 	private static String describeError(Node node) {
@@ -146,6 +138,15 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 			case UP -> node.name() + ((node.trackedAsOf(node.since()) != null)
 					? " cannot list its containers at the moment" : " has not listed its containers yet");
 		};
+	}
+
+	/** The rows are trees, because features add fields to them. */
+	record Answer(List<ObjectNode> containers, int total, int offset, int limit, boolean complete,
+			List<CoveredNode> nodes) {
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record CoveredNode(String dockerInstance, String state, @Nullable String asOf, int count, @Nullable String error) {
 	}
 
 }

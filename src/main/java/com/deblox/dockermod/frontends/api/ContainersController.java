@@ -86,7 +86,7 @@ class ContainersController {
 	}
 
 	@GetMapping("/cluster/containers")
-	ObjectNode list(@ModelAttribute ContainerParameters selected, @RequestParam(defaultValue = "name") String sort,
+	ContainerPage.Answer list(@ModelAttribute ContainerParameters selected, @RequestParam(defaultValue = "name") String sort,
 			@RequestParam(defaultValue = "0") int offset, @RequestParam(defaultValue = "100") int limit) {
 		RequestContext context = ObservedRequests.context(this.request);
 		this.rights

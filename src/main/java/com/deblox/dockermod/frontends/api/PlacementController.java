@@ -7,7 +7,6 @@ import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
 import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.web.bind.annotation.PostMapping;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tells which nodes would get new containers, and creates none.
@@ -22,7 +21,7 @@ class PlacementController {
 	}
 
 	@PostMapping("/cluster/placement")
-	ObjectNode preview(HttpServletRequest request) throws IOException {
+	PlacementPreview.Answer preview(HttpServletRequest request) throws IOException {
 		ObservedRequests.onlyReads(request);
 		return this.preview.of(request.getInputStream(), ObservedRequests.context(request));
 	}

@@ -36,8 +36,6 @@ import com.hazelcast.config.TcpIpConfig;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -93,22 +91,15 @@ public final class ClusterCheck {
 	 * Examines the cluster. Takes up to eight seconds if a member does not answer.
 	 * @return the nodes that answered, and the findings
 	 */
-	public ObjectNode examine() {
+	public Result examine() {
 		ClusterReport report = report();
-		ObjectNode result = JsonNodeFactory.instance.objectNode();
-		ArrayNode nodes = result.putArray("nodes");
-		for (ClusterReport.Answer answer : report.answers()) {
-			nodes.addObject()
-				.put("dockerInstance", answer.report().node())
-				.put("member", answer.report().member())
-				.put("version", answer.report().version())
-				.put("engineId", answer.report().engineId())
-				.put("clockAheadMillis", answer.ahead().toMillis());
-		}
-		ArrayNode findings = result.putArray("findings");
-		Stream.concat(Diagnosis.of(report).stream(), this.otherFindings.get().stream())
-			.forEach((finding) -> findings.add(finding.json()));
-		return result;
+		List<Examined> nodes = report.answers()
+			.stream()
+			.map((answer) -> new Examined(answer.report().node(), answer.report().member(), answer.report().version(),
+					answer.report().engineId(), answer.ahead().toMillis()))
+			.toList();
+		Stream<Finding> findings = Stream.concat(Diagnosis.of(report).stream(), this.otherFindings.get().stream());
+		return new Result(nodes, findings.map(Finding::json).toList());
 	}
 
 	ClusterReport report() {
@@ -203,6 +194,15 @@ public final class ClusterCheck {
 			}
 		}
 		return PortProbe.outcomes(missing, PortProbe::failure);
+	}
+
+	/** The result of an examination. */
+	public record Result(List<Examined> nodes, List<ObjectNode> findings) {
+	}
+
+	/** A node that has answered. */
+	public record Examined(String dockerInstance, String member, String version, String engineId,
+			long clockAheadMillis) {
 	}
 
 }

@@ -47,8 +47,8 @@ public final class StrictJson {
 		throw BadRequests.badRequest(what + ": " + EXAMPLE);
 	}
 
-	public static byte[] write(JsonNode node) {
-		return MAPPER.writeValueAsBytes(node);
+	public static byte[] write(Object value) {
+		return MAPPER.writeValueAsBytes(value);
 	}
 
 	private static JsonNode read(byte[] body) {

@@ -154,11 +154,11 @@ class ContainerWatchTests {
 		for (Kind kind : List.of(Kind.START_FAILED, Kind.FAILED, Kind.RESTART_LOOP)) {
 			ContainerEntry container = entry("c1", "created", 0, "ann");
 			assertThat(Problem.of(kind, container, 1, 0, "exec: \"tool --password=x\": not found", "")
-				.toJson(Caller.parse(caller))
+				.shownTo(Caller.parse(caller))
 				.toString()
 				.contains("password")).isEqualTo(hasError);
 			assertThat(Problem.of(kind, container, 1, 0, "its command ended with 3", "")
-				.toJson(Caller.parse(caller))
+				.shownTo(Caller.parse(caller))
 				.toString()).contains("ended with 3");
 		}
 	}
