@@ -16,7 +16,7 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 	}
 
 	public Instant created() {
-		return OffsetDateTime.parse(this.json.path("Created").asString("")).toInstant();
+		return OffsetDateTime.parse(createdText()).toInstant();
 	}
 
 	public JsonNode config() {
@@ -125,6 +125,11 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 	public String healthOutput() {
 		JsonNode checks = state().path("Health").path("Log");
 		return checks.path(checks.size() - 1).path("Output").asString("");
+	}
+
+	/** Describes the manifest of the image. Only the containerd store has one. */
+	public JsonNode imageManifest() {
+		return this.json.path("ImageManifestDescriptor");
 	}
 
 }

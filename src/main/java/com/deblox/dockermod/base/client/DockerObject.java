@@ -20,7 +20,7 @@ public interface DockerObject {
 	}
 
 	default String id() {
-		return json().path("Id").asString("");
+		return idOr("");
 	}
 
 	/** The other names of a listed container are links from other containers. */
@@ -47,6 +47,16 @@ public interface DockerObject {
 	/** Returns the field as it is. The name of a network or a volume can have slashes. */
 	default String exactName() {
 		return json().path("Name").asString("");
+	}
+
+	/** Returns the id, or the fallback if the daemon has sent none. */
+	default String idOr(String fallback) {
+		return json().path("Id").asString(fallback);
+	}
+
+	/** Returns the time of the creation as the daemon has written it. */
+	default String createdText() {
+		return json().path("Created").asString("");
 	}
 
 }

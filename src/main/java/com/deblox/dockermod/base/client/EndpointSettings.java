@@ -25,7 +25,7 @@ public record EndpointSettings(JsonNode json) {
 
 	/** Returns the IPv4 address that the request asked for. */
 	public String fixedAddress() {
-		return this.json.path("IPAMConfig").path("IPv4Address").asString("");
+		return fixedAddresses().path("IPv4Address").asString("");
 	}
 
 	public List<String> aliases() {
@@ -34,6 +34,15 @@ public record EndpointSettings(JsonNode json) {
 
 	public int gatewayPriority() {
 		return this.json.path("GwPriority").asInt(0);
+	}
+
+	/** Returns the fixed addresses, of both families. */
+	public JsonNode fixedAddresses() {
+		return this.json.path("IPAMConfig");
+	}
+
+	public String fixedAddress6() {
+		return fixedAddresses().path("IPv6Address").asString("");
 	}
 
 }

@@ -197,6 +197,11 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		return (json != null) ? view.apply(json) : null;
 	}
 
+	/** Returns the architecture of the daemon, such as {@code amd64}. */
+	public String architecture() {
+		return get(DockerPath.of("version")).path("Arch").asString("");
+	}
+
 	/** Returns all that the daemon says about itself, which a user must not see. */
 	public JsonNode info() {
 		return privileged().get(DockerPath.of("info"));

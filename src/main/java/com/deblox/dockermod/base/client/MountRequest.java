@@ -42,4 +42,8 @@ public record MountRequest(JsonNode json) {
 		return this.json.path("VolumeOptions").path("DriverConfig");
 	}
 
+	public boolean isReadOnly() {
+		return this.json.path("ReadOnly").asBoolean(false);
+	}
+
 }

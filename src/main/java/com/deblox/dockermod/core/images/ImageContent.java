@@ -38,7 +38,7 @@ public final class ImageContent {
 			return details.id();
 		}
 		ObjectNode content = JsonNodeFactory.instance.objectNode();
-		content.put("Created", image.path("Created").asString("").replace(NEVER, ""));
+		content.put("Created", details.createdText().replace(NEVER, ""));
 		content.put("Platform", image.path("Os").asString("") + "/" + image.path("Architecture").asString(""));
 		content.set("Layers", details.layers());
 		for (String field : CONFIG) {

@@ -53,11 +53,12 @@ public record VolumeSupply(ResourceIndex resources, FanOut fanOut, OperationDead
 	 * Turns an inspected volume into a create spec for another daemon.
 	 */
 	public static ObjectNode spec(JsonNode shown) {
+		VolumeDetails volume = new VolumeDetails(shown);
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.set("Name", shown.path("Name"));
 		spec.set("Driver", shown.path("Driver"));
-		spec.set("DriverOpts", shown.path("Options"));
-		spec.set("Labels", shown.path("Labels"));
+		spec.set("DriverOpts", volume.options());
+		spec.set("Labels", volume.labels());
 		return spec;
 	}
 

@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +67,7 @@ public final class RecordInference {
 		guess.findHostname(client);
 		guess.findMacAddresses(client.privileged());
 		guess.spec.set("HostConfig", container.hostConfig());
-		return new CreateRecord(guess.spec, guess.config.path("Image").asString(""), platform(container, image, client),
+		return new CreateRecord(guess.spec, container.imageName(), platform(container, image, client),
 				guess.doubts, null, false);
 	}
 
@@ -174,11 +173,11 @@ public final class RecordInference {
 	/** Returns the platform of a container if it is not that of its daemon. */
 	static @Nullable String platform(ContainerDetails container, ImageDetails image, EngineClient client) {
 		// with the containerd store, an image can have several platforms
-		JsonNode manifest = container.json().path("ImageManifestDescriptor");
+		JsonNode manifest = container.imageManifest();
 		JsonNode source = manifest.has("platform") ? manifest.path("platform") : image.json();
 		String architecture = ClientJson.get(source, "architecture").asString("");
 		if (architecture.isEmpty()
-				|| architecture.equals(client.privileged().get(DockerPath.of("version")).path("Arch").asString(""))) {
+				|| architecture.equals(client.privileged().architecture())) {
 			return null;
 		}
 		String variant = ClientJson.get(source, "variant").asString("");

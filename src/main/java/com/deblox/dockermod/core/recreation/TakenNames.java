@@ -57,7 +57,7 @@ public record TakenNames(ContainerDetails container, EngineClient client) {
 	}
 
 	private static OffsetDateTime createdAt(DockerObject object) {
-		return OffsetDateTime.parse(object.json().path("Created").asString(""));
+		return OffsetDateTime.parse(object.createdText());
 	}
 
 	/** Returns a copy of the container without these names. */

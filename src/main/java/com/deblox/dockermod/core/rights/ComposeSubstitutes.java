@@ -95,9 +95,10 @@ public final class ComposeSubstitutes {
 			});
 		}
 		if (config.path("Mounts") instanceof ArrayNode mounts) {
-			mounts.removeIf((mount) -> mount.path("Type").asString("").equals("bind")
-					&& !mount.path("ReadOnly").asBoolean(false)
-					&& replace.test(mount.path("Source").asString(""), mount.path("Target").asString("")));
+			mounts.removeIf((json) -> {
+				MountRequest mount = new MountRequest(json);
+				return mount.isBind() && !mount.isReadOnly() && replace.test(mount.source(), mount.target());
+			});
 		}
 		if (!volumes.isEmpty()) {
 			((config.path("Mounts") instanceof ArrayNode mounts) ? mounts : config.putArray("Mounts")).addAll(volumes);

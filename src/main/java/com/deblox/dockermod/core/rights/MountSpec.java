@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -125,17 +126,18 @@ final class MountSpec {
 	}
 
 	@Nullable ObjectNode mount(JsonNode sent, String path) {
-		String file = sent.path("Source").asString("");
-		if (sent.path("Type").asString("").equals("bind") && TIME_ZONE.contains(file)) {
+		MountRequest mount = new MountRequest(sent);
+		String file = mount.source();
+		if (mount.isBind() && TIME_ZONE.contains(file)) {
 			return !exists(file) ? null
 					: JsonNodeFactory.instance.objectNode()
 						.put("Type", "bind")
 						.put("Source", file)
-						.put("Target", sent.path("Target").asString(""))
+						.put("Target", mount.target())
 						.put("ReadOnly", true);
 		}
 		AllowedFields fields = new AllowedFields().with(TEXT, "Target", "Consistency").with(FLAG, "ReadOnly");
-		switch (sent.path("Type").asString("")) {
+		switch (mount.type()) {
 			case "tmpfs" -> fields.with(AllowedFields.oneOf("tmpfs"), "Type")
 				.with(new AllowedFields().with(NUMBER, "SizeBytes", "Mode").asRule(), "TmpfsOptions");
 			case "bind" -> fields.with(AllowedFields.oneOf("bind"), "Type").with(AllowedFields.text((source, name) -> {

@@ -3,6 +3,7 @@ package com.deblox.dockermod.core.rights;
 import java.util.List;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -126,7 +127,7 @@ record UserImages(UserObjects objects, UserLists lists, VisibleImages visible, U
 		String id = new ImageDetails(this.visible.get(name, request)).id();
 		return this.lists.changeEach(this.objects.engine().execute(withName(name, request)), (row) -> {
 			if (row instanceof ObjectNode step && !this.visible.showTags(step, "Tags", request.caller())
-					&& this.settings.builds() && !step.path("Id").asString("").equals(id)) {
+					&& this.settings.builds() && !DockerObject.of(step).id().equals(id)) {
 				step.put("Id", "<missing>");
 			}
 		});

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -238,8 +239,9 @@ final class ContainerSearch implements MeterBinder {
 	record Match(NodeName node, String id, String name, Kind kind) {
 
 		static Match of(NodeName node, JsonNode container, String reference) {
-			String id = container.path("Id").asString("");
-			String name = DockerFormat.withoutSlash(container.path("Name").asString(""));
+			DockerObject found = DockerObject.of(container);
+			String id = found.id();
+			String name = DockerFormat.withoutSlash(found.exactName());
 			Kind kind = id.equals(reference) ? Kind.ID : (name.equals(reference) ? Kind.NAME : Kind.PREFIX);
 			return new Match(node, id, name, kind);
 		}

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -254,7 +255,7 @@ public final class NameClaims {
 		NodeResponse response = this.fanOut.askOne(node, inspect);
 		JsonNode json = response.json();
 		if (json != null) {
-			return name.test(DockerFormat.withoutSlash(json.path("Name").asString("")));
+			return name.test(DockerFormat.withoutSlash(DockerObject.of(json).exactName()));
 		}
 		// a 404 of the daemon, or a node that was forgotten
 		return response.status() != 404;

@@ -16,7 +16,7 @@
  * for it.
  */
 @ApplicationModule(id = "routing",
-		allowedDependencies = { "index", "membership", "peer", "security", "bytes", "capacity", "docker", "engine",
+		allowedDependencies = { "index", "membership", "peer", "security", "bytes", "capacity", "client", "docker", "engine",
 				"formats", "labels", "settings", "storage" })
 @NullMarked
 package com.deblox.dockermod.core.routing;

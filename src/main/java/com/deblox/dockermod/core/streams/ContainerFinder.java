@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -89,8 +90,8 @@ public record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDe
 			throw new EngineException((answer.status() == 404) ? ErrorCode.NOT_FOUND : ErrorCode.ENGINE_BROKE_OFF,
 					answer.node(), answer.errorMessage());
 		}
-		return new StreamedContainer(answer.node(), DockerFormat.withoutSlash(container.path("Name").asString("")),
-				container.path("Id").asString(reference));
+		DockerObject found = DockerObject.of(container);
+		return new StreamedContainer(answer.node(), DockerFormat.withoutSlash(found.exactName()), found.idOr(reference));
 	}
 
 }

@@ -3,7 +3,7 @@
  * that it is about.
  */
 @ApplicationModule(id = "streams",
-		allowedDependencies = { "index", "routing", "membership", "security", "web", "bytes", "capacity", "engine",
+		allowedDependencies = { "index", "routing", "membership", "security", "web", "bytes", "capacity", "client", "engine",
 				"formats", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.streams;

@@ -79,7 +79,7 @@ record HostRestore(BackupFilter.Services services) {
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
 			// Skip the volume of the project's files, because the start fills it.
-			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.json().path("CopyOf").asString(""))))
+			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.copyOf())))
 			.toList();
 		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
 		if (choice.starts()) {
@@ -195,7 +195,7 @@ record HostRestore(BackupFilter.Services services) {
 			}
 			if (volume.json().has("CopyOf")) {
 				warnings.add(
-						"The volume " + volume.name() + " has the files of " + volume.json().path("CopyOf").asString("")
+						"The volume " + volume.name() + " has the files of " + volume.copyOf()
 								+ ", which lay on other storage: copy them there if that has lost them.");
 			}
 		}

@@ -127,7 +127,7 @@ final class BuiltImages {
 			if (!isPushed) {
 				throw new IOException("its Docker keeps one platform of an image. Build one, or add --push");
 			}
-			String own = this.host.client().get(DockerPath.of("version")).path("Arch").asString("");
+			String own = this.host.client().architecture();
 			manifests = List.of(manifests.stream()
 				.filter((manifest) -> manifest.path("platform").path("architecture").asString("").equals(own))
 				.findFirst()

@@ -125,9 +125,9 @@ record Obstacle(String reason, String remedy) {
 			replica.mounts()
 				.filter((mount) -> mount.isVolume() && mount.isWritable())
 				.forEach((mount) -> held.add("volume " + mount.name()));
-			replica.json().path("Ports").forEach((port) -> held.add("port " + port.path("PublicPort").asInt(0)));
-			replica.hostConfig()
-				.path("PortBindings")
+			new ContainerSummary(replica.json()).ports().forEach((port) -> held.add("port " + port.publicPort()));
+			replica.settings()
+				.portBindings()
 				.findValuesAsString("HostPort")
 				.forEach((port) -> held.add("port " + port));
 		}

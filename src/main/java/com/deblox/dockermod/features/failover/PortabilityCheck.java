@@ -153,11 +153,7 @@ record PortabilityCheck(PlacementProperties placement, Function<DockerPath, @Nul
 				throw refusal("its network " + name + " needs an interface of this host", "use a bridge network");
 			}
 			if (network != null && Overlay.of(network) != null
-					&& request.endpoints()
-						.path(name)
-						.path("IPAMConfig")
-						.valueStream()
-						.anyMatch(PortabilityCheck::isAddress)) {
+					&& request.endpoint(name).fixedAddresses().valueStream().anyMatch(PortabilityCheck::isAddress)) {
 				throw refusal("its fixed address in the network " + name + " belongs to this host",
 						"let clients use its name");
 			}

@@ -118,7 +118,7 @@ record Attachments(LocalSegments local, Neighbours neighbours, OverlayDirectory 
 		if (!address.isEmpty() && !overlay.subnet().hasAddress(address)) {
 			throw invalid("IPv4Address (--ip)", network, overlay.subnet().toString());
 		}
-		String address6 = endpoint.path("IPAMConfig").path("IPv6Address").asString("");
+		String address6 = new EndpointSettings(endpoint).fixedAddress6();
 		if (!address6.isEmpty() && !overlay.hasAddress6(address6)) {
 			throw invalid("IPv6Address (--ip6)", network, overlay.subnet6());
 		}

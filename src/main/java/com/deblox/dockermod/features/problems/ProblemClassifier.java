@@ -10,7 +10,6 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.problems.Problem.Kind;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Decides which problem a container has.
@@ -63,7 +62,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	}
 
 	@Nullable Problem problem() {
-		String error = this.inspected.state().path("Error").asString("");
+		String error = this.inspected.error();
 		if (is("created", "exited", "dead") && !error.isEmpty()) {
 			return problem(is("dead") ? Kind.FAILED : Kind.START_FAILED, error, "");
 		}
@@ -80,9 +79,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 			return problem(Kind.RESTART_LOOP, lastExit(), "");
 		}
 		if (is("running") && this.inspected.health().equals("unhealthy")) {
-			JsonNode checks = this.inspected.state().path("Health").path("Log");
-			JsonNode check = checks.path(checks.size() - 1);
-			return problem(Kind.UNHEALTHY, "its health check fails", check.path("Output").asString(""));
+			return problem(Kind.UNHEALTHY, "its health check fails", this.inspected.healthOutput());
 		}
 		return ((isRestarted || (hasEnded && is("exited", "dead"))) && isFailure())
 				? problem(Kind.FAILED, lastExit(), "") : null;
@@ -91,7 +88,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	/** The time until which the last exit counts, in seconds since 1970. */
 	long recentUntil() {
 		try {
-			return Instant.parse(this.inspected.state().path("FinishedAt").asString("")).getEpochSecond() + RECENT;
+			return Instant.parse(this.inspected.finishedAt()).getEpochSecond() + RECENT;
 		}
 		catch (DateTimeException ex) {
 			return 0;
@@ -131,7 +128,7 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 	}
 
 	private int code() {
-		return is("running") ? this.exits.code() : this.inspected.state().path("ExitCode").asInt(0);
+		return is("running") ? this.exits.code() : this.inspected.exitCode(0);
 	}
 
 	private boolean is(String... states) {

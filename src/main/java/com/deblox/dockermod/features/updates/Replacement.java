@@ -162,7 +162,7 @@ final class Replacement {
 	 */
 	private void followImageOfCompose(ObjectNode spec, ImageDetails image) {
 		JsonNode label = spec.path(SpecValue.LABELS).path(Labels.COMPOSE_IMAGE);
-		JsonNode manifest = this.old.json().path("ImageManifestDescriptor");
+		JsonNode manifest = this.old.imageManifest();
 		if (label.isString() && label.equals(this.old.json().path(IMAGE))) {
 			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
 		}

@@ -5,6 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -112,7 +113,7 @@ final class AgeFilter {
 	private Other find(String reference) {
 		ClusterRequests.Container container = this.requests.inspect(reference, this.request);
 		try {
-			return new Other(container.id(), Instant.parse(container.inspected().path("Created").asString("")));
+			return new Other(container.id(), Instant.parse(DockerObject.of(container.inspected()).createdText()));
 		}
 		catch (DateTimeParseException ex) {
 			throw new EngineException(ErrorCode.INTERNAL, container.node(),

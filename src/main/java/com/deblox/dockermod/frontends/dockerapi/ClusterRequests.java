@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -85,7 +86,7 @@ record ClusterRequests(Cluster cluster, Supplier<Deadline> quick) {
 						+ response.node() + " cannot inspect " + reference + ": it answered " + response.status());
 			}
 			JsonNode inspected = DaemonJson.read(response.readBody());
-			return new Container(response.node(), inspected.path("Id").asString(reference), inspected);
+			return new Container(response.node(), DockerObject.of(inspected).idOr(reference), inspected);
 		}
 		catch (JacksonException ex) {
 			throw new EngineException(ErrorCode.INTERNAL, null,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -101,7 +102,7 @@ record NetworkNames(ClusterRequests requests, NetworkUse use) {
 
 		/** The id, the same on all nodes. */
 		String id() {
-			return this.inspected.path("Id").asString(this.name);
+			return DockerObject.of(this.inspected).idOr(this.name);
 		}
 
 	}

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -134,7 +135,7 @@ record NetworkPrune(ClusterRequests requests, NetworkUse use, Clock clock) imple
 
 		private static Instant created(JsonNode row) {
 			try {
-				return Instant.parse(row.path("Created").asString(""));
+				return Instant.parse(DockerObject.of(row).createdText());
 			}
 			catch (DateTimeParseException ex) {
 				return Instant.MAX;

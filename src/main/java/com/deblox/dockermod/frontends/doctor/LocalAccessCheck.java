@@ -53,11 +53,11 @@ record LocalAccessCheck(LocalCallers callers, DockerUsers users, ControlGroups g
 		try {
 			JsonNode running = EngineClient.ofNode(this.daemon, TIME).get(DockerPath.of("containers", "json"));
 			for (ContainerSummary container : ContainerSummary.allOf(running)) {
-				if (container.hostConfig().path("NetworkMode").asString("").equals("host") && !hasSocket(container)
+				if (container.settings().networkMode().equals("host") && !hasSocket(container)
 						&& !this.groups.canSeeContainer(container.id())) {
 					open.put(
 							"root in the container "
-									+ container.json().path("Names").path(0).asString("").replace("/", ""),
+									+ container.firstName().replace("/", ""),
 							"mount /sys/fs/cgroup into the node's container, or use control groups of version 2 on this host");
 				}
 			}

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -141,10 +140,10 @@ class ContainerWatchTests {
 		Problem problem = Problem.of(Kind.UNHEALTHY, entry("c1", "running", 0, "ann"), 1, 2, "why", "password");
 		assertThat(TestMembers.copy(node.hazelcast, problem)).isEqualTo(problem);
 		this.shared.put(problem.key(), problem);
-		JsonNode list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), List::of,
+		Problems.Page list = new Problems(node.nodes, this.shared, IndexFixtures.index(this.containers), List::of,
 				this.clock)
 			.describe(Caller.parse(caller), "c1", 10);
-		assertThat(list.path("total").asInt()).isEqualTo(total);
+		assertThat(list.total()).isEqualTo(total);
 		assertThat(list.toString().contains("password")).isEqualTo(hasOutput);
 	}
 
