@@ -94,7 +94,9 @@ public final class Backups {
 		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
 	}
 
-	/** Tells what a backup would save and stop, or refuses as it would. */
+	/**
+	 * Tells what a backup would save and stop, and throws if the backup would be refused.
+	 */
 	JsonNode preview(MoveOrder order, BackupMode mode, RequestContext context) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
@@ -126,8 +128,8 @@ public final class Backups {
 	}
 
 	/**
-	 * Lists the mounts of all hosts, the paths that are not saved, and the hosts that are
-	 * lost or too old to tell theirs.
+	 * Lists the mounts of all hosts, the paths that the backup leaves out, and the hosts
+	 * that are lost or too old to report their mounts.
 	 */
 	private static ObjectNode accounts(List<SourceFinder.Found> found, Map<NodeName, BackupPlan.Summary> plans) {
 		ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -182,8 +184,8 @@ public final class Backups {
 	}
 
 	/**
-	 * Collects the plans. If a host is lost, the data of the others is still worth
-	 * saving.
+	 * Collects the plans. A lost host only adds an error, because the data of the others
+	 * is still worth saving.
 	 */
 	private static Map<NodeName, BackupPlan.Summary> summaries(List<NodeResponse> plans, List<String> errors) {
 		Map<NodeName, BackupPlan.Summary> summaries = new LinkedHashMap<>();
@@ -209,7 +211,7 @@ public final class Backups {
 	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
 	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
 			List<String> errors) {
-		// a lost host can have what the others lack
+		// a name to leave out that matches nothing here can exist on a lost host
 		if (errors.isEmpty()) {
 			MoveOrder.checkMatched(subject.leave()
 				.stream()

@@ -44,7 +44,7 @@ public record Restores(Cluster cluster, RoleRights rights) {
 						.takeBody());
 	}
 
-	/** An older node would ignore the choice, or a part of it. */
+	/** Refuses an older target, which would ignore the choice or a part of it. */
 	private static void checkKnown(RestoreSelection choice, Node target) {
 		target.require(Capability.RESTORE_CHOICES, "restores all volumes and no folders");
 		if (choice.starts()) {

@@ -26,8 +26,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds the hooks of a container in the files of its project, which its home reads. A
- * container gets only the hooks of its owner's files.
+ * Finds the hooks of a container by asking the home of its project, which reads the
+ * project's files. A container gets only the hooks in its owner's files.
  */
 record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore store) implements Hooks.Source {
 
@@ -73,7 +73,7 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 			JsonNode hooks = services.path(container.label(Labels.SERVICE));
 			return hooks.isObject() ? JsonMapper.shared().treeToValue(hooks, Hooks.class) : Hooks.NONE;
 		}
-		// a home that is lost has no files that the cluster knows of
+		// if the stored files name no hooks, a lost home must not block the container
 		if (!hasHooks && !isUnreadable(response)) {
 			return Hooks.NONE;
 		}
@@ -95,7 +95,7 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		return files.values().stream().anyMatch((text) -> KEYS.stream().anyMatch(text::contains));
 	}
 
-	/** Reads the hooks of a service of a model. */
+	/** Reads the hooks of one service in a compose model. */
 	static Hooks of(JsonNode service) {
 		return new Hooks(execs(service.path(KEYS.getFirst())), execs(service.path(KEYS.getLast())));
 	}

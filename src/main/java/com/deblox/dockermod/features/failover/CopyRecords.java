@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyRecords {
 
-	/** About 4,000 containers. */
+	/** The limit for all records together, which is enough for about 4,000 containers. */
 	private static final int MOST_BYTES = 10_000_000;
 
 	private static final int MOST_BYTES_OF_USER = 1_000_000;
@@ -36,7 +36,10 @@ final class CopyRecords {
 	 */
 	private static final Duration END_KEPT = Duration.ofDays(30);
 
-	/** The same time, while the owner has more of them than the following numbers. */
+	/**
+	 * Replaces {@link #END_KEPT} while an owner has more removed containers than
+	 * {@link #MANY}, or than {@link #MANY_OF_USER} if the owner is a user.
+	 */
 	private static final Duration END_KEPT_IF_MANY = Duration.ofHours(1);
 
 	private static final int MANY = 10_000;
@@ -89,7 +92,7 @@ final class CopyRecords {
 		}
 	}
 
-	/** The listener first gets each existing record. It must not block. */
+	/** Adds a listener, which first gets each existing record. It must not block. */
 	void addListener(LocalCopy.Listener<CopyRecord> listener) {
 		this.map.copy().addListener(listener);
 	}
@@ -181,9 +184,9 @@ final class CopyRecords {
 	}
 
 	/**
-	 * Refuses a further container if the records would fill the memory of the nodes. The
-	 * removed containers of users count against users, until their records expire.
-	 * @param owner its owner, or an empty string for the administrators
+	 * Refuses a further container if the records would fill the memory of the nodes. For
+	 * users, their removed containers also count, until those records expire.
+	 * @param owner the owner of the container, or an empty string for the administrators
 	 */
 	void checkRoom(String owner) {
 		// users cannot take the space reserved for the administrators
@@ -201,7 +204,10 @@ final class CopyRecords {
 		return all().stream().filter(counts).mapToLong((copy) -> this.map.size(copy.key())).sum();
 	}
 
-	/** The current record expires last, or an older one would take its place. */
+	/**
+	 * Whether the map may drop a record. The current record of a container expires last,
+	 * because an older one would otherwise become current.
+	 */
 	private boolean isExpired(CopyRecord copy) {
 		CopyRecord current = Objects.requireNonNullElse(current(copy.lineage()), copy);
 		if (!copy.isEnded()) {
@@ -219,7 +225,7 @@ final class CopyRecords {
 		return time < now() - age.toMillis();
 	}
 
-	/** Reports only the copies that are created after this call. */
+	/** Adds a listener for the relocations that happen after this call. */
 	void addRelocationListener(RelocationListener listener) {
 		long began = now();
 		addListener((key, before, now) -> {

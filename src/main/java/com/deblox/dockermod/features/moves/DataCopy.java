@@ -8,8 +8,8 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 
 /**
  * Makes the volumes and folders of the target equal to those of the source. Each pass
- * sends only the files that differ. The last one, which the containers wait for, is
- * compressed if both hosts have zstd.
+ * sends only the files that differ. The containers are down during the last pass, so the
+ * source compresses it if both hosts have zstd.
  */
 final class DataCopy {
 
@@ -17,10 +17,16 @@ final class DataCopy {
 
 	private static final int MOST_PASSES = 5;
 
-	/** Another pass would take longer than the copy of so few bytes. */
+	/**
+	 * Below this size, the last pass copies the rest, because another live pass would
+	 * cost more time than it saves.
+	 */
 	private static final long FEW_BYTES = 8 * 1024 * 1024;
 
-	/** The clock of a file system is coarse. */
+	/**
+	 * Each comparison looks back this much further, because file systems round the times
+	 * of changes.
+	 */
 	private static final long MARGIN_SECONDS = 2;
 
 	private final HelperContainer source;
@@ -33,7 +39,7 @@ final class DataCopy {
 
 	private final boolean canCompress;
 
-	/** The target has every change before this time, in seconds. */
+	/** The target has every change from before this time, in seconds since 1970. */
 	private long since;
 
 	/** Creates the volumes for the copies, and the helpers on both hosts. */
@@ -59,7 +65,11 @@ final class DataCopy {
 			.noneMatch((helper) -> helper.open(List.of(), "packer").text().isEmpty());
 	}
 
-	/** With folders, both hosts have the same ids: see {@link RemapCheck}. */
+	/**
+	 * Starts a helper. One that copies folders runs as the host's root, because
+	 * {@link RemapCheck} has made sure that both hosts map the ids of owners in the same
+	 * way.
+	 */
 	private static HelperContainer startHelper(MoveHost host, MoveJournal journal, List<HelperContainer.Mount> mounts) {
 		return journal.folders().isEmpty() ? HelperContainer.start(host, journal.id(), ROLE, mounts)
 				: HelperContainer.startAsHostRoot(host, journal.id(), ROLE, mounts);
@@ -88,8 +98,8 @@ final class DataCopy {
 	}
 
 	/**
-	 * Copies while the containers run, as long as each pass is a quarter shorter than the
-	 * one before.
+	 * Copies while the containers run, and repeats this as long as much data changes and
+	 * each pass is at least a quarter shorter than the one before.
 	 */
 	void whileRunning() {
 		long last = Long.MAX_VALUE;
@@ -127,8 +137,8 @@ final class DataCopy {
 		if (difference.hasExtra()) {
 			this.target.feed(this.source.open(List.of(), "extra"), List.of(), "remove");
 		}
-		// the progress counts the bytes on the way, so the long live passes are not
-		// compressed
+		// the long live passes stay uncompressed, because their progress counts the bytes
+		// that the source sends
 		String warning = (this.canCompress && mode.equals("final"))
 				? this.target.feed(this.source.open(List.of(), "pack"), this.status::sent, this.trees, "unpack")
 				: this.target.feed(this.source.open(List.of(), "send", mode), this.status::sent, this.trees, "receive",

@@ -40,7 +40,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class HelperCommand extends ProducedStream {
 
-	/** A command can list millions of files, or wait for a disk, without any output. */
+	/**
+	 * A command is aborted after this time without input or output. The time is long,
+	 * because a command can list millions of files, or wait for a disk.
+	 */
 	static final Duration SILENCE = Duration.ofMinutes(30);
 
 	private static final String SCRIPT = readScript();
@@ -84,7 +87,8 @@ public final class HelperCommand extends ProducedStream {
 			.put("AttachStdin", hasInput)
 			.put("AttachStdout", true)
 			.put("AttachStderr", true);
-		// Docker's events show the command, and not its variables
+		// the script goes into a variable, because Docker's events show the whole command
+		// line
 		spec.putArray("Env").add("SCRIPT=" + SCRIPT);
 		arguments.forEach(
 				spec.putArray("Cmd").add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy")::add);
@@ -157,7 +161,8 @@ public final class HelperCommand extends ProducedStream {
 			connection.shutdownOutput();
 		}
 		catch (IOException ex) {
-			// the command has exited, or the connection broke: its output shows which
+			// The command has exited, or the connection broke. Its output shows which, so
+			// the watch waits a little longer for it.
 			this.lastByte = System.nanoTime() - SILENCE.minus(EXIT).toNanos();
 		}
 		catch (RuntimeException ex) {
@@ -228,7 +233,10 @@ public final class HelperCommand extends ProducedStream {
 		return null;
 	}
 
-	/** The daemon can close the output a moment before it knows the exit code. */
+	/**
+	 * Throws if the command has failed. It waits for the exit code, because the daemon
+	 * can close the output a moment before it knows the code.
+	 */
 	private void checkExit(@Nullable IOException broken) {
 		Deadline deadline = Deadline.in(EXIT);
 		JsonNode exec = this.host.get("exec", this.id, "json");

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A container through which a node reads and writes the files of a host, which the node's
- * own user may not. It has no network, and runs the commands of {@code copy.sh}.
+ * A container through which a node reads and writes files of a host that the node's own
+ * user cannot access. It has no network, and runs the commands of {@code copy.sh}.
  */
 public record HelperContainer(MoveHost host, String name) implements AutoCloseable {
 
@@ -58,14 +58,15 @@ public record HelperContainer(MoveHost host, String name) implements AutoCloseab
 	private static ObjectNode withMounts(MoveHost host, List<Mount> mounts) {
 		ObjectNode spec = idleContainer(host);
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
-		// for the extended attributes that only root may see
+		// tar needs this capability for the extended attributes that only root sees
 		hostConfig.putArray("CapAdd").add("SYS_ADMIN");
 		mounts.forEach((mount) -> mount.addTo(hostConfig));
 		return spec;
 	}
 
 	/**
-	 * Starts a helper that sees the processes of the host, in place of an earlier one.
+	 * Starts a helper that sees the processes of the host. It first removes an earlier
+	 * helper with the same name.
 	 */
 	static HelperContainer startAmongProcesses(MoveHost host, String work, String role) {
 		ObjectNode spec = idleContainer(host);
@@ -79,7 +80,7 @@ public record HelperContainer(MoveHost host, String name) implements AutoCloseab
 	}
 
 	private static HelperContainer start(HelperContainer helper, String work, ObjectNode spec) {
-		// the empty owner allows the volumes of users
+		// the empty owner lets the helper mount the volumes of users
 		spec.put("WorkingDir", ROOT).withObjectProperty("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");
 		spec.withObjectProperty("HostConfig").withArrayProperty("SecurityOpt").add("label=disable");
 		helper.host.client().start(helper.host.client().create(helper.name, spec));

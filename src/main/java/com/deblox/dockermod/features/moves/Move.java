@@ -19,13 +19,17 @@ import com.deblox.dockermod.features.compose.Projects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One move from this host. {@link #copy} takes it as far as it can, and {@link #settle}
- * then finishes it or rolls it back, depending on the phase of its journal, also after a
- * crash. Only the source decides, so the two hosts cannot disagree.
+ * One move from this host. {@link #copy} copies the data and creates the containers at
+ * the target. {@link #settle} then finishes the move or rolls it back, depending on the
+ * phase of its journal, also after a crash. Only the source decides, so the two hosts
+ * cannot disagree.
  */
 final class Move {
 
-	/** A request from before a failure can reach the target after the first removal. */
+	/**
+	 * A rollback removes the copy twice, with this pause between, because a request from
+	 * before the failure can reach the target late.
+	 */
 	private static final Duration LATE = Duration.ofSeconds(1);
 
 	private final Parts parts;
@@ -36,7 +40,7 @@ final class Move {
 
 	private final MoveHost target;
 
-	/** The containers that nobody else may change; {@code null} if there are none. */
+	/** The journal whose containers nobody else may change, or {@code null}. */
 	private volatile @Nullable MoveJournal frozen;
 
 	/** The journal as this process last saw it. */
@@ -45,8 +49,8 @@ final class Move {
 	private volatile boolean isTargetAbandoned;
 
 	/**
-	 * Whether the old container runs until the end. After a crash, a rollback restarts
-	 * it.
+	 * Whether the old container runs until the new one has started. A crash loses this
+	 * flag, so a rollback then restarts the old container.
 	 */
 	private boolean startsFirst;
 
@@ -110,7 +114,8 @@ final class Move {
 		if (data != null) {
 			data.finish();
 		}
-		// their owner can have removed them meanwhile, and another one taken the names
+		// during the copy, the owner can have removed the networks, and another owner can
+		// have taken their names
 		ensureNetworks(plan);
 		builder.build(now.volumes(), preparedContainers, journal.members());
 		journal.advance(this.source, MoveJournal.Phase.STOPPING, MoveJournal.Phase.STARTING);
@@ -166,8 +171,8 @@ final class Move {
 	}
 
 	/**
-	 * Reads the journal, and writes it again if somebody has removed it by accident: its
-	 * containers would stay stopped.
+	 * Reads the journal. If somebody has removed it by accident, this method writes it
+	 * again, or the containers of the move would stay stopped.
 	 */
 	private MoveJournal.@Nullable Entry read() {
 		MoveJournal.Entry entry = MoveJournal.readAll(this.source).get(this.status.id());
@@ -180,8 +185,8 @@ final class Move {
 	}
 
 	/**
-	 * Rolls the move back. If no node knows the target, the client thereby vouches that
-	 * it is off.
+	 * Rolls the move back. If no node knows the target, the move takes the cancel as the
+	 * client's word that the target is off.
 	 */
 	void cancel(Caller caller) {
 		if (waitsForUnknownTarget()) {

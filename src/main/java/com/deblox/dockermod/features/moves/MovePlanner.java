@@ -104,8 +104,9 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	}
 
 	/**
-	 * Returns the home of a project of which only a part moves, or else an empty string.
-	 * The labels of the other containers name that home for ever.
+	 * Returns the home that a project keeps if only a part of it moves, or else an empty
+	 * string. The home cannot change then, because the labels of the other containers
+	 * name it.
 	 */
 	private String keptHome(MoveSelection selection, MoveHost source) {
 		String home = Stream
@@ -126,7 +127,9 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		return spans ? home : "";
 	}
 
-	/** An older node would take itself for a second home of the project. */
+	/**
+	 * Refuses an older target, which would take itself for a second home of the project.
+	 */
 	private void checkKnowsHomes(MoveSelection selection, String home, NodeName target) {
 		if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target))) {
 			Moves.require(this.hosts.nodes().get(target), Capability.VOLUME_HOMES,
@@ -140,7 +143,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				&& this.deploys.startsFirst(selection.containers().getFirst());
 	}
 
-	/** The label is wrong on a cloned host, and after a host has got another name. */
+	/**
+	 * Returns the home of a container from the index, if possible, because the label is
+	 * wrong on a cloned or renamed host.
+	 */
 	private String homeOf(ContainerDetails container, MoveHost source) {
 		ContainerEntry entry = this.index.on(source.name(), container.id());
 		return (entry != null) ? entry.home().value() : container.label(Labels.HOME);
@@ -178,7 +184,9 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		}
 	}
 
-	/** An older node would leave the volume empty. */
+	/**
+	 * Refuses an older target, which would leave the volume of the project's files empty.
+	 */
 	private void checkProjectFiles(MoveSelection selection, NodeName target) {
 		if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
 			Moves.require(this.hosts.nodes().get(target), Capability.FILE_MOUNTS,
@@ -186,7 +194,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		}
 	}
 
-	/** The placement leaves this to the daemon if a request names its node. */
+	/**
+	 * Refuses a target on which a published port is taken. The placement does not check
+	 * the ports if a request names its node.
+	 */
 	private static void checkPorts(MoveSelection selection, List<ContainerSummary> residents, NodeName target) {
 		for (ContainerDetails container : selection.containers()) {
 			for (ContainerSummary row : residents) {
@@ -209,7 +220,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		}
 	}
 
-	/** The helper of another move mounts the folder above a new one. */
+	/**
+	 * Refuses a target on which a container uses one of the folders. That can be the
+	 * helper of another move, which mounts the parent of each new folder.
+	 */
 	private static void checkUnused(List<MovedFolder> folders, List<ContainerSummary> residents, NodeName target) {
 		for (MovedFolder folder : folders) {
 			for (ContainerSummary row : residents) {

@@ -107,9 +107,7 @@ public final class Moves {
 		return withErrors(list, responses);
 	}
 
-	/**
-	 * Rolls back a move whose containers still run at the source, and returns its status.
-	 */
+	/** Asks the source of a move to roll it back, and returns the status of the move. */
 	JsonNode cancel(String id, RequestContext context) {
 		JsonNode move = list(null, context).path("moves")
 			.valueStream()
@@ -144,7 +142,10 @@ public final class Moves {
 		return clean(name, context, (node, volume) -> checkUnused(node, volume, context));
 	}
 
-	/** A daemon does not remove a volume that a container has, even a stopped one. */
+	/**
+	 * Fails as a removal would: a daemon keeps a volume that any container mounts, even a
+	 * stopped one.
+	 */
 	private NodeResponse checkUnused(NodeName node, String volume, RequestContext context) {
 		DockerPath path = DockerPath.of("containers", "json").with("all", true).withFilter("volume", List.of(volume));
 		NodeResponse response = this.cluster
@@ -209,8 +210,8 @@ public final class Moves {
 	}
 
 	/**
-	 * Refuses an order that the node with the data is too old for. A node that knows no
-	 * owners can still move the other projects, so its refusal lets a drain go on.
+	 * Refuses an order that the node with the data is too old for. If that node only
+	 * cannot tell owners apart, a drain goes on with the other projects.
 	 */
 	public static void checkKnown(Node source, MoveOrder order) {
 		source.require(Capability.MOVES, LACK);

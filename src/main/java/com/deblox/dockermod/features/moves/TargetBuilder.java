@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds the copy at the target: first its images and networks, and when the source has
- * stopped, its volumes and containers.
+ * Builds the copy at the target: first its images, and then, after the last pass over the
+ * data, its volumes and containers.
  */
 final class TargetBuilder {
 
@@ -69,8 +69,9 @@ final class TargetBuilder {
 		String own = spec.path("Image").asString("");
 		SpecImages.replace(spec, (name) -> this.names.computeIfAbsent(List.of(name, name.equals(own) ? id : name),
 				(image) -> supply(image.getFirst(), image.getLast())));
-		// some servers name their files after it, but with the id of a container that
-		// leaves the traffic, its copy would leave, too
+		// Some servers name their files after the host name, so the copy keeps it. A copy
+		// that starts first does not: the name can be the id of the old container, and
+		// the copy would then leave the traffic together with it.
 		if (!this.plan.startsFirst()) {
 			ContainerBuilder.keepHostname(container, record);
 		}
@@ -96,8 +97,9 @@ final class TargetBuilder {
 	}
 
 	/**
-	 * Brings the same image to the target, and returns its name there. A move must not
-	 * update a container: data of an older version may not open.
+	 * Brings the container's exact image to the target, and returns its name there. A
+	 * move must not update a container, because a newer version may fail to open the old
+	 * data.
 	 */
 	private String supply(String name, String image) {
 		String id = this.source.client().image(image).id();
@@ -156,7 +158,8 @@ final class TargetBuilder {
 	}
 
 	/**
-	 * The spec names the mounts themselves, too, so no data is lost without the field.
+	 * Points {@code VolumesFrom} at the copies, and drops the containers that do not
+	 * move. The copy loses no data by this, because its spec also lists each mount.
 	 */
 	private void followVolumesFrom(String name, ObjectNode hostConfig, Map<PreparedContainer, String> created) {
 		List<String> before = hostConfig.path("VolumesFrom").valueStream().map(JsonNode::asString).toList();
@@ -176,7 +179,10 @@ final class TargetBuilder {
 		}
 	}
 
-	/** The daemon mounts the volumes for this, so they need their data. */
+	/**
+	 * Copies the files that lie in the container itself. The daemon mounts the volumes
+	 * for this, so they must have their data already.
+	 */
 	private void copyFiles(PreparedContainer prepared, String id) {
 		CreateRecord record = prepared.record();
 		WrittenFiles.copy(this.source, prepared.container(), this.target, id);

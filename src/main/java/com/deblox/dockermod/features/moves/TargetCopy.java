@@ -18,13 +18,17 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 
 /**
- * The copy at the target, as far as it exists. Each method can be repeated after a crash.
+ * The containers and volumes that a move has created at the target so far. The move can
+ * repeat each method after a crash.
  *
  * @param host the target
  */
 record TargetCopy(MoveHost host, MoveJournal journal) {
 
-	/** A program can exit a few times, until the server that it needs is ready. */
+	/**
+	 * A container gets this many starts, because its program can exit until a server that
+	 * it needs is ready.
+	 */
 	private static final int ATTEMPTS = 3;
 
 	private static final Duration AGAIN = Duration.ofSeconds(2);
@@ -43,8 +47,8 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 	}
 
 	/**
-	 * Whether clients may have written to this copy. It goes by names, because users can
-	 * have created the containers again.
+	 * Whether clients may have written to this copy. This method finds the containers by
+	 * their names, because users can have created them again.
 	 */
 	boolean isInUse() {
 		return this.host.listContainers().stream().anyMatch((row) -> hasRun(row) && this.journal.hasMember(row.name()));
@@ -110,7 +114,7 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 					throw ex;
 				}
 				client.pause(AGAIN);
-				// this also resets the count
+				// the restart also resets the daemon's restart count
 				client.restart(member.name());
 			}
 		}
@@ -121,7 +125,7 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 		Concurrently.forEach(containers(), (row) -> SourceCopy.halt(this.host, row.id()));
 	}
 
-	/** Removes what only the copying needed. */
+	/** Removes the helpers, and the volumes that held the data during the copy. */
 	void removeHelpers() {
 		HelperContainer.removeAll(this.host, this.journal.id());
 		HostVolumes volumes = new HostVolumes(this.host, this.journal.id());
@@ -139,7 +143,7 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 		List<VolumeDetails> volumes = this.host.listVolumes()
 			.stream()
 			.filter((volume) -> volume.label(RequestId.LABEL).equals(this.journal.request()))
-			// a driver would delete the data for all hosts
+			// the driver of a shared volume would delete its data for all hosts
 			.filter((volume) -> !HostVolumes.isShared(volume) || HostVolumes.hasProjectFiles(volume))
 			// users can have started to use the copy while the source was lost
 			.filter((volume) -> others.stream().flatMap(ContainerView::volumes).noneMatch(volume.name()::equals))
@@ -158,7 +162,10 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 		SourceCopy.removeNetworks(this.host, this.journal.places().newNetworks());
 	}
 
-	/** Without its helper, the move has written nothing into the folders. */
+	/**
+	 * Erases what the move has copied into folders that no other container uses. If the
+	 * helper does not exist, the move has copied nothing.
+	 */
 	private void eraseFolders(List<ContainerSummary> others) {
 		HelperContainer helper = HelperContainer.of(this.host, this.journal.id(), DataCopy.ROLE);
 		List<String> trees = this.journal.folders()

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The image of the helpers on this host. It consists of the programs that are installed
- * where the node runs, with their libraries, so it needs no registry, and fits the CPU
- * architecture. It has no tag: a tag would be copied to other hosts. Thread-safe.
+ * The image of the helpers on this host. The node builds it from its own installed
+ * programs and their libraries, so it needs no registry, and fits the CPU architecture.
+ * It has no tag, because nodes would copy a tagged image to other hosts. Thread-safe.
  */
 final class ToolImage {
 
@@ -43,7 +43,10 @@ final class ToolImage {
 
 	private static final Pattern ID = Pattern.compile("sha256:[0-9a-f]{64}");
 
-	/** Anybody can pull an image with the label, so only this id counts. */
+	/**
+	 * The id of the image that this process has imported. The node trusts no other one,
+	 * because anybody can pull an image with the same label.
+	 */
 	private @Nullable String id;
 
 	/** Returns the id of the image, and imports the image if the daemon lacks it. */
@@ -95,7 +98,7 @@ final class ToolImage {
 	}
 
 	/**
-	 * Removes the images that no container uses, also those of an earlier process.
+	 * Removes the tool images that no container uses, also those of an earlier process.
 	 * @return whether none is left
 	 */
 	synchronized boolean removeUnused(MoveHost self) {

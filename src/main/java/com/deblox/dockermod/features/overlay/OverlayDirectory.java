@@ -71,8 +71,8 @@ final class OverlayDirectory {
 	}
 
 	/**
-	 * Finds the address of a node's port for streams.
-	 * @param known the last one, or {@code null}
+	 * Finds the address at which a node accepts streams.
+	 * @param known the address that the caller used last, or {@code null}
 	 * @return the address, or {@code null} if the cluster does not know the node
 	 */
 	@Nullable InetSocketAddress address(NodeName name, @Nullable InetSocketAddress known) {
@@ -80,8 +80,8 @@ final class OverlayDirectory {
 	}
 
 	/**
-	 * Whether a container has failed over, or was replaced on another host. Its short id
-	 * is one of its names.
+	 * Whether the container of an endpoint has failed over, or was replaced on another
+	 * host. The index finds it by its short id, which is one of the endpoint's names.
 	 */
 	boolean isSuperseded(Segment.Endpoint endpoint) {
 		return endpoint.names().stream().anyMatch((name) -> this.containers.isSuperseded(null, name));
@@ -93,9 +93,10 @@ final class OverlayDirectory {
 	}
 
 	/**
-	 * Finds the names that a started container of an overlay also has in an ordinary
-	 * network of its host. The index knows container names and services, but no aliases.
-	 * @return each such name, with one of these containers
+	 * Finds the names that a started container of an overlay can also resolve in an
+	 * ordinary network of its host. The index knows container names and services, but no
+	 * aliases.
+	 * @return each such name, with one container that resolves it there
 	 */
 	Map<String, String> findShadowed(LocalNetwork network, Set<String> names) {
 		Map<String, String> shadowed = new TreeMap<>();
@@ -107,7 +108,10 @@ final class OverlayDirectory {
 		return shadowed;
 	}
 
-	/** Finds the containers that share an ordinary network of its host with one. */
+	/**
+	 * Finds the containers of the same host that share an ordinary network with the given
+	 * container.
+	 */
 	private Stream<ContainerEntry> ordinaryNeighbours(ContainerEntry container) {
 		return container.networks()
 			.stream()

@@ -81,7 +81,10 @@ public final class ContainerUpdater {
 			.run(targets.stream().map((target) -> resolved(target, context)).toList());
 	}
 
-	/** A user may have built an image under the name that the container has. */
+	/**
+	 * Gives the target the full name of its image, because the name in the container can
+	 * mean an image that the user has built.
+	 */
 	private UpdateTarget resolved(UpdateTarget target, RequestContext context) {
 		String image = Objects.requireNonNullElse(this.names.find(target.image(), context.caller()), target.image());
 		return new UpdateTarget(target.node(), target.id(), target.name(), image, target.imageId(), target.service(),
@@ -150,7 +153,8 @@ public final class ContainerUpdater {
 	 */
 	NodeResponse replace(UpdateTarget target, ObjectNode change, @Nullable String registryAuth, boolean isPrepared,
 			RequestContext context) {
-		// it can have followed another container, and have another id
+		// the update of another container can have replaced this one, so its id can be
+		// new
 		NodeResponse.Answered inspected = NodeResponse.Answered.of(this.cluster
 			.execute(UpdateTargets.inspect(target.reference(), context, this.images.deadlines().waiting())));
 		JsonNode json = inspected.json();
@@ -227,9 +231,9 @@ public final class ContainerUpdater {
 	}
 
 	/**
-	 * A user gets the credentials of the host only for the tag that the container has.
-	 * Users tag images only in their own paths, so somebody with credentials has brought
-	 * any other tag into the cluster.
+	 * Finds the login for a pull. A user gets the host's credentials only for the tag
+	 * that the container already has. That is safe: users tag images only in their own
+	 * paths, so somebody with credentials has brought any other tag into the cluster.
 	 */
 	private @Nullable String login(String image, UpdateTarget old, Caller caller) {
 		String tag = old.tag();
