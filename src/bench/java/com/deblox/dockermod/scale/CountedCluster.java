@@ -26,6 +26,7 @@ import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.spring.context.SpringManagedContext;
 import com.sun.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +141,9 @@ final class CountedCluster implements AutoCloseable {
 		for (ConfigurableApplicationContext node : this.nodes) {
 			for (DistributedObject object : node.getBean(HazelcastInstance.class).getDistributedObjects()) {
 				if (object instanceof IMap<?, ?> map) {
-					counts.merge(map.getName(), map.getLocalMapStats().total(), Long::sum);
+					LocalMapStats stats = map.getLocalMapStats();
+					counts.merge(map.getName(), stats.getGetOperationCount() + stats.getPutOperationCount()
+							+ stats.getSetOperationCount() + stats.getRemoveOperationCount() + stats.getOtherOperationCount(), Long::sum);
 				}
 			}
 		}

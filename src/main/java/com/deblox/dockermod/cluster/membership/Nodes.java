@@ -210,7 +210,10 @@ public final class Nodes {
 		return (node != null) ? this.members.get(node.member()) : null;
 	}
 
-	/** Returns the sorted names of the members that lack a capability. */
+	/**
+	 * Returns the sorted names of the members that lack a capability. A released build
+	 * can count as an earlier one until its record has arrived.
+	 */
 	public List<NodeName> lacking(Capability capability) {
 		return this.members.values()
 			.stream()

@@ -176,8 +176,11 @@ public final class Backups {
 	}
 
 	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {
-		found.forEach((host) -> this.cluster.node(host.node().value())
-			.require(Capability.BACKUP_PLANS,
+		found.stream()
+			.map((host) -> this.cluster.node(host.node().value()))
+			// the backup reports a node that is stopping as lost
+			.filter((node) -> !node.leaving())
+			.forEach((node) -> node.require(Capability.BACKUP_PLANS,
 					"cannot stop containers for a backup, or save a part of a project that spans hosts"));
 		return this.cluster.executeOn(found.stream().map(SourceFinder.Found::node).toList(),
 				request(mode.addTo(PLAN), found.getFirst().order(), context));
