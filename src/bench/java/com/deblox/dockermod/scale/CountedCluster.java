@@ -142,8 +142,10 @@ final class CountedCluster implements AutoCloseable {
 			for (DistributedObject object : node.getBean(HazelcastInstance.class).getDistributedObjects()) {
 				if (object instanceof IMap<?, ?> map) {
 					LocalMapStats stats = map.getLocalMapStats();
-					counts.merge(map.getName(), stats.getGetOperationCount() + stats.getPutOperationCount()
-							+ stats.getSetOperationCount() + stats.getRemoveOperationCount() + stats.getOtherOperationCount(), Long::sum);
+					counts.merge(map.getName(),
+							stats.getGetOperationCount() + stats.getPutOperationCount() + stats.getSetOperationCount()
+									+ stats.getRemoveOperationCount() + stats.getOtherOperationCount(),
+							Long::sum);
 				}
 			}
 		}

@@ -67,8 +67,8 @@ public final class RecordInference {
 		guess.findHostname(client);
 		guess.findMacAddresses(client.privileged());
 		guess.spec.set("HostConfig", container.hostConfig());
-		return new CreateRecord(guess.spec, container.imageName(), platform(container, image, client),
-				guess.doubts, null, false);
+		return new CreateRecord(guess.spec, container.imageName(), platform(container, image, client), guess.doubts,
+				null, false);
 	}
 
 	private void sortValues() {
@@ -176,8 +176,7 @@ public final class RecordInference {
 		JsonNode manifest = container.imageManifest();
 		JsonNode source = manifest.has("platform") ? manifest.path("platform") : image.json();
 		String architecture = ClientJson.get(source, "architecture").asString("");
-		if (architecture.isEmpty()
-				|| architecture.equals(client.privileged().architecture())) {
+		if (architecture.isEmpty() || architecture.equals(client.privileged().architecture())) {
 			return null;
 		}
 		String variant = ClientJson.get(source, "variant").asString("");

@@ -16,8 +16,8 @@
  * for it.
  */
 @ApplicationModule(id = "routing",
-		allowedDependencies = { "index", "membership", "peer", "security", "bytes", "capacity", "client", "docker", "engine",
-				"formats", "labels", "settings", "storage" })
+		allowedDependencies = { "index", "membership", "peer", "security", "bytes", "capacity", "client", "docker",
+				"engine", "formats", "labels", "settings", "storage" })
 @NullMarked
 package com.deblox.dockermod.core.routing;
 

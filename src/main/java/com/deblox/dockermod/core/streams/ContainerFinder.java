@@ -91,7 +91,8 @@ public record ContainerFinder(Cluster cluster, ContainerIndex index, OperationDe
 					answer.node(), answer.errorMessage());
 		}
 		DockerObject found = DockerObject.of(container);
-		return new StreamedContainer(answer.node(), DockerFormat.withoutSlash(found.exactName()), found.idOr(reference));
+		return new StreamedContainer(answer.node(), DockerFormat.withoutSlash(found.exactName()),
+				found.idOr(reference));
 	}
 
 }

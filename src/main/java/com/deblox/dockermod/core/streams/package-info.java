@@ -3,8 +3,8 @@
  * that it is about.
  */
 @ApplicationModule(id = "streams",
-		allowedDependencies = { "index", "routing", "membership", "security", "web", "bytes", "capacity", "client", "engine",
-				"formats", "tasks" })
+		allowedDependencies = { "index", "routing", "membership", "security", "web", "bytes", "capacity", "client",
+				"engine", "formats", "tasks" })
 @NullMarked
 package com.deblox.dockermod.core.streams;
 

@@ -194,9 +194,8 @@ record HostRestore(BackupFilter.Services services) {
 						+ ": mount it by this name.");
 			}
 			if (volume.json().has("CopyOf")) {
-				warnings.add(
-						"The volume " + volume.name() + " has the files of " + volume.copyOf()
-								+ ", which lay on other storage: copy them there if that has lost them.");
+				warnings.add("The volume " + volume.name() + " has the files of " + volume.copyOf()
+						+ ", which lay on other storage: copy them there if that has lost them.");
 			}
 		}
 		unwritten.forEach((path) -> warnings.add("The folder " + path

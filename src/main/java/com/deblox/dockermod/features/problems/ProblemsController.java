@@ -24,8 +24,8 @@ class ProblemsController {
 	}
 
 	@GetMapping("/cluster/problems")
-	Problems.Page list(@RequestParam(required = false) @Nullable String id, @RequestParam(defaultValue = "100") int limit,
-			HttpServletRequest request) {
+	Problems.Page list(@RequestParam(required = false) @Nullable String id,
+			@RequestParam(defaultValue = "100") int limit, HttpServletRequest request) {
 		BadRequests.checkRange("limit", limit, MAX_LIMIT);
 		if (id != null && !DockerFormat.isId(id)) {
 			throw BadRequests.badRequest("The parameter \"id\" is \"" + BadRequests.shown(id)

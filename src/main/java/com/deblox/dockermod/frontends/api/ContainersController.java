@@ -86,8 +86,9 @@ class ContainersController {
 	}
 
 	@GetMapping("/cluster/containers")
-	ContainerPage.Answer list(@ModelAttribute ContainerParameters selected, @RequestParam(defaultValue = "name") String sort,
-			@RequestParam(defaultValue = "0") int offset, @RequestParam(defaultValue = "100") int limit) {
+	ContainerPage.Answer list(@ModelAttribute ContainerParameters selected,
+			@RequestParam(defaultValue = "name") String sort, @RequestParam(defaultValue = "0") int offset,
+			@RequestParam(defaultValue = "100") int limit) {
 		RequestContext context = ObservedRequests.context(this.request);
 		this.rights
 			.check(EngineRequest.of("GET", DockerPath.of("containers", "json"), context, this.deadlines.quick()));

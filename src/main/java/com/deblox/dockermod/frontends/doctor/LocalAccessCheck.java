@@ -55,9 +55,7 @@ record LocalAccessCheck(LocalCallers callers, DockerUsers users, ControlGroups g
 			for (ContainerSummary container : ContainerSummary.allOf(running)) {
 				if (container.settings().networkMode().equals("host") && !hasSocket(container)
 						&& !this.groups.canSeeContainer(container.id())) {
-					open.put(
-							"root in the container "
-									+ container.firstName().replace("/", ""),
+					open.put("root in the container " + container.firstName().replace("/", ""),
 							"mount /sys/fs/cgroup into the node's container, or use control groups of version 2 on this host");
 				}
 			}
