@@ -70,6 +70,7 @@ class FailoverController {
 				status.relocations().stream().map(FailoverJson::describe).toList());
 	}
 
+	/** A container with a reschedule policy, as clients see it. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Row(@Nullable String containerId, String dockerInstance, String name, String image, @Nullable String owner,
 			String policy, boolean shouldRun, @Nullable String state, @Nullable String waiting, List<String> witnesses,

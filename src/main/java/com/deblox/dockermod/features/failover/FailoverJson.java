@@ -33,6 +33,7 @@ public final class FailoverJson {
 				relocation.reason(), relocation.planned());
 	}
 
+	/** One change of a container's host, as clients see it. */
 	record Moved(String from, String to, String time, String reason, boolean planned) {
 	}
 

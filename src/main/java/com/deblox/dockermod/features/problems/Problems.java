@@ -129,6 +129,7 @@ public final class Problems {
 			.collect(Collectors.toMap(Problem::key, (problem) -> problem, (first, second) -> first));
 	}
 
+	/** The first problems, and the number of all. */
 	record Page(List<Problem.Shown> problems, int total) {
 	}
 

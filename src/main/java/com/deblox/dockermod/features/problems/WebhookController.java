@@ -43,6 +43,7 @@ class WebhookController {
 		return new Result(this.self.value(), failure == null, (failure != null) ? failure.json() : null);
 	}
 
+	/** Whether the test message of a node has arrived. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Result(String dockerInstance, boolean delivered, @Nullable ObjectNode finding) {
 	}

@@ -84,9 +84,11 @@ class RegistriesController {
 		return name;
 	}
 
+	/** The stored logins. */
 	record Logins(List<Login> registries) {
 	}
 
+	/** A stored login, without its credentials. */
 	record Login(String registry, String stored) {
 	}
 

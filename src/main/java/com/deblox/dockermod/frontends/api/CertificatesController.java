@@ -64,10 +64,12 @@ class CertificatesController {
 		return Pem.of(this.certificates.authorities().stream().map(CertificateAuthority::certificate).toList());
 	}
 
+	/** The certificate of the cluster's authority. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Authority(String authority, @Nullable String url) {
 	}
 
+	/** A new client certificate. */
 	record Issued(String certificate, String authority, String id, String name, String expires) {
 	}
 

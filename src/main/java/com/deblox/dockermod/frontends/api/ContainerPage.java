@@ -145,6 +145,7 @@ record ContainerPage(List<ContainerEntry> containers, int total, Map<NodeName, I
 			List<CoveredNode> nodes) {
 	}
 
+	/** A node whose containers the page covers. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record CoveredNode(String dockerInstance, String state, @Nullable String asOf, int count, @Nullable String error) {
 	}
