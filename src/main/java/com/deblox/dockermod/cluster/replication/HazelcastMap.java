@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Gatherers;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
@@ -19,6 +20,7 @@ import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicates;
 
@@ -219,19 +221,29 @@ final class HazelcastMap<V> {
 	}
 
 	private void store(List<EntryChange<V>> changes) {
-		Map<String, V> batch = new HashMap<>();
+		changes.stream().gather(Gatherers.windowFixed(WRITE_BATCH)).forEach(this::storeBatch);
+	}
+
+	private void storeBatch(List<EntryChange<V>> changes) {
+		Map<String, V> written = new HashMap<>();
+		Set<Object> deleted = new HashSet<>();
 		for (EntryChange<V> change : changes) {
 			V value = change.value();
-			if (value == null) {
-				this.map.delete(change.key());
+			if (value != null) {
+				written.put(change.key(), value);
 			}
-			else if (batch.put(change.key(), value) == null && batch.size() == WRITE_BATCH) {
-				this.map.setAll(batch);
-				batch.clear();
+			else {
+				deleted.add(change.key());
 			}
 		}
-		if (!batch.isEmpty()) {
-			this.map.setAll(batch);
+		if (!deleted.isEmpty()) {
+			// the processor of IMap.removeAll, which older nodes have, too
+			this.channel.hazelcast()
+				.getMap(this.channel.map())
+				.executeOnKeys(deleted, EntryRemovingProcessor.ENTRY_REMOVING_PROCESSOR);
+		}
+		if (!written.isEmpty()) {
+			this.map.setAll(written);
 		}
 	}
 
