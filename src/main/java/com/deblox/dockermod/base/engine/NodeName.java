@@ -1,7 +1,5 @@
 package com.deblox.dockermod.base.engine;
 
-import java.util.regex.Pattern;
-
 /**
  * The name of a node: the name of its host, unless configured.
  *
@@ -12,7 +10,7 @@ public record NodeName(String value) implements Comparable<NodeName> {
 	/** The response header that names the node that received the request. */
 	public static final String HEADER = "X-DockerMod-Node";
 
-	private static final Pattern ALLOWED = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,127}");
+	private static final int LONGEST = 128;
 
 	public NodeName {
 		if (!isValid(value)) {
@@ -22,8 +20,19 @@ public record NodeName(String value) implements Comparable<NodeName> {
 		}
 	}
 
+	/** Each request tests several names, and a regular expression is much slower. */
 	public static boolean isValid(String value) {
-		return ALLOWED.matcher(value).matches();
+		if (value.isEmpty() || value.length() > LONGEST) {
+			return false;
+		}
+		for (int i = 0; i < value.length(); i++) {
+			char c = value.charAt(i);
+			boolean isAlphanumeric = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
+			if (!isAlphanumeric && (i == 0 || (c != '_' && c != '.' && c != '-'))) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	@Override

@@ -69,6 +69,11 @@ public sealed interface NodeResponse {
 			}
 		}
 
+		/** Returns the same response, to pass it on. */
+		public EngineResponse toResponse() {
+			return EngineResponse.of(this.node, this.status, this.headers, this.body);
+		}
+
 		@Override
 		public @Nullable JsonNode json() {
 			return (this.status == 200) ? parse() : null;

@@ -9,7 +9,6 @@ import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
-import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.images.SpecImages;
@@ -75,8 +74,7 @@ public record UserOrders(Locations locations, ComposeSubstitutes substitutes, Im
 				return response;
 			}
 			return NodeResponse.Answered
-				.of(EngineResponse.of(created.node(), created.status(), created.headers(), created.body())
-					.withBody(DockerFormat.withWarnings(created.body(), this.warnings)));
+				.of(created.toResponse().withBody(DockerFormat.withWarnings(created.body(), this.warnings)));
 		}
 
 	}

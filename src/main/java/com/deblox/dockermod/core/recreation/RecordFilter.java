@@ -115,7 +115,7 @@ public final class RecordFilter implements EngineFilter {
 			this.records.add(id, CreateRecord.of(spec, request.path().parameter("platform")));
 			this.flushSoon.accept(id);
 		}
-		return EngineResponse.of(created.node(), created.status(), created.headers(), created.body());
+		return created.toResponse();
 	}
 
 	/**

@@ -95,7 +95,7 @@ final class ExecLocator {
 		if (id != null) {
 			this.nodesById.put(key(id, caller), answer.node());
 		}
-		return EngineResponse.of(answer.node(), answer.status(), answer.headers(), answer.body());
+		return answer.toResponse();
 	}
 
 }

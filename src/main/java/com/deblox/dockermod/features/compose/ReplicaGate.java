@@ -130,7 +130,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		if (id != null) {
 			this.created.add(new Created(id, response.node(), name, old));
 		}
-		return EngineResponse.of(response.node(), response.status(), response.headers(), response.body());
+		return response.toResponse();
 	}
 
 	/**

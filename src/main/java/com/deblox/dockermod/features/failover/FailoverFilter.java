@@ -121,7 +121,7 @@ public final class FailoverFilter implements EngineFilter {
 			if (id != null && !Provenance.ownerOf(spec).isEmpty()) {
 				services.admission().confirm(id);
 			}
-			return EngineResponse.of(created.node(), created.status(), created.headers(), created.body());
+			return created.toResponse();
 		}
 		finally {
 			services.trigger().reconcileNow(label.lineage());

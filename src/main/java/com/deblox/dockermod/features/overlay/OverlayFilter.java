@@ -220,8 +220,7 @@ public final class OverlayFilter implements EngineFilter {
 		NodeResponse.Answered created = NodeResponse.Answered
 			.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		return publish(Objects.toString(created.createdId(), ""), true,
-				warn(EngineResponse.of(created.node(), created.status(), created.headers(), created.body()),
-						created.body(), warnings));
+				warn(created.toResponse(), created.body(), warnings));
 	}
 
 	private static EngineResponse warn(EngineResponse response, byte[] body, List<String> warnings) {

@@ -1,8 +1,10 @@
 package com.deblox.dockermod.features.problems;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -56,6 +58,9 @@ final class ContainerWatch implements EventListener, Runnable {
 	/** The problems by container. */
 	private final Map<String, Problem> own = new ConcurrentHashMap<>();
 
+	/** The new containers that need no check, until the time of their first one. */
+	private final Set<String> unstarted = ConcurrentHashMap.newKeySet();
+
 	private final AtomicBoolean isShared = new AtomicBoolean(true);
 
 	ContainerWatch(NodeName self, EngineClient daemon, ShardedMap<ContainerEntry> containers,
@@ -88,7 +93,9 @@ final class ContainerWatch implements EventListener, Runnable {
 		}
 		else if (event.type().equals("network") && event.action().equals("disconnect")) {
 			// the only sign of a failed start directly at the daemon
-			lookSoon(event.attributes().getOrDefault("container", ""));
+			String id = event.attributes().getOrDefault("container", "");
+			this.unstarted.remove(id);
+			lookSoon(id);
 		}
 	}
 
@@ -102,7 +109,25 @@ final class ContainerWatch implements EventListener, Runnable {
 		// the index reports the changes meanwhile
 	}
 
-	void lookSoon(String id) {
+	/**
+	 * Reports a container that a client has created through a node. It needs no inspect,
+	 * because the node also sees the start of that client fail.
+	 */
+	void created(String id) {
+		this.unstarted.add(id);
+		lookSoon(id);
+	}
+
+	/**
+	 * Reports that a start has failed.
+	 * @param ids the container, or none if it is too new for the index
+	 */
+	void startFailed(List<String> ids) {
+		this.unstarted.clear();
+		ids.forEach(this::lookSoon);
+	}
+
+	private void lookSoon(String id) {
 		lookAt(id, now() + SOON);
 	}
 
@@ -151,6 +176,7 @@ final class ContainerWatch implements EventListener, Runnable {
 	private @Nullable Problem find(String id) {
 		ContainerEntry container = this.containers.own(id);
 		Problem before = this.own.get(id);
+		boolean isUnstarted = this.unstarted.remove(id);
 		if (container == null) {
 			if (before != null && this.daemon.find(id) != null) {
 				// the index can lack containers for a moment after a start
@@ -162,7 +188,9 @@ final class ContainerWatch implements EventListener, Runnable {
 		}
 		this.exits.remove(id, ExitHistory.NONE);
 		boolean isRestarted = container.isRunning() && exitsOf(id).count() > 0;
-		if (before == null && !isRestarted && !ProblemClassifier.isSuspect(container)) {
+		boolean isSuspect = ProblemClassifier.isSuspect(container)
+				&& !(isUnstarted && container.state().equals("created"));
+		if (before == null && !isRestarted && !isSuspect) {
 			return null;
 		}
 		if (before == null && isFull(container.owner())) {

@@ -86,8 +86,8 @@ final class DockerPathReader {
 	private DockerPath withNode(String method, DockerPath path) {
 		List<String> segments = path.segments();
 		boolean named = segments.size() >= 3 && segments.getFirst().equals("containers")
-				&& this.isNode.test(segments.get(1)) && (segments.size() > 3 || method.equals("DELETE"))
-				&& !segments.get(2).equals("attach");
+				&& (segments.size() > 3 || method.equals("DELETE")) && !segments.get(2).equals("attach")
+				&& this.isNode.test(segments.get(1));
 		if (!named) {
 			return path;
 		}

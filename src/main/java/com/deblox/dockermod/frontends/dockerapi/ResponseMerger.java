@@ -146,7 +146,7 @@ record ResponseMerger(Cluster cluster) {
 	}
 
 	static EngineResponse toResponse(NodeResponse.Answered response) {
-		return EngineResponse.of(response.node(), response.status(), response.headers(), response.body());
+		return response.toResponse();
 	}
 
 	/**

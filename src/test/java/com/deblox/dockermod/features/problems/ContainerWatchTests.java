@@ -42,6 +42,8 @@ class ContainerWatchTests {
 
 	private static final NodeName SELF = new NodeName("node1");
 
+	private static final String CREATED = "{\"Id\": \"c1\"}";
+
 	private static final TestNode node = TestNode.start("node1", null, IndexFixtures.onTheWire(),
 			new ProblemsConfiguration().problemsOnTheWire());
 
@@ -100,9 +102,7 @@ class ContainerWatchTests {
 		is("created", 0, 0, "");
 		assertThat(after(5)).isEmpty();
 		this.daemon.fails(ErrorCode.ENGINE_BROKE_OFF);
-		new FailedStarts(IndexFixtures.index(this.containers), this.watch).execute(EngineRequest.of("POST",
-				DockerPath.of("containers", "web", "start"), RequestContext.ofNode(), Deadline.untilCallerLeaves()),
-				(request) -> this.daemon.answer(500, ""));
+		post(500, "", "containers", "web", "start");
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> after(5));
 		answers("created", 128, 0, "port is taken");
 		assertThat(after(10)).extracting(Problem::reason).containsExactly("port is taken");
@@ -113,6 +113,31 @@ class ContainerWatchTests {
 		assertThat(after(5)).as("only the index lacks it").hasSize(1);
 		this.daemon.answers(404, "");
 		assertThat(after(10)).isEmpty();
+	}
+
+	@Test
+	void containerThatWasCreatedThroughANodeIsNotInspected() {
+		post(201, CREATED, "containers", "create");
+		is("created", 0, 0, "");
+		assertThat(after(5)).isEmpty();
+		assertThat(this.daemon.asked).isEmpty();
+	}
+
+	@Test
+	void failedStartIsFoundBeforeTheIndexHasTheContainer() {
+		post(201, CREATED, "containers", "create");
+		post(500, "", "containers", "web", "start");
+		is("created", 128, 0, "port is taken");
+		assertThat(after(5)).extracting(Problem::reason).containsExactly("port is taken");
+	}
+
+	@Test
+	void failedStartAtTheDaemonIsFoundAfterACreateThroughANode() {
+		post(201, CREATED, "containers", "create");
+		is("created", 127, 0, "no such file");
+		this.watch
+			.event(new DaemonEvent("network", "disconnect", "n1", Map.of("container", "c1"), this.clock.instant()));
+		assertThat(after(5)).extracting(Problem::reason).containsExactly("no such file");
 	}
 
 	@Test
@@ -165,6 +190,12 @@ class ContainerWatchTests {
 	private ContainerWatch newWatch() {
 		return new ContainerWatch(SELF, ProblemsConfiguration.clientOf(this.daemon), this.containers, this.shared,
 				this.clock);
+	}
+
+	private void post(int status, String answer, String... path) {
+		new FailedStarts(IndexFixtures.index(this.containers), this.watch).execute(
+				EngineRequest.of("POST", DockerPath.of(path), RequestContext.ofNode(), Deadline.untilCallerLeaves()),
+				(request) -> this.daemon.answer(status, answer));
 	}
 
 	private void event(String action, String attribute, String value) {
