@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.overlay;
 
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -99,25 +100,21 @@ final class OverlayDirectory {
 	 * @return each such name, with one container that resolves it there
 	 */
 	Map<String, String> findShadowed(LocalNetwork network, Set<String> names) {
-		Map<String, String> shadowed = new TreeMap<>();
+		Map<String, Map<NodeName, String>> askers = new TreeMap<>();
 		this.containers.byNetwork(network.name())
 			.filter((asker) -> asker.networks().size() > 1 && !asker.state().equals("created"))
-			.forEach((asker) -> ordinaryNeighbours(asker).flatMap(OverlayDirectory::namesOf)
-				.filter(names::contains)
-				.forEach((name) -> shadowed.putIfAbsent(name, asker.name())));
+			.forEach((asker) -> asker.networks()
+				.forEach((other) -> askers.computeIfAbsent(other, (key) -> new HashMap<>())
+					.putIfAbsent(asker.node(), asker.name())));
+		askers.keySet().removeIf((other) -> !this.resources.overlays(other).isEmpty());
+		Map<String, String> shadowed = new TreeMap<>();
+		askers.forEach((ordinary, byHost) -> this.containers.byNetwork(ordinary).forEach((neighbour) -> {
+			String asker = byHost.get(neighbour.node());
+			if (asker != null) {
+				namesOf(neighbour).filter(names::contains).forEach((name) -> shadowed.putIfAbsent(name, asker));
+			}
+		}));
 		return shadowed;
-	}
-
-	/**
-	 * Finds the containers of the same host that share an ordinary network with the given
-	 * container.
-	 */
-	private Stream<ContainerEntry> ordinaryNeighbours(ContainerEntry container) {
-		return container.networks()
-			.stream()
-			.filter((name) -> this.resources.overlays(name).isEmpty())
-			.flatMap(this.containers::byNetwork)
-			.filter((other) -> other.node().equals(container.node()));
 	}
 
 	private static Stream<String> namesOf(ContainerEntry container) {
