@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.replication;
 
+import java.util.HashMap;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,17 @@ import static org.awaitility.Awaitility.await;
 
 /** Hazelcast's own map as the last source of a node that starts. */
 class HazelcastMapTests {
+
+	@Test
+	void removalsOfSeveralBatchesReachTheMap() throws InterruptedException {
+		try (ShardHost a = new ShardHost("a", null)) {
+			a.write(0, 2500, "old");
+			await().until(() -> a.shared().size() == 2500);
+			Item item = Item.of("a", "new");
+			a.map.replace(Map.of("a/7", item), a.map.ownKeys());
+			await().untilAsserted(() -> assertThat(new HashMap<>(a.shared())).isEqualTo(Map.of("a/7", item)));
+		}
+	}
 
 	@Test
 	void startWhenNoPeerSendsTheShardsReadsThemFromTheMap() throws InterruptedException {
