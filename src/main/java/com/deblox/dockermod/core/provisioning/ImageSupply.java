@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.provisioning;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -202,22 +203,41 @@ public final class ImageSupply {
 					&& PullResponse.failureOf(this.sources.fanOut().askOne(node, pull())) == null) {
 				return null;
 			}
-			EngineException failure = null;
-			List<NodeName> others = this.sources.nodes().up().stream().filter((other) -> !other.equals(node)).toList();
-			for (NodeName source : holders(others).stream().limit(MAX_SOURCES).toList()) {
-				ImageCopier.Copy copy = this.sources.copies().copy(nameAt(source), source, node, this.order.context());
-				failure = copy.failure();
-				if (failure == null) {
-					if (copy.id() != null) {
-						this.ids.put(node, copy.id());
-					}
-					this.ensured.forget(node);
-					return null;
-				}
-			}
-			failure = (failure != null) ? failure : holderUnavailable(node);
-			return (failure != null) ? new NodeResponse.Failed(node, failure) : missing;
+			return copyFromHolder(node, missing);
 		});
+	}
+
+	private @Nullable NodeResponse copyFromHolder(NodeName node, NodeResponse missing) {
+		EngineException failure = null;
+		List<NodeName> others = new ArrayList<>(this.sources.nodes().up());
+		others.remove(node);
+		for (int i = 0; i < MAX_SOURCES; i++) {
+			NodeName source = holders(others).stream().findFirst().orElse(null);
+			if (source == null) {
+				break;
+			}
+			others.remove(source);
+			ImageCopier.Copy copy = this.sources.copies().copy(nameAt(source), source, node, this.order.context());
+			failure = copy.failure();
+			if (failure == null || hasArrived(node)) {
+				if (copy.id() != null) {
+					this.ids.put(node, copy.id());
+				}
+				this.ensured.forget(node);
+				return null;
+			}
+		}
+		failure = (failure != null) ? failure : holderUnavailable(node);
+		return (failure != null) ? new NodeResponse.Failed(node, failure) : missing;
+	}
+
+	/**
+	 * Asks again after a failed copy, because a client can have given the name to a newer
+	 * image meanwhile, on any node.
+	 */
+	private synchronized boolean hasArrived(NodeName node) {
+		this.found.clear();
+		return isOn(node);
 	}
 
 	/** A copy without a name would belong to no user. */

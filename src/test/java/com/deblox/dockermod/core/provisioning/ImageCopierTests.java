@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +102,22 @@ class ImageCopierTests {
 		assertThat(create("shop:1", 1, RoutingCluster.B).getFirst().status()).isEqualTo(201);
 		assertThat(this.cluster.dockerC.asked()).contains(SAVE);
 		assertThat(this.cluster.dockerA.asked()).contains(SAVE);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void createWhenANewerImageReplacesThatOfTheSourceUsesIt(boolean isOnTarget) {
+		this.cluster.dockerC.images.add("shop:1");
+		this.cluster.dockerC.engine().answers((request) -> {
+			if (request.path().toString().endsWith("/get")) {
+				this.cluster.dockerC.images.remove("shop:1");
+				(isOnTarget ? this.cluster.dockerB : this.cluster.dockerA).images.add("shop:1");
+				return this.cluster.nodeC.engine.answer(404, "{\"message\":\"No such image: shop:1\"}");
+			}
+			return this.cluster.dockerC.execute(request);
+		});
+		assertThat(create("shop:1", 1, RoutingCluster.B).getFirst().status()).isEqualTo(201);
+		assertThat(this.cluster.dockerA.asked().contains(SAVE)).isEqualTo(!isOnTarget);
 	}
 
 	@Test
