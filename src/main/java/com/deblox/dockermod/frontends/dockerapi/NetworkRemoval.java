@@ -148,8 +148,7 @@ record NetworkRemoval(NetworkNames names, Locations locations, PendingNetworkRem
 		if (isOfCluster(network)) {
 			this.later.add(network.id(), missing(responses), request);
 		}
-		return ResponseMerger.withIncomplete(ResponseMerger.toResponse(removed),
-				change.describeMissing(nodes, responses));
+		return ResponseMerger.withIncomplete(removed.toResponse(), change.describeMissing(nodes, responses));
 	}
 
 	/** Only such a network has an id that no later network gets. */

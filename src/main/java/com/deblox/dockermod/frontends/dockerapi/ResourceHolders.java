@@ -198,8 +198,11 @@ record ResourceHolders(ClusterRequests requests) {
 	/** An entry that several nodes removed is listed once. */
 	private EngineResponse merge(List<NodeResponse.Answered> done) {
 		NodeName self = this.requests.cluster().self();
-		EngineResponse first = ResponseMerger.toResponse(
-				done.stream().filter((response) -> response.node().equals(self)).findFirst().orElse(done.getFirst()));
+		EngineResponse first = done.stream()
+			.filter((response) -> response.node().equals(self))
+			.findFirst()
+			.orElse(done.getFirst())
+			.toResponse();
 		Set<JsonNode> entries = new LinkedHashSet<>();
 		for (NodeResponse.Answered response : done) {
 			if (response.body().length == 0) {

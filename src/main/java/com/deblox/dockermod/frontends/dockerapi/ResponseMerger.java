@@ -106,7 +106,7 @@ record ResponseMerger(Cluster cluster) {
 		}
 		for (NodeResponse error : errors) {
 			if (error instanceof NodeResponse.Answered refusal && isRefusal.test(refusal.status())) {
-				return toResponse(refusal);
+				return refusal.toResponse();
 			}
 			// the docker command ignores the header, and nothing else shows a user these
 			// limits
@@ -140,13 +140,9 @@ record ResponseMerger(Cluster cluster) {
 			.findFirst()
 			.orElse(errors.getFirst());
 		return switch (error) {
-			case NodeResponse.Answered refusal -> toResponse(refusal);
+			case NodeResponse.Answered refusal -> refusal.toResponse();
 			case NodeResponse.Failed failed -> throw failed.failure();
 		};
-	}
-
-	static EngineResponse toResponse(NodeResponse.Answered response) {
-		return response.toResponse();
 	}
 
 	/**
