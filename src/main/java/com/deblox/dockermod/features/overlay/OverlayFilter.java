@@ -91,6 +91,7 @@ public final class OverlayFilter implements EngineFilter {
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		return switch (request.operation().name()) {
+			// also on a host without overlays: a stopped container can outlive its own
 			case "GET /containers/{id}/json" -> MaskLinks.hide(Aliases.show(next.execute(request)));
 			case "POST /containers/{id}/start", "POST /containers/{id}/restart" -> start(request, next);
 			case "POST /containers/create" -> createContainer(request, next);

@@ -97,6 +97,15 @@ class OverlayLabTests extends LabTests {
 	}
 
 	@Test
+	void inspectWhenAContainerHasOutlivedTheLastOverlayShowsItsAlias() {
+		docker("network create --label " + LABEL + " gone");
+		docker("create --name left -e constraint:node==node1 --network gone --network-alias store busybox true");
+		docker("network rm gone");
+		assertThat(lab.engine("node1").get("/containers/left/json").text()).contains("store" + Aliases.SUFFIX);
+		assertThat(docker("inspect left")).contains("\"store\"").doesNotContain(Aliases.SUFFIX);
+	}
+
+	@Test
 	@Tag("release-variants")
 	void anonymousVolumesKeepAServiceAwayFromHomeAndOlderClientsKeepMixedProjectsThere() throws IOException {
 		String project = """
