@@ -187,10 +187,7 @@ final class ContainerWatch implements EventListener, Runnable {
 			return null;
 		}
 		this.exits.remove(id, ExitHistory.NONE);
-		boolean isRestarted = container.isRunning() && exitsOf(id).count() > 0;
-		boolean isSuspect = ProblemClassifier.isSuspect(container)
-				&& !(isUnstarted && container.state().equals("created"));
-		if (before == null && !isRestarted && !isSuspect) {
+		if (before == null && !needsInspect(container, isUnstarted)) {
 			return null;
 		}
 		if (before == null && isFull(container.owner())) {
@@ -208,6 +205,14 @@ final class ContainerWatch implements EventListener, Runnable {
 			lookAt(id, (symptoms.recentUntil() > now()) ? symptoms.recentUntil() : now() + LATER);
 		}
 		return problem;
+	}
+
+	private boolean needsInspect(ContainerEntry container, boolean isUnstarted) {
+		if (isUnstarted && container.state().equals("created")) {
+			return false;
+		}
+		boolean isRestarted = container.isRunning() && exitsOf(container.id()).count() > 0;
+		return isRestarted || ProblemClassifier.isSuspect(container);
 	}
 
 	private static boolean mayChangeSilently(Problem problem, ContainerDetails inspected) {
