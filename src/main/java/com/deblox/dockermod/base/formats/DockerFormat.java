@@ -5,6 +5,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
+import com.deblox.dockermod.base.engine.EngineResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +41,12 @@ public final class DockerFormat {
 	/** Reads a list of texts. A missing list is empty. */
 	public static List<String> texts(JsonNode list) {
 		return list.valueStream().map((one) -> one.asString("")).toList();
+	}
+
+	/** Adds warnings to a response, unless it is an error. */
+	public static EngineResponse withWarnings(EngineResponse response, List<String> warnings) {
+		return (warnings.isEmpty() || response.isError()) ? response
+				: response.withBody(withWarnings(response.readBody(), warnings));
 	}
 
 	/**

@@ -73,8 +73,7 @@ public record UserOrders(Locations locations, ComposeSubstitutes substitutes, Im
 			if (this.warnings.isEmpty() || response.isError() || !(response instanceof NodeResponse.Answered created)) {
 				return response;
 			}
-			return NodeResponse.Answered
-				.of(created.toResponse().withBody(DockerFormat.withWarnings(created.body(), this.warnings)));
+			return NodeResponse.Answered.of(DockerFormat.withWarnings(created.toResponse(), this.warnings));
 		}
 
 	}

@@ -158,8 +158,7 @@ public final class LimitsFilter implements EngineFilter {
 				new ResourceUse(owner, Limit.CONTAINERS, id,
 						Objects.requireNonNullElse(request.path().parameter("name"), id), this.self, null),
 				() -> next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
-		return (warnings.isEmpty() || response.isError()) ? response
-				: response.withBody(DockerFormat.withWarnings(response.readBody(), warnings));
+		return DockerFormat.withWarnings(response, warnings);
 	}
 
 	/**

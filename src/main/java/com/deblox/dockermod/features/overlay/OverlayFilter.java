@@ -221,12 +221,7 @@ public final class OverlayFilter implements EngineFilter {
 		NodeResponse.Answered created = NodeResponse.Answered
 			.of(next.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		return publish(Objects.toString(created.createdId(), ""), true,
-				warn(created.toResponse(), created.body(), warnings));
-	}
-
-	private static EngineResponse warn(EngineResponse response, byte[] body, List<String> warnings) {
-		return (warnings.isEmpty() || response.isError()) ? response
-				: response.withBody(DockerFormat.withWarnings(body, warnings));
+				DockerFormat.withWarnings(created.toResponse(), warnings));
 	}
 
 	private EngineResponse start(EngineRequest request, Engine next) {

@@ -93,8 +93,7 @@ final class ContainerRoutes {
 
 	private EngineResponse withWarnings(NodeResponse.Answered created, CreateOrder order) {
 		List<String> warnings = created.isError() ? List.of() : this.locations.warnings(order, created.node());
-		EngineResponse response = created.toResponse();
-		return warnings.isEmpty() ? response : response.withBody(DockerFormat.withWarnings(created.body(), warnings));
+		return DockerFormat.withWarnings(created.toResponse(), warnings);
 	}
 
 	/** Remembers the container, since a tool that updates it creates the new one next. */
