@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UpgradeWithFaultsLabTests extends AbstractRollingUpgradeLabTests {
 
 	static List<String> releases() throws IOException {
-		return List.of("53790888", "edc1c718", Released.latest());
+		return List.of("53790888", "edc1c718", "d1d9fb84", Released.latest());
 	}
 
 	@ParameterizedTest
