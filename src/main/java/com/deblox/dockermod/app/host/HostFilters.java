@@ -20,8 +20,7 @@ import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.audit.AuditFilter;
 import com.deblox.dockermod.features.backups.BackupFilter;
 import com.deblox.dockermod.features.builds.BuildsFilter;
-import com.deblox.dockermod.features.compose.ComposeFilter;
-import com.deblox.dockermod.features.compose.FileSupplyFilter;
+import com.deblox.dockermod.features.deploys.ComposeFilter;
 import com.deblox.dockermod.features.failover.FailoverFilter;
 import com.deblox.dockermod.features.files.FilesFilter;
 import com.deblox.dockermod.features.history.HistoryFilter;
@@ -31,6 +30,7 @@ import com.deblox.dockermod.features.logs.LogSearchFilter;
 import com.deblox.dockermod.features.moves.MoveFilter;
 import com.deblox.dockermod.features.overlay.OverlayFilter;
 import com.deblox.dockermod.features.problems.FailedStarts;
+import com.deblox.dockermod.features.projectfiles.FileSupplyFilter;
 import com.deblox.dockermod.features.stats.StatsFilter;
 import com.deblox.dockermod.features.updates.RecreationFilter;
 

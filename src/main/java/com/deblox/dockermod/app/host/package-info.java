@@ -2,9 +2,9 @@
  * The filters of a host, which each request passes before it reaches the daemon.
  */
 @ApplicationModule(id = "host",
-		allowedDependencies = { "traffic", "audit", "backups", "builds", "compose", "failover", "files", "history",
-				"leases", "limits", "logs", "moves", "overlay", "problems", "stats", "updates", "images", "index",
-				"networks", "recreation", "rights", "membership", "rejoin", "docker", "engine" })
+		allowedDependencies = { "traffic", "audit", "backups", "builds", "failover", "files", "history", "leases",
+				"limits", "logs", "moves", "overlay", "problems", "stats", "updates", "images", "index", "networks",
+				"recreation", "rights", "membership", "rejoin", "docker", "engine", "deploys", "projectfiles" })
 @NullMarked
 package com.deblox.dockermod.app.host;
 

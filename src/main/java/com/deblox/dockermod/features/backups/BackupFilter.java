@@ -18,13 +18,13 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.RunOnce;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
-import com.deblox.dockermod.features.compose.ProjectBackups;
-import com.deblox.dockermod.features.compose.Projects;
-import com.deblox.dockermod.features.moves.MoveHost;
-import com.deblox.dockermod.features.moves.MoveHosts;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.Moves;
-import com.deblox.dockermod.features.moves.ToolContainers;
 import com.deblox.dockermod.server.security.RoleRights;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -68,12 +68,12 @@ public final class BackupFilter implements EngineFilter {
 				.answer(request);
 		}
 		catch (DaemonError ex) {
-			throw MoveHost.refusedStep(this.self, ex);
+			throw DataHost.refusedStep(this.self, ex);
 		}
 	}
 
 	private BackupPlan.Summary planBackup(EngineRequest request) {
-		MoveHost host = this.services.get().self();
+		DataHost host = this.services.get().self();
 		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects(),
 				this.services.get().projectBackups());
 		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().images(),
@@ -81,7 +81,7 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	private EngineResponse backup(EngineRequest request) {
-		MoveHost host = this.services.get().self();
+		DataHost host = this.services.get().self();
 		HostBackup archive = HostBackup.begin(
 				host, this.services.get().toolContainers(), BackupPlan.of(host, orderOf(request),
 						this.services.get().projects(), this.services.get().projectBackups()),
@@ -107,10 +107,10 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	/** The services that the filter needs. */
-	record Services(MoveHosts hosts, PlacementProperties placement, ResourceIndex resources,
+	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images) {
 
-		MoveHost self() {
+		DataHost self() {
 			return this.hosts.self(RequestContext.ofNode());
 		}
 

@@ -16,7 +16,7 @@ import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
-import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * Records the images of a backup's containers, and fetches the same images for a restore,
@@ -43,7 +43,7 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 	 * @param fail gets a message if no registry has the saved image
 	 * @return its name, or its digest if the name means another image now
 	 */
-	String provide(SavedContainer container, MoveHost self, Consumer<String> fail) {
+	String provide(SavedContainer container, DataHost self, Consumer<String> fail) {
 		List<ImageDetails> named = find(container.image());
 		if (!named.isEmpty() && named.stream().allMatch(container::hadImage)) {
 			return container.image();

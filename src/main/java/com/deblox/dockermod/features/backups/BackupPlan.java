@@ -16,19 +16,19 @@ import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
-import com.deblox.dockermod.features.compose.ProjectBackups;
-import com.deblox.dockermod.features.compose.Projects;
-import com.deblox.dockermod.features.compose.SavedProject;
-import com.deblox.dockermod.features.moves.DiskSurvey;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.helpers.RemapCheck;
 import com.deblox.dockermod.features.moves.FolderSelector;
-import com.deblox.dockermod.features.moves.HelperContainer;
-import com.deblox.dockermod.features.moves.HostVolumes;
 import com.deblox.dockermod.features.moves.MountReport;
-import com.deblox.dockermod.features.moves.MoveHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
-import com.deblox.dockermod.features.moves.MovedFolder;
-import com.deblox.dockermod.features.moves.RemapCheck;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -60,7 +60,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	private static final String COPY = ".copy";
 
-	static BackupPlan of(MoveHost self, MoveOrder order, Projects projects, ProjectBackups files) {
+	static BackupPlan of(DataHost self, MoveOrder order, Projects projects, ProjectBackups files) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));
@@ -107,7 +107,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return MovedFolder.without(mounts().stream().map(HelperContainer.Mount::tree).toList(), this.choice.left());
 	}
 
-	DataWriters writers(MoveHost self) {
+	DataWriters writers(DataHost self) {
 		List<String> paths = this.folders.stream().map(MovedFolder::path).toList();
 		List<String> volumes = new ArrayList<>(volumes().map(DockerObject::name).toList());
 		this.selection.volumes()
@@ -145,7 +145,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return manifest;
 	}
 
-	Summary summary(MoveHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
+	Summary summary(DataHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
 			List<ContainerDetails> toStop) {
 		SavedProject project = this.selection.isProject()
 				? projects.save(this.selection.order().name(), this.selection.owner()) : null;

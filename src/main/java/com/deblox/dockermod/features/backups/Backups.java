@@ -23,7 +23,7 @@ import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
 import com.deblox.dockermod.features.moves.Moves;
@@ -228,11 +228,11 @@ public final class Backups {
 		plans.forEach((node, plan) -> plan.sources().forEach((source, storage) -> {
 			NodeName first = storage.equals(BackupPlan.Summary.READ_ONLY) ? null : holders.putIfAbsent(source, node);
 			if (first != null && !storage.equals(Objects.requireNonNull(plans.get(first)).sources().get(source))) {
-				throw MoveHost.refusal(first + " and " + node + " each have their own " + source
+				throw DataHost.refusal(first + " and " + node + " each have their own " + source
 						+ ": make one backup for each host (--from)");
 			}
 			if (first != null && plan.stops()) {
-				throw MoveHost.refusal("Containers on " + first + " and " + node + " share " + source
+				throw DataHost.refusal("Containers on " + first + " and " + node + " share " + source
 						+ ", and a backup stops those of one host at a time: stop them yourself, or leave it out (--leave "
 						+ source + ")");
 			}

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -15,6 +16,11 @@ class BackupsConfiguration {
 	@Bean
 	BackupFilter backupFilter(NodeName self, RoleRights rights, ObjectProvider<BackupFilter.Services> services) {
 		return new BackupFilter(self, rights, SingletonSupplier.of(services::getObject));
+	}
+
+	@Bean
+	ToolContainers.Ending endOfBackups() {
+		return StoppedContainers::start;
 	}
 
 }

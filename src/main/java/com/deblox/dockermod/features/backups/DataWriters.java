@@ -9,9 +9,9 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.OwnContainer;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Sharing;
-import com.deblox.dockermod.features.moves.HelperContainer;
-import com.deblox.dockermod.features.moves.MoveHost;
-import com.deblox.dockermod.features.moves.MovedFolder;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 
 /**
  * The containers of a host that can write to the data of a backup, whichever project they
@@ -21,7 +21,7 @@ import com.deblox.dockermod.features.moves.MovedFolder;
  * @param folders the paths of the folders
  * @param left the paths in these that the backup leaves out
  */
-record DataWriters(MoveHost host, List<String> volumes, List<String> folders, List<String> left) {
+record DataWriters(DataHost host, List<String> volumes, List<String> folders, List<String> left) {
 
 	/** Inspects these containers, including stopped ones. */
 	List<ContainerDetails> find() {
@@ -52,7 +52,7 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 			return List.of();
 		}
 		if (mode == BackupMode.IDLE) {
-			throw MoveHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
+			throw DataHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
 					+ "stop it first, let the node stop and start it (--stop), or accept that (--live)");
 		}
 		// Inspect them, because Docker's list shows no links and only the network mode.
@@ -72,14 +72,14 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 	private static void checkStoppable(ContainerDetails container) {
 		String name = container.name();
 		if (container.hasAutoRemove()) {
-			throw MoveHost.refusal(name
+			throw DataHost.refusal(name
 					+ " was started with --rm, so Docker would remove it at the stop: wait for its end, or let it run (--live)");
 		}
 		if (OwnContainer.read().is(container.id())) {
-			throw MoveHost.refusal("The node itself runs in " + name + ", and cannot stop it: let it run (--live)");
+			throw DataHost.refusal("The node itself runs in " + name + ", and cannot stop it: let it run (--live)");
 		}
 		if (container.isPaused()) {
-			throw MoveHost.refusal(name + " is paused: unpause it first, or leave it so (--live)");
+			throw DataHost.refusal(name + " is paused: unpause it first, or leave it so (--live)");
 		}
 	}
 
@@ -95,7 +95,7 @@ record DataWriters(MoveHost host, List<String> volumes, List<String> folders, Li
 				.map((earlier) -> !earlier.startedAt().equals(now.startedAt()))
 				.orElseGet(() -> !now.status().equals("created"));
 			if (hasRun || now.isRunningOrRestarting()) {
-				throw MoveHost.refusal("Somebody started " + now.name()
+				throw DataHost.refusal("Somebody started " + now.name()
 						+ " during the backup, so the copy may not open: repeat the backup");
 			}
 		}

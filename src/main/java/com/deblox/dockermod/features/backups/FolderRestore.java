@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.moves.DiskSurvey;
-import com.deblox.dockermod.features.moves.HelperContainer;
-import com.deblox.dockermod.features.moves.HostPaths;
-import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostPaths;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.helpers.RemapCheck;
 import com.deblox.dockermod.features.moves.MoveOrder;
-import com.deblox.dockermod.features.moves.MovedFolder;
-import com.deblox.dockermod.features.moves.RemapCheck;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
@@ -44,7 +44,7 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 			return plan;
 		}
 		paths.forEach((path) -> check(path, paths));
-		MoveHost host = unpacked.host();
+		DataHost host = unpacked.host();
 		RemapCheck.of(host).checkRestore(paths);
 		DiskSurvey present = DiskSurvey.take(host, work, new DiskSurvey.Question(paths, 0));
 		List<String> types = unpacked
@@ -130,7 +130,7 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	 * volume together with the first helper.
 	 */
 	private HelperContainer compare(String role, List<MovedFolder> folders, List<String> leave) {
-		MoveHost host = this.unpacked.host();
+		DataHost host = this.unpacked.host();
 		HelperContainer helper = HelperContainer.start(host, this.work, role,
 				Stream
 					.concat(Stream.of(new HelperContainer.Mount(this.volume.mountpoint(), "backup", false)),
@@ -138,7 +138,7 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 					.toList());
 		String different = helper.open(MovedFolder.without(trees(folders), leave), "lacking").text();
 		if (!different.isEmpty()) {
-			throw MoveHost.refusal("Nothing was restored, because these files on " + host.name()
+			throw DataHost.refusal("Nothing was restored, because these files on " + host.name()
 					+ " differ from the backup, and a restore never writes over files: " + different
 					+ ". Move them away, or keep them (--leave PATH)");
 		}

@@ -19,11 +19,10 @@ import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.core.projects.Project;
-import com.deblox.dockermod.features.moves.HelperCommand;
-import com.deblox.dockermod.features.moves.HelperContainer;
-import com.deblox.dockermod.features.moves.MoveHost;
-import com.deblox.dockermod.features.moves.StoppedContainers;
-import com.deblox.dockermod.features.moves.ToolContainers;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperCommand;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +62,7 @@ final class HostBackup extends ProducedStream {
 	 * Starts a backup, or refuses it. The caller closes it.
 	 * @param output the identity of the file into which the client writes the archive
 	 */
-	static HostBackup begin(MoveHost self, ToolContainers toolContainers, BackupPlan plan, BackupMode mode,
+	static HostBackup begin(DataHost self, ToolContainers toolContainers, BackupPlan plan, BackupMode mode,
 			@Nullable String output) {
 		String subject = plan.selection().order().name();
 		if (plan.mounts().isEmpty()) {
@@ -112,7 +111,7 @@ final class HostBackup extends ProducedStream {
 	}
 
 	static EngineException isEmpty(String subject, List<String> errors) {
-		return MoveHost.refusal((subject + " has no volume and no folder of its host, so a backup would be empty. "
+		return DataHost.refusal((subject + " has no volume and no folder of its host, so a backup would be empty. "
 				+ String.join(" ", errors))
 			.strip()
 			.replaceFirst("\\.$", ""));

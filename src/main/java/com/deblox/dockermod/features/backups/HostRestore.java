@@ -21,11 +21,11 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.index.ResourceEntry;
-import com.deblox.dockermod.features.moves.HelperContainer;
-import com.deblox.dockermod.features.moves.HostVolumes;
-import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
-import com.deblox.dockermod.features.moves.MovedFolder;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -43,7 +43,7 @@ record HostRestore(BackupFilter.Services services) {
 
 	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
 	JsonNode run(InputStream tar, RestoreSelection choice, RequestContext context) {
-		MoveHost self = this.services.self();
+		DataHost self = this.services.self();
 		List<String> warnings = new ArrayList<>();
 		List<String> errors = new ArrayList<>();
 		ProjectRestore project;
@@ -70,7 +70,7 @@ record HostRestore(BackupFilter.Services services) {
 
 	private Data restoreData(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
 			ProjectRestore project, List<String> warnings, List<String> errors) {
-		MoveHost self = helper.host();
+		DataHost self = helper.host();
 		MoveOrder.checkMatched(
 				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
 				"the archive");
@@ -91,7 +91,7 @@ record HostRestore(BackupFilter.Services services) {
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
 		if (!choice.starts() && volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
-			throw MoveHost.refusal("Nothing was restored, because "
+			throw DataHost.refusal("Nothing was restored, because "
 					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
 							: "only folders are left: add --folders"));
 		}
@@ -159,7 +159,7 @@ record HostRestore(BackupFilter.Services services) {
 		this.services.resources().nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
 			Node host = this.services.hosts().nodes().find(node);
 			throw (host == null || !host.isLost()) ? HostVolumes.exists(name, node)
-					: MoveHost
+					: DataHost
 						.refusal("Nothing was restored, because " + node + " is lost, and can return with its volume "
 								+ name + ". If that host is gone for good, run 'dockermod unregister " + node + "'");
 		});

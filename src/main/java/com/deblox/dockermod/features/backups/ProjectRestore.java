@@ -12,8 +12,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.compose.SavedProject;
-import com.deblox.dockermod.features.moves.MoveHost;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -68,7 +68,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 
 	void checkStart() {
 		if (this.project == null) {
-			throw MoveHost.refusal(
+			throw DataHost.refusal(
 					"Nothing was restored, because the archive names no compose files. It is not of a project, an older version "
 							+ "made it, or they were not all in the project's folder on its host: restore it with --folders in "
 							+ "place of --start, and run 'docker compose up -d'");
@@ -104,7 +104,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 
 	private @Nullable String start(SavedProject project, List<String> volumes, RequestContext context,
 			Consumer<String> warn, Consumer<String> fail) {
-		MoveHost self = this.services.self();
+		DataHost self = this.services.self();
 		List<String> placeholders = new ArrayList<>();
 		for (SavedContainer container : this.containers) {
 			if (container.anonymousVolumes().values().stream().anyMatch(volumes::contains)) {

@@ -1,17 +1,17 @@
 /**
- * Backs up and restores the data of a compose project, a container or a volume, with the
- * helpers of moves.
+ * Backs up and restores the data of a compose project, a container or a volume.
  * <p>
  * {@code Backups} divides the data among the hosts. On each one, {@code BackupPlan} finds
  * it and {@code HostBackup} packs it, and {@code MergedBackup} joins the parts.
  * {@code HostRestore} unpacks into a volume of its helper, so a broken archive creates
- * nothing. The archive with its {@code manifest.json} is a stored format, which every
- * later version must read.
+ * nothing. The archive with its {@code manifest.json} and the label
+ * {@code dockermod.helper.stopped} are stored formats, which every later version must
+ * read.
  */
 @ApplicationModule(id = "backups",
-		allowedDependencies = { "projects", "compose", "moves", "membership", "provisioning", "index", "placement",
-				"routing", "membership", "observability", "rest", "security", "web", "bytes", "client", "docker",
-				"engine", "formats", "labels", "linux", "storage", "tasks" })
+		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
+				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
+				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -27,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * files, variables and paths resolved. Compose creates the same containers from it as
  * from the files. Each {@code $} in its strings is doubled.
  */
-final class ComposeModel {
+public final class ComposeModel {
 
 	private static final Pattern ENV_FILE = Pattern.compile("(?<![a-z])env(?![a-z])");
 
@@ -54,7 +55,7 @@ final class ComposeModel {
 
 	private final Set<MountedFile> files = new LinkedHashSet<>();
 
-	ComposeModel(String project, String folder, ObjectNode json) {
+	public ComposeModel(String project, String folder, ObjectNode json) {
 		this.project = project;
 		this.folder = folder;
 		this.json = json;
@@ -67,27 +68,27 @@ final class ComposeModel {
 		}
 	}
 
-	ComposeModel copy() {
+	public ComposeModel copy() {
 		ComposeModel copy = new ComposeModel(this.project, this.folder, this.json.deepCopy());
 		copy.kept.addAll(this.kept);
 		return copy;
 	}
 
-	String folder() {
+	public String folder() {
 		return this.folder;
 	}
 
 	/** Returns a section such as {@code configs}, and creates a missing one. */
-	ObjectNode section(String name) {
+	public ObjectNode section(String name) {
 		return this.json.withObjectProperty(name);
 	}
 
 	/** Returns one entry of a section, or a missing node. */
-	JsonNode entry(String section, String name) {
+	public JsonNode entry(String section, String name) {
 		return this.json.path(section).path(name);
 	}
 
-	Stream<JsonNode> all(String section) {
+	public Stream<JsonNode> all(String section) {
 		return this.json.path(section).valueStream();
 	}
 
@@ -98,29 +99,29 @@ final class ComposeModel {
 	}
 
 	/** Returns the files that the services mount from the {@link FileVolumes}. */
-	Set<MountedFile> files() {
+	public Set<MountedFile> files() {
 		return this.files;
 	}
 
 	/** Returns the volumes that compose creates. */
-	List<JsonNode> volumes() {
+	public List<JsonNode> volumes() {
 		return this.json.path("volumes")
 			.valueStream()
 			.filter((volume) -> !volume.path("external").asBoolean(false))
 			.toList();
 	}
 
-	Map<String, ObjectNode> services() {
+	public Map<String, ObjectNode> services() {
 		Map<String, ObjectNode> services = new TreeMap<>();
 		this.json.path("services").forEachEntry((name, service) -> services.put(name, (ObjectNode) service));
 		return services;
 	}
 
-	static String text(JsonNode value) {
+	public static String text(JsonNode value) {
 		return value.asString("").replace("$$", "$");
 	}
 
-	static long replicas(JsonNode service) {
+	public static long replicas(JsonNode service) {
 		return Math.clamp(service.path("scale").asLong(service.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
 	}
 
@@ -164,7 +165,7 @@ final class ComposeModel {
 	 * mounted file such as {@code envoy.yaml} is neither, and its container must be able
 	 * to read it.
 	 */
-	boolean isSecret(String name) {
+	public boolean isSecret(String name) {
 		boolean isMounted = services().values()
 			.stream()
 			.flatMap((service) -> service.path("volumes").valueStream())
@@ -175,17 +176,17 @@ final class ComposeModel {
 					.anyMatch((secret) -> text(secret.path("file")).endsWith("/" + name));
 	}
 
-	List<String> images() {
+	public List<String> images() {
 		return services().keySet().stream().map(this::imageOf).toList();
 	}
 
 	/** Compose names the image that it builds after the project and the service. */
-	String imageOf(String service) {
+	public String imageOf(String service) {
 		JsonNode image = entry("services", service).path("image");
 		return image.isString() ? text(image) : this.project + "-" + service;
 	}
 
-	List<Dependency> dependencies(String service) {
+	public List<Dependency> dependencies(String service) {
 		return entry("services", service).path("depends_on")
 			.propertyStream()
 			.map((entry) -> new Dependency(entry.getKey(), entry.getValue().path("condition").asString(""),
@@ -194,7 +195,7 @@ final class ComposeModel {
 	}
 
 	/** Whether any service depends on one with a condition. */
-	boolean isNeeded(String service, String condition) {
+	public boolean isNeeded(String service, String condition) {
 		return services().keySet()
 			.stream()
 			.flatMap((other) -> dependencies(other).stream())
@@ -202,13 +203,13 @@ final class ComposeModel {
 	}
 
 	/** Groups the services in their start order. */
-	List<List<String>> levels() {
+	public List<List<String>> levels() {
 		return Project.inLevels(services().keySet(),
 				(one, other) -> dependencies(one).stream().anyMatch((needed) -> needed.service().equals(other)));
 	}
 
 	/** Returns a model with only some of the networks, and without containers. */
-	ComposeModel onlyNetworks(Set<String> names) {
+	public ComposeModel onlyNetworks(Set<String> names) {
 		ObjectNode model = JsonNodeFactory.instance.objectNode();
 		ObjectNode used = model.putObject("services")
 			.putObject("dockermod")
@@ -225,7 +226,7 @@ final class ComposeModel {
 	}
 
 	/** Sets the images of some services, and keeps compose from pulling newer ones. */
-	void setImages(Map<String, String> images) {
+	public void setImages(Map<String, String> images) {
 		services().forEach((name, service) -> {
 			if (images.containsKey(name)) {
 				service.put("pull_policy", "missing");
@@ -239,7 +240,7 @@ final class ComposeModel {
 	}
 
 	/** Whether a service mounts a file of the project's folder, and may write to it. */
-	boolean mayWrite(String name) {
+	public boolean mayWrite(String name) {
 		return services().values()
 			.stream()
 			.flatMap((service) -> service.path("volumes").valueStream())
@@ -251,7 +252,7 @@ final class ComposeModel {
 	 * Returns the version of each file, config and secret of a service that compose's
 	 * hash does not cover.
 	 */
-	Map<String, String> versions(String name, Map<String, String> texts) {
+	public Map<String, String> versions(String name, Map<String, String> texts) {
 		JsonNode service = entry("services", name);
 		Map<String, String> versions = new TreeMap<>();
 		List<String> paths = service.path("volumes")
@@ -276,7 +277,7 @@ final class ComposeModel {
 	}
 
 	/** Returns the owners that the labels of the services name. */
-	Set<String> owners() {
+	public Set<String> owners() {
 		return services().values()
 			.stream()
 			.map((service) -> text(service.path("labels").path(Caller.OWNER)))
@@ -318,12 +319,12 @@ final class ComposeModel {
 		}
 	}
 
-	boolean keeps(String service) {
+	public boolean keeps(String service) {
 		return this.kept.contains(service);
 	}
 
 	/** Returns a compose command that reads this model, and no file. */
-	ComposeProgram.Command command(String... words) {
+	public ComposeProgram.Command command(String... words) {
 		ObjectNode input = this.json.deepCopy();
 		this.kept.forEach((name) -> input.withObjectProperty("services")
 			.putObject(name)

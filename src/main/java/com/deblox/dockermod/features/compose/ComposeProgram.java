@@ -29,7 +29,7 @@ import org.springframework.core.io.ClassPathResource;
  * Runs the program {@code docker compose} in a sandbox ({@code sandbox.pl}). The program
  * gets no variable of this node, and reads only its {@link Workspace}. Thread-safe.
  */
-final class ComposeProgram {
+public final class ComposeProgram {
 
 	/** The sandbox decodes the variables whose names start with this prefix. */
 	static final String VALUE = "DOCKERMOD_VALUE_";
@@ -106,7 +106,7 @@ final class ComposeProgram {
 	}
 
 	/** Fails if this host lacks compose, or the program of its sandbox. */
-	void checkInstalled() {
+	public void checkInstalled() {
 		architecture();
 		find();
 	}
@@ -191,13 +191,13 @@ final class ComposeProgram {
 	 * @param input its standard input
 	 * @param config its {@code config.json}, with the credentials for registries
 	 */
-	record Command(List<String> arguments, Map<String, String> variables, String input, String config) {
+	public record Command(List<String> arguments, Map<String, String> variables, String input, String config) {
 
-		Command(List<String> arguments, Map<String, String> variables, String input) {
+		public Command(List<String> arguments, Map<String, String> variables, String input) {
 			this(arguments, variables, input, "{}");
 		}
 
-		Command withConfig(String config) {
+		public Command withConfig(String config) {
 			return new Command(this.arguments, this.variables, this.input, config);
 		}
 

@@ -21,12 +21,12 @@ import tools.jackson.databind.JsonNode;
  * @param resources the networks of all hosts
  * @param spreadsAll whether a setting lets each new project span hosts
  */
-record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
+public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
 
 	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
 
 	/** Whether a project has a network that spans hosts. */
-	boolean spans(ComposeModel model) {
+	public boolean spans(ComposeModel model) {
 		return this.spreadsAll || model.all("networks").anyMatch(this::spans);
 	}
 

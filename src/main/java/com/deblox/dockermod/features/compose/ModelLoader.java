@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Lets compose read the files of a project, and merge them into one {@link ComposeModel}.
  * Compose has no connection to Docker meanwhile. Each instance serves one request.
  */
-final class ModelLoader {
+public final class ModelLoader {
 
 	private static final Pattern LOG_LINE = Pattern.compile("time=\"[^\"]*\" level=\\w+ msg=\"(.*)\".*");
 
@@ -47,8 +50,8 @@ final class ModelLoader {
 
 	private DeployOptions options = DeployOptions.of(Map.of());
 
-	ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout, FileHosts hosts,
-			Caller caller) {
+	public ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout,
+			FileHosts hosts, Caller caller) {
 		this.program = program;
 		this.workspace = workspace;
 		this.project = project;
@@ -61,7 +64,7 @@ final class ModelLoader {
 	 * Loads the model from the files of the project.
 	 * @param existing the services that have containers
 	 */
-	ComposeModel load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
+	public ComposeModel load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
 		this.files = files;
 		this.options = DeployOptions.of(files);
 		this.workspace.write(this.layout.folder(), files);
@@ -79,12 +82,12 @@ final class ModelLoader {
 		return model;
 	}
 
-	Set<String> warnings() {
+	public Set<String> warnings() {
 		return this.warnings;
 	}
 
 	/** Returns the hash by which compose notices a change, for each service. */
-	Map<String, String> hashes(ComposeModel model) throws IOException, InterruptedException {
+	public Map<String, String> hashes(ComposeModel model) throws IOException, InterruptedException {
 		return read(model.command("config", "--hash=*")).lines()
 			.map((line) -> line.split(" ", 2))
 			.collect(Collectors.toMap((words) -> words[0], (words) -> words[1]));

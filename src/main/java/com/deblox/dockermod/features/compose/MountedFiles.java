@@ -15,6 +15,10 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -28,8 +32,6 @@ import tools.jackson.databind.node.ObjectNode;
  * {@link FileVolumes}. While a host is too old for that, they become {@link FileCopies}.
  */
 final class MountedFiles {
-
-	static final int PERMISSIONS = 0b111_111_111;
 
 	private static final int OCTAL = 8;
 
@@ -203,7 +205,7 @@ final class MountedFiles {
 		DeployOptions.Mode own = this.options.modeOf(name, text);
 		JsonNode entry = use.entry();
 		return new MountedFile(volume, owner, path.substring(use.source().length()), name, text,
-				number(entry.path("mode"), OCTAL, own.mode()) & PERMISSIONS,
+				number(entry.path("mode"), OCTAL, own.mode()) & DeployOptions.PERMISSIONS,
 				number(entry.path("uid"), 10, Objects.requireNonNullElse(own.user(), 0L)),
 				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)));
 	}

@@ -8,6 +8,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+
 /**
  * Finds the mistakes that come with pasted text or from an editor, and that compose does
  * not name. The messages never show a value.

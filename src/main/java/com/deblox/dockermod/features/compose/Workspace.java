@@ -13,13 +13,13 @@ import org.springframework.util.FileSystemUtils;
  * A temporary folder, the only one that compose can read. It is in memory where the host
  * allows that, because the files of a project hold secrets.
  */
-final class Workspace implements AutoCloseable {
+public final class Workspace implements AutoCloseable {
 
 	private static final Path MEMORY = Path.of("/dev/shm");
 
 	private final Path root;
 
-	Workspace() throws IOException {
+	public Workspace() throws IOException {
 		this.root = (Files.isWritable(MEMORY) ? Files.createTempDirectory(MEMORY, "dockermod-")
 				: Files.createTempDirectory("dockermod-"))
 			.toRealPath();

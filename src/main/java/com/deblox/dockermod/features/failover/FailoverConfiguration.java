@@ -63,10 +63,10 @@ class FailoverConfiguration {
 	}
 
 	@Bean
-	ComposeDeploys composeDeploys(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
+	ComposeUpFilter composeDeploys(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
 			CopyRecords copies, Leftovers leftovers) {
-		return new ComposeDeploys(new MissingReplicas(cluster, index, resources, locations, copies, leftovers),
-				new DeployRollbacks(cluster, index));
+		return new ComposeUpFilter(new MissingReplicas(cluster, index, resources, locations, copies, leftovers),
+				new ComposeUpRollbacks(cluster, index));
 	}
 
 	@Bean

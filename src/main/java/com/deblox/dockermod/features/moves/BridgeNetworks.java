@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
+import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * The networks of one host that do not span hosts. A move keeps containers with a
@@ -26,7 +27,7 @@ record BridgeNetworks(Map<String, String> ids, Set<String> overlays) {
 		this(ids, Set.of());
 	}
 
-	static BridgeNetworks of(MoveHost host) {
+	static BridgeNetworks of(DataHost host) {
 		Map<Boolean, List<NetworkDetails>> spanning = host.get("networks")
 			.valueStream()
 			.map(NetworkDetails::new)

@@ -5,6 +5,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 
 /**
  * Makes the volumes and folders of the target equal to those of the source. Each pass
@@ -43,7 +48,7 @@ final class DataCopy {
 	private long since;
 
 	/** Creates the volumes for the copies, and the helpers on both hosts. */
-	DataCopy(MoveJournal journal, List<String> left, MoveHost source, MoveHost target, MoveStatus status) {
+	DataCopy(MoveJournal journal, List<String> left, DataHost source, DataHost target, MoveStatus status) {
 		checkEmpty(journal.folders(), target);
 		HostVolumes volumes = new HostVolumes(target, journal.id());
 		List<VolumeDetails> staged = journal.volumes().stream().map(volumes::stage).toList();
@@ -70,7 +75,7 @@ final class DataCopy {
 	 * {@link RemapCheck} has made sure that both hosts map the ids of owners in the same
 	 * way.
 	 */
-	private static HelperContainer startHelper(MoveHost host, MoveJournal journal, List<HelperContainer.Mount> mounts) {
+	private static HelperContainer startHelper(DataHost host, MoveJournal journal, List<HelperContainer.Mount> mounts) {
 		return journal.folders().isEmpty() ? HelperContainer.start(host, journal.id(), ROLE, mounts)
 				: HelperContainer.startAsHostRoot(host, journal.id(), ROLE, mounts);
 	}
@@ -79,7 +84,7 @@ final class DataCopy {
 	 * Checks again that the target folders are empty: copying the images can have taken
 	 * minutes since the plan.
 	 */
-	private static void checkEmpty(List<MovedFolder> folders, MoveHost target) {
+	private static void checkEmpty(List<MovedFolder> folders, DataHost target) {
 		List<String> paths = folders.stream().map(MovedFolder::path).toList();
 		if (!paths.isEmpty()) {
 			DiskSurvey.of(target, new DiskSurvey.Question(paths, 0)).entries().forEach((path, entry) -> {

@@ -21,6 +21,10 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +48,11 @@ public final class Evacuation {
 
 	private final Moves moves;
 
-	private final MoveHosts hosts;
+	private final DataHosts hosts;
 
 	private final ContainerIndex index;
 
-	Evacuation(Moves moves, MoveHosts hosts, ContainerIndex index) {
+	Evacuation(Moves moves, DataHosts hosts, ContainerIndex index) {
 		this.index = index;
 		this.moves = moves;
 		this.hosts = hosts;
@@ -61,7 +65,7 @@ public final class Evacuation {
 	 * @throws IOException if the client has disconnected
 	 */
 	public void run(NodeName node, RequestContext context, Lines lines) throws IOException {
-		MoveHost host = this.hosts.open(node, context);
+		DataHost host = this.hosts.open(node, context);
 		Set<MoveOrder> tried = new HashSet<>();
 		ObjectNode end = JsonNodeFactory.instance.objectNode()
 			.put("dockerInstance", node.value())
@@ -92,7 +96,7 @@ public final class Evacuation {
 	/**
 	 * Lists the host again for each order, because a move takes other containers along.
 	 */
-	private @Nullable MoveOrder next(MoveHost host, Set<MoveOrder> tried) {
+	private @Nullable MoveOrder next(DataHost host, Set<MoveOrder> tried) {
 		return orders(host).filter((order) -> !tried.contains(order)).findFirst().orElse(null);
 	}
 
@@ -109,7 +113,7 @@ public final class Evacuation {
 		return preview;
 	}
 
-	private Stream<MoveOrder> orders(MoveHost host) {
+	private Stream<MoveOrder> orders(DataHost host) {
 		List<ContainerSummary> rows = host.listContainers()
 			.stream()
 			.filter((row) -> !HelperContainer.isOfNode(row))
@@ -149,14 +153,14 @@ public final class Evacuation {
 	static MoveOrder order(DockerObject object, String kind, NodeName node) {
 		String project = object.label(Labels.PROJECT);
 		return project.isEmpty() ? single(object, kind, node) : new MoveOrder(MoveOrder.PROJECT, project,
-				MoveHost.owner(object), null, node.value(), List.of(), false);
+				DataHost.owner(object), null, node.value(), List.of(), false);
 	}
 
 	/**
 	 * Runs one move and reports its status until it finishes. Returns whether it
 	 * succeeded.
 	 */
-	boolean move(MoveOrder order, MoveHost host, Lines lines) throws IOException {
+	boolean move(MoveOrder order, DataHost host, Lines lines) throws IOException {
 		RequestContext context = host.client().context();
 		JsonNode status;
 		try {

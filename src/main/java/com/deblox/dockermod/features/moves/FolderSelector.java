@@ -17,7 +17,11 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.compose.ProjectLayout;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HostPaths;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +98,7 @@ public final class FolderSelector {
 	}
 
 	/** Inspects some volumes of the source, and the paths that may be copied. */
-	public DiskSurvey survey(MoveHost source, List<String> volumes, int seconds) {
+	public DiskSurvey survey(DataHost source, List<String> volumes, int seconds) {
 		Set<String> paths = paths();
 		// Inspect the mounts in /run and the like, to tell sockets from data.
 		this.used.mounted()
@@ -171,7 +175,7 @@ public final class FolderSelector {
 	 * Returns the values of {@code --leave} that match none of the selection's volumes
 	 * and paths, and no file inside those paths.
 	 */
-	public List<String> unmatched(MoveHost source, MoveSelection selection) {
+	public List<String> unmatched(DataHost source, MoveSelection selection) {
 		Set<String> all = this.used.all();
 		List<String> rest = new ArrayList<>(this.leave);
 		rest.removeIf((left) -> all.stream().anyMatch((path) -> UnixPaths.isIn(path, List.of(left)))
@@ -231,7 +235,7 @@ public final class FolderSelector {
 				throw hasFiles(node, path);
 			}
 			else if (inside != null) {
-				throw MoveHost.refusal(inside + " stays, but lies in " + path
+				throw DataHost.refusal(inside + " stays, but lies in " + path
 						+ ", which comes along: leave both (--leave " + path + ")");
 			}
 			else {
@@ -242,7 +246,7 @@ public final class FolderSelector {
 	}
 
 	static EngineException hasFiles(@Nullable NodeName node, String path) {
-		return MoveHost
+		return DataHost
 			.refusal(node + " already has files in " + path + ", perhaps old ones, and a move never writes over files: "
 					+ "remove them there, or let the containers use them instead (--leave " + path + ")");
 	}

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.helpers.DataHost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -142,7 +143,7 @@ final class LocalMoves implements AutoCloseable {
 		List<MoveJournal> running = running().stream().map((move) -> move.status().journal()).toList();
 		for (MoveJournal other : running) {
 			if (overlaps.test(other)) {
-				throw MoveHost.refusal("A move of " + other.subject().name() + " to " + other.target()
+				throw DataHost.refusal("A move of " + other.subject().name() + " to " + other.target()
 						+ " goes on: wait for its end ('dockermod move --list' shows it)");
 			}
 		}
@@ -158,7 +159,7 @@ final class LocalMoves implements AutoCloseable {
 	}
 
 	/** Resumes each move that has a journal in the daemon, but no thread here. */
-	void resume(MoveHost self) {
+	void resume(DataHost self) {
 		MoveJournal.readAll(self).forEach((id, entry) -> {
 			Move move = new Move(entry.journal(), this.parts);
 			move.enter(entry);

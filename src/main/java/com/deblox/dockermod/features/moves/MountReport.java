@@ -13,6 +13,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -15,7 +15,11 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.features.compose.Projects;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +40,9 @@ final class Move {
 
 	private final MoveStatus status;
 
-	private final MoveHost source;
+	private final DataHost source;
 
-	private final MoveHost target;
+	private final DataHost target;
 
 	/** The journal whose containers nobody else may change, or {@code null}. */
 	private volatile @Nullable MoveJournal frozen;
@@ -136,7 +140,7 @@ final class Move {
 		now.checkMovable();
 		now.containers().forEach(this.parts.lifecycle().deploys()::checkNoneChanges);
 		if (!identity(now).equals(identity(before))) {
-			throw MoveHost.refusal("Somebody has changed the containers, volumes or networks of "
+			throw DataHost.refusal("Somebody has changed the containers, volumes or networks of "
 					+ before.order().name() + " during the copy: move it again");
 		}
 		return now;
@@ -343,7 +347,7 @@ final class Move {
 	 * @param claims tells all nodes where a project is now
 	 * @param projects keeps the compose files of the web UI
 	 */
-	record Parts(MoveHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
+	record Parts(DataHosts hosts, ImageCopier images, NetworkSupply networks, PlaceClaims claims, Projects projects,
 			Lifecycle lifecycle) {
 	}
 

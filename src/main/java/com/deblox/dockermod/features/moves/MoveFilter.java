@@ -17,6 +17,9 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -69,7 +72,7 @@ public final class MoveFilter implements EngineFilter {
 			return answer(request, this.services.get());
 		}
 		catch (DaemonError ex) {
-			throw MoveHost.refusedStep(this.self, ex);
+			throw DataHost.refusedStep(this.self, ex);
 		}
 	}
 

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * Containers of one host that only move together: they belong to one project, or share a
@@ -50,7 +51,7 @@ record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String
 		String project = row.label(Labels.PROJECT);
 		return Stream.concat(
 				Stream.of(project.isEmpty() ? "container " + row.name()
-						: "project " + MoveHost.owner(row) + "/" + project),
+						: "project " + DataHost.owner(row) + "/" + project),
 				bridges.joinedBy(row).map((network) -> "network " + network));
 	}
 
@@ -76,7 +77,7 @@ record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String
 	private static String service(ContainerSummary row) {
 		String service = row.label(Labels.SERVICE);
 		return service.isEmpty() ? row.imageName()
-				: String.join(" ", MoveHost.owner(row), row.label(Labels.PROJECT), service);
+				: String.join(" ", DataHost.owner(row), row.label(Labels.PROJECT), service);
 	}
 
 	/**
@@ -92,7 +93,7 @@ record MoveGroup(MoveOrder order, NodeName node, List<String> names, List<String
 			.filter((name) -> !moving.contains(name))
 			.findFirst()
 			.ifPresent((name) -> {
-				throw MoveHost.refusal(this.order.name() + " is tied to " + name
+				throw DataHost.refusal(this.order.name() + " is tied to " + name
 						+ ", which has no reschedule policy or belongs to another project: 'dockermod move' can move it");
 			});
 	}

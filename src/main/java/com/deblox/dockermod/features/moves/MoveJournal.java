@@ -24,6 +24,10 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -112,18 +116,18 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 			.anyMatch((one) -> other.members.stream().anyMatch((member) -> member.name().equals(one.name())));
 	}
 
-	void write(MoveHost source, Phase phase) {
+	void write(DataHost source, Phase phase) {
 		ObjectNode spec = HelperContainer.idleContainer(source);
 		spec.putObject("Labels").put(Labels.MOVE, JsonMapper.shared().writeValueAsString(this));
 		spec.withObjectProperty("HostConfig").putObject("RestartPolicy").put("Name", "always");
 		source.client().start(source.client().create(name(phase), spec));
 	}
 
-	void advance(MoveHost source, Phase from, Phase to) {
+	void advance(DataHost source, Phase from, Phase to) {
 		source.client().rename(name(from), name(to));
 	}
 
-	void remove(MoveHost source, Phase phase) {
+	void remove(DataHost source, Phase phase) {
 		source.client().remove(name(phase), false);
 	}
 
@@ -132,7 +136,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 	}
 
 	/** Reads the journals of a host. If a move has two, the later phase counts. */
-	static Map<String, Entry> readAll(MoveHost host) {
+	static Map<String, Entry> readAll(DataHost host) {
 		return host.listContainers("label", Labels.MOVE)
 			.stream()
 			.map(MoveJournal::read)

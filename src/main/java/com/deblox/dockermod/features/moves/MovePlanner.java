@@ -28,8 +28,14 @@ import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.recreation.TakenNames;
-import com.deblox.dockermod.features.compose.ProjectBackups;
-import com.deblox.dockermod.features.compose.Projects;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.helpers.RemapCheck;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -38,14 +44,14 @@ import org.springframework.util.unit.DataSize;
  * @param index shows the parts of a project on other hosts
  * @param isShared whether all hosts share a folder
  */
-record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
+record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
 		Deploys deploys, Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
 
 	MovePlan plan(MoveOrder order, Caller caller) {
 		RequestContext context = RequestContext.ofNode();
-		MoveHost source = this.hosts.self(context);
+		DataHost source = this.hosts.self(context);
 		MoveSelection selection = MoveSelection.of(source, order);
 		selection.checkMovable();
 		selection.containers().forEach(this.deploys::checkNoneChanges);
@@ -53,10 +59,10 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		TargetSelector choice = new TargetSelector(this.placement, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();
 		if (node.equals(source.name())) {
-			throw MoveHost.refusal(order.name() + " is on " + node + " already: choose another node");
+			throw DataHost.refusal(order.name() + " is on " + node + " already: choose another node");
 		}
 		this.hosts.checkUp(node);
-		MoveHost target = this.hosts.open(node, context);
+		DataHost target = this.hosts.open(node, context);
 		String home = keptHome(selection, source);
 		String project = home.isEmpty() ? selection.project() : "";
 		checkKnowsHomes(selection, home, node);
@@ -108,7 +114,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	 * string. The home cannot change then, because the labels of the other containers
 	 * name it.
 	 */
-	private String keptHome(MoveSelection selection, MoveHost source) {
+	private String keptHome(MoveSelection selection, DataHost source) {
 		String home = Stream
 			.concat(selection.containers().stream().map((container) -> homeOf(container, source)),
 					selection.volumes().stream().map((volume) -> volume.label(Labels.HOME)))
@@ -147,32 +153,32 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	 * Returns the home of a container from the index, if possible, because the label is
 	 * wrong on a cloned or renamed host.
 	 */
-	private String homeOf(ContainerDetails container, MoveHost source) {
+	private String homeOf(ContainerDetails container, DataHost source) {
 		ContainerEntry entry = this.index.on(source.name(), container.id());
 		return (entry != null) ? entry.home().value() : container.label(Labels.HOME);
 	}
 
-	private static void checkNetworks(ContainerDetails container, MoveHost source) {
+	private static void checkNetworks(ContainerDetails container, DataHost source) {
 		new TakenNames(container, source.client()).networks().forEach((network) -> {
 			String name = container.name();
-			throw MoveHost.refusal("The network " + network + " of " + name + " is gone, and another owner has its "
+			throw DataHost.refusal("The network " + network + " of " + name + " is gone, and another owner has its "
 					+ "name now: run 'docker network disconnect " + network + " " + name + "'");
 		});
 	}
 
-	private static void checkNames(MoveSelection selection, String project, MoveHost target,
+	private static void checkNames(MoveSelection selection, String project, DataHost target,
 			List<ContainerSummary> residents) {
 		Set<String> names = selection.containers().stream().map(DockerObject::name).collect(Collectors.toSet());
 		for (ContainerSummary row : residents) {
 			MoveJournal.Entry other = MoveJournal.read(row);
 			if (other != null && other.journal().subject().name().equals(selection.order().name())) {
-				throw MoveHost.refusal("A move of " + selection.order().name() + " from " + target.name()
+				throw DataHost.refusal("A move of " + selection.order().name() + " from " + target.name()
 						+ " goes on: wait for its end ('dockermod move --list' shows it)");
 			}
 			if (names.contains(row.name())
 					|| (!project.isEmpty() && row.label(Labels.PROJECT).equals(selection.order().name())
-							&& MoveHost.owner(row).equals(selection.owner()))) {
-				throw MoveHost.refusal(target.name() + " already has the container " + row.name()
+							&& DataHost.owner(row).equals(selection.owner()))) {
+				throw DataHost.refusal(target.name() + " already has the container " + row.name()
 						+ ": remove it, or choose another node");
 			}
 		}
@@ -204,7 +210,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 				String port = container.isRunningOrRestarting() ? PortFilter.findTaken(container.json(), row.json())
 						: null;
 				if (port != null) {
-					throw MoveHost.refusal(container.name() + " needs the port " + port + ", and " + row.name()
+					throw DataHost.refusal(container.name() + " needs the port " + port + ", and " + row.name()
 							+ " has it on " + target + ": stop that container, or choose another node");
 				}
 			}
@@ -214,7 +220,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	private static void checkRoom(MoveSelection selection, DiskSurvey here, DiskSurvey there, NodeName target) {
 		long bytes = selection.copiedVolumes().stream().mapToLong((volume) -> here.get(volume).bytes()).sum();
 		if (bytes > there.freeBytes()) {
-			throw MoveHost.refusal("The volumes have " + DataSize.ofBytes(bytes).toMegabytes() + " MiB, and " + target
+			throw DataHost.refusal("The volumes have " + DataSize.ofBytes(bytes).toMegabytes() + " MiB, and " + target
 					+ " has room for " + DataSize.ofBytes(there.freeBytes()).toMegabytes()
 					+ " MiB: make room there, or choose another node");
 		}
@@ -228,14 +234,14 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 		for (MovedFolder folder : folders) {
 			for (ContainerSummary row : residents) {
 				if (FolderSelector.uses(row, folder)) {
-					throw MoveHost.refusal("The container " + row.name() + " on " + target + " uses " + folder.path()
+					throw DataHost.refusal("The container " + row.name() + " on " + target + " uses " + folder.path()
 							+ ": remove it or wait for its end, or leave the folder (--leave " + folder.path() + ")");
 				}
 			}
 		}
 	}
 
-	private static List<NetworkDetails> networks(MoveSelection selection, String project, MoveHost source,
+	private static List<NetworkDetails> networks(MoveSelection selection, String project, DataHost source,
 			NodeName target) {
 		Set<String> names = selection.networks();
 		if (!project.isEmpty()) {
@@ -257,7 +263,7 @@ record MovePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, P
 	}
 
 	private static MoveJournal.Places places(MoveSelection selection, String project, List<NetworkDetails> networks,
-			MoveHost target) {
+			DataHost target) {
 		List<NetworkDetails> local = networks.stream().filter((network) -> Overlay.of(network.json()) == null).toList();
 		return new MoveJournal.Places(
 				local.stream()

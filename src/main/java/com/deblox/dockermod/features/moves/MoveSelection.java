@@ -26,6 +26,11 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Sharing;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostPaths;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 
 /**
  * The objects of the source that move together: those that the client named, and the
@@ -42,7 +47,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	/** The most containers of one move, because its journal must fit into one label. */
 	private static final int MOST = 200;
 
-	static MoveSelection of(MoveHost source, MoveOrder order) {
+	static MoveSelection of(DataHost source, MoveOrder order) {
 		return of(source, order, BridgeNetworks.of(source), false);
 	}
 
@@ -50,11 +55,11 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	 * Selects the objects of a backup. Unlike a move, it leaves out other projects, and
 	 * the containers that only share a network with the subject.
 	 */
-	public static MoveSelection ofBackup(MoveHost source, MoveOrder order) {
+	public static MoveSelection ofBackup(DataHost source, MoveOrder order) {
 		return of(source, order, new BridgeNetworks(Map.of()), true);
 	}
 
-	private static MoveSelection of(MoveHost source, MoveOrder order, BridgeNetworks bridges, boolean isBackup) {
+	private static MoveSelection of(DataHost source, MoveOrder order, BridgeNetworks bridges, boolean isBackup) {
 		List<ContainerSummary> others = new ArrayList<>(source.listContainers());
 		others.removeIf(HelperContainer::isOfNode);
 		Map<String, VolumeDetails> all = source.listVolumes()
@@ -90,7 +95,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			return this.order.kind().equals(kind) && object.name().equals(this.order.name());
 		}
 		return hasProjectLabel(object)
-				&& (this.order.owner() == null || this.order.owner().equals(MoveHost.owner(object)));
+				&& (this.order.owner() == null || this.order.owner().equals(DataHost.owner(object)));
 	}
 
 	private boolean hasProjectLabel(DockerObject object) {
@@ -117,7 +122,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 					|| this.containers.stream().anyMatch((container) -> takesAlong(container, row, bridges)))
 			.toList();
 		if (this.containers.size() + next.size() > MOST) {
-			throw MoveHost.refusal(this.order.name() + " has more than " + MOST
+			throw DataHost.refusal(this.order.name() + " has more than " + MOST
 					+ " containers, the most that one move takes: remove some replicas first");
 		}
 		return next;
@@ -135,7 +140,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 
 	/** Returns the project of an object as the index names it, or an empty string. */
 	static String projectOf(DockerObject object) {
-		return project(object.label(Labels.PROJECT), MoveHost.owner(object));
+		return project(object.label(Labels.PROJECT), DataHost.owner(object));
 	}
 
 	private static String project(String name, String owner) {
@@ -166,7 +171,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		String project = row.label(Labels.PROJECT);
 		String own = isProject() ? this.order.name() : projectNames().findFirst().orElse(project);
 		if (!project.isEmpty() && !project.equals(own)) {
-			throw MoveHost.refusal(row.name() + " of the project " + project + " shares a volume or a namespace with "
+			throw DataHost.refusal(row.name() + " of the project " + project + " shares a volume or a namespace with "
 					+ this.order.name() + ": remove that container first (docker compose -p " + project + " down)");
 		}
 	}
@@ -188,7 +193,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		if (isPart() && this.containers.stream()
 			.filter((one) -> one.hasLabel(Labels.PROJECT))
 			.noneMatch(bridges::isInOverlay)) {
-			throw MoveHost.refusal(
+			throw DataHost.refusal(
 					this.order.name() + " belongs to the compose project " + projectNames().findFirst().orElseThrow()
 							+ ", or a container of that project needs it: name the project instead");
 		}
@@ -199,12 +204,12 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 		Stream
 			.<DockerObject>concat(this.containers.stream(),
 					this.volumes.stream().filter((volume) -> !volume.owner().isEmpty()))
-			.filter((object) -> hasProjectLabel(object) && !MoveHost.owner(object).equals(owner()))
+			.filter((object) -> hasProjectLabel(object) && !DataHost.owner(object).equals(owner()))
 			.findFirst()
 			.ifPresent((object) -> {
-				throw MoveHost.refusal(
+				throw DataHost.refusal(
 						"The containers and volumes of the project " + this.order.name() + " have different owners ("
-								+ Stream.of(owner(), MoveHost.owner(object))
+								+ Stream.of(owner(), DataHost.owner(object))
 									.map(ProjectMeanings::show)
 									.collect(Collectors.joining(", "))
 								+ "): remove those that do not belong to it");
@@ -229,7 +234,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 	public String owner() {
 		return Stream.<DockerObject>concat(this.containers.stream(), this.volumes.stream())
 			.filter((object) -> !object.label(Labels.PROJECT).isEmpty())
-			.map(MoveHost::owner)
+			.map(DataHost::owner)
 			.findFirst()
 			.orElse("");
 	}
@@ -250,25 +255,25 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 			String name = container.name();
 			new Project(this.containers).checkRestartable(container, "");
 			if (container.hasAutoRemove()) {
-				throw MoveHost.refusal(name + " was started with --rm, so Docker removes it when it stops, "
+				throw DataHost.refusal(name + " was started with --rm, so Docker removes it when it stops, "
 						+ "and nothing could roll back the move: run it again without --rm");
 			}
 			if (OwnContainer.read().is(container.id())) {
-				throw MoveHost.refusal("The node itself runs in " + name + ": leave it on its host");
+				throw DataHost.refusal("The node itself runs in " + name + ": leave it on its host");
 			}
 			if (container.isPaused()) {
-				throw MoveHost.refusal(name + " is paused: unpause it first");
+				throw DataHost.refusal(name + " is paused: unpause it first");
 			}
 			if (!TemporaryName.original(name).equals(name)) {
-				throw MoveHost.refusal(name + " is part of an update or a move that goes on: wait for its end");
+				throw DataHost.refusal(name + " is part of an update or a move that goes on: wait for its end");
 			}
 		}
 		for (VolumeDetails volume : this.volumes) {
 			if (HostVolumes.isOfMove(volume) && this.containers.isEmpty()) {
-				throw MoveHost.refusal(volume.name() + " belongs to another move: 'dockermod backup' can copy it");
+				throw DataHost.refusal(volume.name() + " belongs to another move: 'dockermod backup' can copy it");
 			}
 			if (VolumeStorage.of(volume.json()).kind() == VolumeStorage.Kind.FOLDER && !HostVolumes.isFolder(volume)) {
-				throw MoveHost.refusal(
+				throw DataHost.refusal(
 						"The volume " + volume.name() + " mounts the device " + VolumeStorage.of(volume.json()).folder()
 								+ ", which cannot move: copy its files into an ordinary volume");
 			}

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -138,7 +139,7 @@ final class MoveStatus {
 
 	synchronized void cancel(Caller caller) {
 		if (!this.mayCancel) {
-			throw MoveHost.refusal("The move of " + this.journal.subject().name()
+			throw DataHost.refusal("The move of " + this.journal.subject().name()
 					+ " cannot be cancelled at this step, or is over: cancel it while the new copy starts, or move it back after its end");
 		}
 		this.cancelledBy = caller.name();
@@ -148,7 +149,7 @@ final class MoveStatus {
 	/** Throws if somebody has cancelled the move. */
 	synchronized void checkWanted() {
 		if (this.cancelledBy != null && this.mayCancel) {
-			throw MoveHost.refusal(this.cancelledBy + " has cancelled the move");
+			throw DataHost.refusal(this.cancelledBy + " has cancelled the move");
 		}
 	}
 

@@ -27,6 +27,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +154,7 @@ public final class Moves {
 			.getFirst();
 		JsonNode users = response.json();
 		return (users == null || users.isEmpty()) ? response
-				: new NodeResponse.Failed(node, MoveHost.refusal(new ContainerSummary(users.get(0)).name() + " on "
+				: new NodeResponse.Failed(node, DataHost.refusal(new ContainerSummary(users.get(0)).name() + " on "
 						+ node + " uses the volume " + volume + ": remove this container first"));
 	}
 
@@ -161,7 +162,7 @@ public final class Moves {
 		OldVolumes old = new OldVolumes(name);
 		JsonNode moves = list(null, context).path("moves");
 		if (moves.valueStream().anyMatch((move) -> isRunning(move) && old.mayMean(move.path("name").asString("")))) {
-			throw MoveHost.refusal("A move of " + name + " goes on: wait for its end");
+			throw DataHost.refusal("A move of " + name + " goes on: wait for its end");
 		}
 		EngineRequest list = DockerFilters
 			.of(EngineRequest.of("GET", DockerPath.of("volumes"), context, Deadline.in(PLAN_TIME)))
@@ -223,7 +224,7 @@ public final class Moves {
 	/** Like {@link Node#require}, but refuses only this move, and not a whole drain. */
 	static void require(Node node, Capability capability, String lack) {
 		if (node.lacks(capability)) {
-			throw MoveHost.refusal(NodeCalls.older(node.name(), lack).getMessage());
+			throw DataHost.refusal(NodeCalls.older(node.name(), lack).getMessage());
 		}
 	}
 

@@ -3,19 +3,17 @@ package com.deblox.dockermod.features.moves;
 import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.cluster.peer.Engines;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Deploys;
-import com.deblox.dockermod.features.compose.ProjectBackups;
-import com.deblox.dockermod.features.compose.Projects;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.Projects;
+import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -25,38 +23,21 @@ import org.springframework.util.function.SingletonSupplier;
 class MovesConfiguration {
 
 	@Bean
-	MoveHosts hostsOfMoves(Nodes nodes, Engines engines) {
-		return new MoveHosts(nodes, engines::of);
-	}
-
-	@Bean
 	MoveFilter moveFilter(NodeName self, RoleRights rights, ObjectProvider<MoveFilter.Services> services) {
 		return new MoveFilter(self, rights, SingletonSupplier.of(services::getObject));
 	}
 
 	@Bean
-	MovePlanner movePlanner(MoveHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
+	MovePlanner movePlanner(DataHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
 			Projects projects, ProjectBackups files, Deploys deploys) {
 		return new MovePlanner(hosts, placement, index, projects, files, deploys, properties::isShared);
 	}
 
 	@Bean
-	MoveRecovery moveRecovery(MoveHosts hosts, LocalMoves moves, DaemonMonitor monitor) {
+	MoveRecovery moveRecovery(DataHosts hosts, LocalMoves moves, DaemonMonitor monitor) {
 		MoveRecovery recovery = new MoveRecovery(() -> moves.resume(hosts.self(RequestContext.ofNode())));
 		monitor.addListener(recovery);
 		return recovery;
-	}
-
-	/**
-	 * Creates this bean after the recovery, because it starts containers, and each start
-	 * waits for the recovery.
-	 */
-	@Bean
-	@DependsOn("moveRecovery")
-	ToolContainers toolContainers(MoveHosts hosts, DaemonMonitor monitor) {
-		ToolContainers toolContainers = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
-		monitor.addListener(toolContainers);
-		return toolContainers;
 	}
 
 }

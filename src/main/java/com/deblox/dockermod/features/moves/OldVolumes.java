@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * Selects the volumes that moves have left, and that a client wants to delete.
@@ -34,7 +35,7 @@ record OldVolumes(String reference) {
 			.map(OldVolumes::ownerOf)
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (owners.size() > 1) {
-			throw MoveHost.refusal("Several owners have old volumes of " + this.reference
+			throw DataHost.refusal("Several owners have old volumes of " + this.reference
 					+ ": name one of them with --owner (" + String.join(", ", owners) + ")");
 		}
 	}

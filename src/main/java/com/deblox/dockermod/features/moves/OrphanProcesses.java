@@ -6,6 +6,8 @@ import java.util.List;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
 
 /**
  * Kills the container processes that their daemon has lost. If a daemon is killed during
@@ -26,7 +28,7 @@ final class OrphanProcesses {
 	 * new process. With a restart policy, the daemon repeats that for ever
 	 * (moby/moby#48912).
 	 */
-	static void restartIfLost(MoveHost host, MoveJournal journal, String reference) {
+	static void restartIfLost(DataHost host, MoveJournal journal, String reference) {
 		ContainerDetails container = host.client().inspect(reference);
 		boolean restarts = container.restartCount() > 0;
 		if (restarts || !container.isRunning()) {
@@ -38,7 +40,7 @@ final class OrphanProcesses {
 	}
 
 	/** Kills the processes of the members on a host, and returns whether it found any. */
-	static boolean kill(MoveHost host, MoveJournal journal) {
+	static boolean kill(DataHost host, MoveJournal journal) {
 		List<String> ids = host.listContainers()
 			.stream()
 			.filter((row) -> journal.hasMember(row.name())

@@ -8,6 +8,7 @@ import java.util.List;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.HostConfig;
+import com.deblox.dockermod.features.helpers.DataHost;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,7 +28,7 @@ final class PortAddresses {
 	 * @param ofSource the address of the source. If an older target cannot answer, the
 	 * check refuses only this address
 	 */
-	static void check(List<ContainerDetails> containers, MoveHost target, String ofSource) {
+	static void check(List<ContainerDetails> containers, DataHost target, String ofSource) {
 		for (ContainerDetails container : containers) {
 			List<String> addresses = container.settings()
 				.bindings()
@@ -36,13 +37,13 @@ final class PortAddresses {
 				.toList();
 			List<String> missing = addresses.isEmpty() ? addresses : ask(target, addresses, ofSource);
 			if (!missing.isEmpty()) {
-				throw MoveHost.refusal(container.name() + " publishes a port at " + missing.getFirst() + ", and "
+				throw DataHost.refusal(container.name() + " publishes a port at " + missing.getFirst() + ", and "
 						+ target.name() + " does not have this address: publish the port without an address first");
 			}
 		}
 	}
 
-	private static List<String> ask(MoveHost target, List<String> addresses, String ofSource) {
+	private static List<String> ask(DataHost target, List<String> addresses, String ofSource) {
 		try {
 			return target.ask(VERB, addresses).valueStream().map(JsonNode::asString).toList();
 		}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volu
 	MoveOrder settle(MoveOrder order) {
 		Set<String> owners = owners();
 		if (order.owner() == null && owners.size() > 1) {
-			throw MoveHost.refusal("The name " + order.name() + " means something else for each of "
+			throw DataHost.refusal("The name " + order.name() + " means something else for each of "
 					+ owners.stream().map(ProjectMeanings::show).collect(Collectors.joining(", "))
 					+ ": name the owner with --owner (--owner - for the administrators)");
 		}

@@ -16,6 +16,9 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.server.security.RoleRights;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,7 +31,7 @@ public final class Rebalancer {
 
 	private final Evacuation evacuation;
 
-	private final MoveHosts hosts;
+	private final DataHosts hosts;
 
 	private final Placement placement;
 
@@ -36,7 +39,7 @@ public final class Rebalancer {
 
 	private final AtomicBoolean isRunning = new AtomicBoolean();
 
-	Rebalancer(Evacuation evacuation, MoveHosts hosts, Placement placement, RoleRights rights) {
+	Rebalancer(Evacuation evacuation, DataHosts hosts, Placement placement, RoleRights rights) {
 		this.evacuation = evacuation;
 		this.hosts = hosts;
 		this.placement = placement;
@@ -74,7 +77,7 @@ public final class Rebalancer {
 	void run(RequestContext context, Evacuation.Lines lines) throws IOException {
 		this.rights.checkAdministration(context, Moves.USE);
 		if (!this.isRunning.compareAndSet(false, true)) {
-			throw MoveHost.refusal("Another call to this node rebalances the cluster already: wait for its end");
+			throw DataHost.refusal("Another call to this node rebalances the cluster already: wait for its end");
 		}
 		ObjectNode end = counts();
 		try {
@@ -148,18 +151,18 @@ public final class Rebalancer {
 							&& targets.computeIfAbsent(group, this::findTargets).contains(node));
 		}
 
-		private MoveHost open(NodeName node) {
+		private DataHost open(NodeName node) {
 			return Rebalancer.this.hosts.open(node, this.context);
 		}
 
-		private static List<MoveGroup> groups(MoveHost host) {
+		private static List<MoveGroup> groups(DataHost host) {
 			return MoveGroup.of(host.name(),
 					host.listContainers().stream().filter((row) -> !HelperContainer.isOfNode(row)).toList(),
 					BridgeNetworks.of(host));
 		}
 
 		List<NodeName> findTargets(MoveGroup group) {
-			MoveHost source = open(group.node());
+			DataHost source = open(group.node());
 			try {
 				MoveSelection selection = MoveSelection.of(source, group.order());
 				group.checkMovesAs(selection);

@@ -19,13 +19,16 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.traffic.Traffic;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Stops, resumes or removes the old copy on this host. The recovery can repeat each
  * method.
  */
-record SourceCopy(MoveHost host, MoveJournal journal) {
+record SourceCopy(DataHost host, MoveJournal journal) {
 
 	private static final int ATTEMPTS = 3;
 
@@ -56,7 +59,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 	}
 
 	/** Stops a container, and clears its restart policy so that it stays stopped. */
-	static void halt(MoveHost host, String id) {
+	static void halt(DataHost host, String id) {
 		ContainerDetails container = host.client().find(id);
 		if (container != null) {
 			host.client().stop(container);
@@ -86,7 +89,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 	}
 
 	/** Starts the containers of the valid copy, and only warns if one of them fails. */
-	static void startAnyway(MoveHost host, MoveJournal journal, Function<MoveJournal.Member, String> reference,
+	static void startAnyway(DataHost host, MoveJournal journal, Function<MoveJournal.Member, String> reference,
 			Consumer<String> warn) {
 		StartupCheck startup = new StartupCheck(host.client());
 		Set<MoveJournal.Member> started = ConcurrentHashMap.newKeySet();
@@ -110,7 +113,7 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 	}
 
 	/** Retries a step, because a daemon that has just started can refuse it briefly. */
-	private static boolean attempt(MoveHost host, MoveJournal.Member member, Consumer<String> warn, Runnable work) {
+	private static boolean attempt(DataHost host, MoveJournal.Member member, Consumer<String> warn, Runnable work) {
 		for (int attempt = 1;; attempt++) {
 			try {
 				work.run();
@@ -143,13 +146,13 @@ record SourceCopy(MoveHost host, MoveJournal journal) {
 			}
 		}
 		new HostVolumes(this.host, this.journal.id()).retire(unused.stream().filter(HostVolumes::hasOwnData).toList(),
-				this.journal.subject());
+				this.journal.subject().name(), this.journal.subject().project());
 		unused.forEach((volume) -> this.host.delete("volumes", volume.name()));
 		removeNetworks(this.host, this.journal.places().oldNetworks());
 	}
 
 	/** Removes the unused networks. Docker itself would ignore stopped containers. */
-	static void removeNetworks(MoveHost host, List<String> networks) {
+	static void removeNetworks(DataHost host, List<String> networks) {
 		List<ContainerSummary> containers = host.listContainers();
 		networks.stream()
 			.filter((name) -> containers.stream().flatMap(ContainerView::networks).noneMatch(name::equals))

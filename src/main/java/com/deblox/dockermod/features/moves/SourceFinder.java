@@ -21,6 +21,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -106,7 +107,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 			throw notFound(order.kind(), order);
 		}
 		if (nodes.size() > 1) {
-			throw MoveHost.refusal("The " + order.kind() + " " + order.name() + " is on "
+			throw DataHost.refusal("The " + order.kind() + " " + order.name() + " is on "
 					+ nodes.stream().map(NodeName::value).collect(Collectors.joining(" and "))
 					+ ": name one of them (--from), or wait for the end of its move");
 		}

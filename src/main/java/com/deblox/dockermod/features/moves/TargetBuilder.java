@@ -18,6 +18,8 @@ import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CopiedFiles;
 import com.deblox.dockermod.core.recreation.CreateRecord;
 import com.deblox.dockermod.core.recreation.SpecDiff;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,9 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class TargetBuilder {
 
-	private final MoveHost source;
+	private final DataHost source;
 
-	private final MoveHost target;
+	private final DataHost target;
 
 	private final MovePlan plan;
 
@@ -47,7 +49,7 @@ final class TargetBuilder {
 
 	private final boolean acceptsDifferences;
 
-	TargetBuilder(MoveHost source, MoveHost target, MovePlan plan, ImageCopier images, MoveStatus status) {
+	TargetBuilder(DataHost source, DataHost target, MovePlan plan, ImageCopier images, MoveStatus status) {
 		this.acceptsDifferences = plan.selection().order().acceptsDifferences();
 		this.plan = plan;
 		this.source = source;
@@ -115,7 +117,7 @@ final class TargetBuilder {
 		return this.images.bring(id, this.source.name(), this.target.name(), this.journal.context());
 	}
 
-	private static boolean has(MoveHost host, String name, String id) {
+	private static boolean has(DataHost host, String name, String id) {
 		return host.client().findImage(name).id().equals(id);
 	}
 
@@ -134,7 +136,7 @@ final class TargetBuilder {
 		}
 		Concurrently.forEach(List.copyOf(created.entrySet()), (copy) -> copyFiles(copy.getKey(), copy.getValue()));
 		if (new TargetCopy(this.target, this.journal).hasRun()) {
-			throw MoveHost.refusal("Somebody started a container on " + this.target.name()
+			throw DataHost.refusal("Somebody started a container on " + this.target.name()
 					+ " before it had its data: move it again, and wait for the end");
 		}
 	}

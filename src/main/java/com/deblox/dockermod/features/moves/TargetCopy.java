@@ -16,6 +16,10 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 
 /**
  * The containers and volumes that a move has created at the target so far. The move can
@@ -23,7 +27,7 @@ import com.deblox.dockermod.core.recreation.StartupCheck;
  *
  * @param host the target
  */
-record TargetCopy(MoveHost host, MoveJournal journal) {
+record TargetCopy(DataHost host, MoveJournal journal) {
 
 	/**
 	 * A container gets this many starts, because its program can exit until a server that
@@ -150,8 +154,9 @@ record TargetCopy(MoveHost host, MoveJournal journal) {
 			.toList();
 		if (mayHaveRun || hasRun()) {
 			halt();
-			new HostVolumes(this.host, this.journal.id())
-				.retire(volumes.stream().filter(HostVolumes::hasOwnData).toList(), this.journal.subject());
+			new HostVolumes(this.host, this.journal.id()).retire(
+					volumes.stream().filter(HostVolumes::hasOwnData).toList(), this.journal.subject().name(),
+					this.journal.subject().project());
 		}
 		else {
 			eraseFolders(others);

@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
+import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Asks the placement whether a node can take some containers, or which node can. Their
  * files and networks do not count, because these move with them.
  */
-record TargetSelector(Placement placement, MoveHost source, MoveSelection selection) {
+record TargetSelector(Placement placement, DataHost source, MoveSelection selection) {
 
 	private static final List<String> COME_ALONG = List.of("Binds", "Mounts", "VolumesFrom", "Links", "NetworkMode",
 			"PidMode", "IpcMode");
@@ -55,7 +56,7 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 			common = (common != null) ? common.stream().filter(nodes::contains).toList() : nodes;
 		}
 		if (common == null || common.isEmpty()) {
-			throw MoveHost.refusal("No single node can take all containers of " + this.selection.order().name()
+			throw DataHost.refusal("No single node can take all containers of " + this.selection.order().name()
 					+ ": name a node to see its reason");
 		}
 		return common;
@@ -82,7 +83,7 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 		for (ContainerDetails container : this.selection.containers()) {
 			ImageDetails image = this.source.client().findImageOf(container);
 			if (image.isMissing()) {
-				throw MoveHost.refusal(this.source.name() + " has lost the image of " + container.name()
+				throw DataHost.refusal(this.source.name() + " has lost the image of " + container.name()
 						+ ", as it does when a build takes the tag. A move keeps the image, so update the container first");
 			}
 			// Use only the client's own rules, because a create ignores the image's.
@@ -110,7 +111,7 @@ record TargetSelector(Placement placement, MoveHost source, MoveSelection select
 		try (Assignments assignments = this.placement
 			.preview(needs.order(this.source.name().value(), target, this.source.client().context()))) {
 			if (assignments.nodes().isEmpty()) {
-				throw MoveHost.refusal(this.selection.order().name() + " cannot move. "
+				throw DataHost.refusal(this.selection.order().name() + " cannot move. "
 						+ assignments.refusals()
 							.entrySet()
 							.stream()

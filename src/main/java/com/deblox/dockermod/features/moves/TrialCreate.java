@@ -13,6 +13,8 @@ import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.CreateRecord;
 import com.deblox.dockermod.core.recreation.SpecDiff;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -22,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param work the id of the move
  */
-record TrialCreate(MoveHost target, String work) {
+record TrialCreate(DataHost target, String work) {
 
 	private static final List<String> OF_OTHERS = List.of("Binds", "Mounts", "VolumesFrom", "Links", "ContainerIDFile",
 			"RestartPolicy");

@@ -16,7 +16,11 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.VolumeStorage;
-import com.deblox.dockermod.features.compose.ProjectLayout;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +108,7 @@ final class UsedPaths {
 			ProjectLayout other = ProjectLayout.ofLabels(row.labels());
 			String project = row.label(Labels.PROJECT);
 			if (own != null && other != null && UnixPaths.isIn(other.folder(), List.of(own.folder()))
-					&& !project.equals(selection.order().name()) && MoveHost.owner(row).isEmpty()) {
+					&& !project.equals(selection.order().name()) && DataHost.owner(row).isEmpty()) {
 				MovedFolder.bindsOf(row)
 					.filter(MountPoint::isWritable)
 					.map(MovedFolder::pathOf)
@@ -148,7 +152,7 @@ final class UsedPaths {
 	 * @param volumes the names of the volumes to measure, too
 	 * @param seconds the time for adding up sizes
 	 */
-	DiskSurvey survey(MoveHost source, Set<String> paths, List<String> volumes, int seconds) {
+	DiskSurvey survey(DataHost source, Set<String> paths, List<String> volumes, int seconds) {
 		Set<String> sources = new LinkedHashSet<>(volumes);
 		sources.addAll(paths);
 		sources.addAll(this.projectFiles);

@@ -8,6 +8,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerFiles;
+import com.deblox.dockermod.features.helpers.DataHost;
 
 /**
  * Copies the {@link ChangedFiles} of a container to the target, one by one. Docker's API
@@ -21,7 +22,7 @@ final class WrittenFiles {
 	private WrittenFiles() {
 	}
 
-	static void check(MoveHost source, ContainerDetails container, Consumer<String> warn) {
+	static void check(DataHost source, ContainerDetails container, Consumer<String> warn) {
 		String name = container.name();
 		ChangedFiles changes = ChangedFiles.of(container, source.client());
 		changes.removed()
@@ -38,13 +39,13 @@ final class WrittenFiles {
 	}
 
 	private static RuntimeException tooMany(ContainerDetails container, String count) {
-		return MoveHost.refusal(
+		return DataHost.refusal(
 				container.name() + " has changed " + count + " files and folders outside its volumes, and a move takes "
 						+ ChangedFiles.MOST + ": create the container again, or give these files a volume");
 	}
 
 	/** Copies the files of a stopped container into its copy. */
-	static void copy(MoveHost source, ContainerDetails container, MoveHost target, String copy) {
+	static void copy(DataHost source, ContainerDetails container, DataHost target, String copy) {
 		if (container.hostConfig().path("ReadonlyRootfs").asBoolean()) {
 			return;
 		}

@@ -16,7 +16,7 @@ import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.builds.UserBuilds;
-import com.deblox.dockermod.features.failover.ComposeDeploys;
+import com.deblox.dockermod.features.failover.ComposeUpFilter;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.OpenStreams;
@@ -71,7 +71,7 @@ class DockerApiConfiguration {
 
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
-			RoleRights rights, OpenStreams streams, Observations observations, ComposeDeploys deploys,
+			RoleRights rights, OpenStreams streams, Observations observations, ComposeUpFilter deploys,
 			UserBuilds builds) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);

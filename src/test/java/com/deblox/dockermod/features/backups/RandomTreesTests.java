@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.features.moves.OddFiles;
+import com.deblox.dockermod.features.helpers.OddFiles;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;

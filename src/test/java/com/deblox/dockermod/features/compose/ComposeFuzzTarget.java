@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.fuzz.FuzzTarget;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.compose;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

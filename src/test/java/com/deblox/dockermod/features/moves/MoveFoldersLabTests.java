@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import com.deblox.dockermod.features.helpers.OddFiles;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Http.Answer;
 import com.deblox.dockermod.lab.Lab;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.helpers.OddFiles;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Http;
 import com.deblox.dockermod.lab.Http.Answer;

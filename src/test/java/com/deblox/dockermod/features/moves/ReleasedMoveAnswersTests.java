@@ -9,6 +9,9 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
@@ -58,7 +61,7 @@ class ReleasedMoveAnswersTests {
 	@Test
 	void toolsNameTheImageOfTheHelpers() throws IOException {
 		when(this.toolContainers.tools()).thenReturn("sha256:c0ffee");
-		MoveHost host = new MoveHost(NODE, new EngineClient(this.released, Requests.ORIGIN), () -> {
+		DataHost host = new DataHost(NODE, new EngineClient(this.released, Requests.ORIGIN), () -> {
 		});
 		for (Sample sample : Released.samples("move-tools")) {
 			sample.assertWritten(answer("tools"));

@@ -9,6 +9,8 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.FakeEngine;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.released.Sample;
 import org.junit.jupiter.api.Test;
@@ -26,7 +28,7 @@ class ReleasedMovesTests {
 					FakeEngine daemon = new FakeEngine("node1");
 					daemon.answers(200, "{\"Id\":\"c0ffee\"}");
 					entry.journal()
-						.write(new MoveHost(new NodeName("node1"), new EngineClient(daemon, Requests.ORIGIN), () -> {
+						.write(new DataHost(new NodeName("node1"), new EngineClient(daemon, Requests.ORIGIN), () -> {
 						}), entry.phase());
 					EngineRequest create = daemon.asked.stream()
 						.filter((request) -> request.path().segments().contains("create"))

@@ -1,0 +1,110 @@
+package com.deblox.dockermod.features.backups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.features.helpers.DataHost;
+
+/**
+ * Stops containers for a backup, and starts them again. The backup first lists them in a
+ * label of its helper, so that the node also starts them after a crash.
+ */
+final class StoppedContainers {
+
+	/** Lists the container ids in their start order. Other versions read it. */
+	static final String LABEL = "dockermod.helper.stopped";
+
+	/** Follows the id of a container that must be healthy before the next one starts. */
+	private static final String AWAITED = ":healthy";
+
+	private static final Duration NOTICE = Duration.ofSeconds(2);
+
+	private StoppedContainers() {
+	}
+
+	/**
+	 * Returns the label's value for some containers. Docker gives each start the lowest
+	 * free address, so the label sorts independent containers by address, to give them
+	 * their old ones back.
+	 */
+	static String label(List<ContainerDetails> containers) {
+		Project project = new Project(containers.stream()
+			.sorted(Comparator.comparing(StoppedContainers::address,
+					Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
+			.toList());
+		return project.inStartOrder()
+			.stream()
+			.map((one) -> one.id() + ((one.isWell() && project.isAwaited(one)) ? AWAITED : ""))
+			.collect(Collectors.joining(","));
+	}
+
+	private static String address(ContainerDetails container) {
+		return container.allEndpoints().map(EndpointSettings::address).findFirst().orElse("");
+	}
+
+	/**
+	 * Returns an error for each container that no longer runs after a backup, or that has
+	 * a new address which its clients may not know.
+	 * @param stopped the containers that the backup has stopped
+	 * @param project these, and the others of their project
+	 */
+	static List<String> check(DataHost host, List<ContainerDetails> stopped, Project project) {
+		if (stopped.isEmpty()) {
+			return List.of();
+		}
+		// Give a program that cannot start again the time to exit.
+		host.client().pause(NOTICE);
+		List<String> errors = new ArrayList<>(project.findStopped((one) -> host.client().find(one.id())));
+		Set<String> ids = stopped.stream().map(DockerObject::id).collect(Collectors.toSet());
+		stopped.forEach((before) -> Optional.ofNullable(host.client().find(before.id()))
+			.flatMap((now) -> project.describeNewAddress(before, now, (other) -> !ids.contains(other.id())))
+			.ifPresent(errors::add));
+		return errors;
+	}
+
+	static void stop(DataHost host, List<ContainerDetails> containers) {
+		new Project(containers).inStartOrder().reversed().forEach(host.client()::stop);
+	}
+
+	/**
+	 * Starts the containers that a listed helper names.
+	 * @return the errors of those that do not start
+	 */
+	static List<String> start(DataHost host, ContainerSummary helper) {
+		List<String> errors = new ArrayList<>();
+		for (String entry : helper.label(LABEL).split(",", -1)) {
+			String id = entry.replace(AWAITED, "");
+			ContainerDetails container = id.isEmpty() ? null : host.client().find(id);
+			try {
+				if (container != null) {
+					host.client().start(id);
+					if (entry.endsWith(AWAITED)) {
+						new StartupCheck(host.client()).await(id);
+					}
+				}
+				else if (!id.isEmpty()) {
+					errors.add("Somebody removed or replaced a container on " + host.name()
+							+ " while the backup had stopped it: check that its service runs.");
+				}
+			}
+			catch (DaemonError ex) {
+				errors.add(((container != null) ? container.name() : id) + " does not run again after the backup: "
+						+ ex.getMessage());
+			}
+		}
+		return errors;
+	}
+
+}

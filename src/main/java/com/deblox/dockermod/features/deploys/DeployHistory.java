@@ -1,0 +1,103 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+
+/**
+ * Stores the last deploys of all projects on all nodes. Thread-safe.
+ */
+final class DeployHistory {
+
+	private static final int KEPT = 5;
+
+	/**
+	 * If an owner's deploys exceed these sizes, the history drops the oldest ones, but
+	 * never the last one of a project.
+	 */
+	private static final int MOST_BYTES = 12_000_000;
+
+	private static final int MOST_BYTES_OF_USER = 1_000_000;
+
+	/** A node that returns within this time does not bring forgotten deploys back. */
+	private static final Duration DELETION_KEPT = Duration.ofDays(90);
+
+	private final DurableMap<Deploy> map;
+
+	private final Clock clock;
+
+	DeployHistory(DurableMap<Deploy> map, Clock clock) {
+		this.map = map;
+		this.clock = clock;
+		map.expire((deploy) -> deploy.state() == Deploy.State.FORGOTTEN
+				&& deploy.changed() < clock.millis() - DELETION_KEPT.toMillis());
+	}
+
+	Stream<Deploy> all() {
+		return this.map.copy().all().values().stream().filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN);
+	}
+
+	/** Returns the successful deploys of a project, the newest first. */
+	List<Deploy> of(ProjectId project) {
+		return all().filter((deploy) -> deploy.project().equals(project) && deploy.state() == Deploy.State.DONE)
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/** Returns the deploys that run, or that something has interrupted. */
+	List<Deploy> unfinished() {
+		return all().filter((deploy) -> deploy.journal() != null).toList();
+	}
+
+	long now() {
+		return this.clock.millis();
+	}
+
+	/** Stores a deploy, and waits until all nodes have it. */
+	boolean put(Deploy deploy) {
+		Deploy before = this.map.copy().get(deploy.key());
+		return this.map.put(deploy.at(deploy.project(), Math.max(now(), (before != null) ? before.changed() + 1 : 0)));
+	}
+
+	/** Forgets the deploys for which there is no room, and returns them. */
+	List<Deploy> trim(ProjectId project) {
+		List<Deploy> dropped = new ArrayList<>(of(project).stream().skip(KEPT).toList());
+		List<Deploy> ofOwner = all()
+			.filter((deploy) -> deploy.project().owner().equals(project.owner()) && !dropped.contains(deploy))
+			.sorted(Comparator.comparingLong(Deploy::began))
+			.toList();
+		long excess = ofOwner.stream().mapToLong((deploy) -> this.map.size(deploy.key())).sum()
+				- (project.owner().isEmpty() ? MOST_BYTES : MOST_BYTES_OF_USER);
+		for (Deploy deploy : ofOwner) {
+			if (excess > 0 && deploy.journal() == null && of(deploy.project()).indexOf(deploy) > 0) {
+				excess -= this.map.size(deploy.key());
+				dropped.add(deploy);
+			}
+		}
+		dropped.forEach((deploy) -> put(deploy.forgotten()));
+		return dropped;
+	}
+
+	void forget(ProjectId project) {
+		of(project).forEach((deploy) -> put(deploy.forgotten()));
+	}
+
+	/** Moves the deploys of a project to its new home. */
+	void moved(ProjectId from, ProjectId to) {
+		List<Deploy> moving = all().filter((deploy) -> deploy.project().equals(from)).toList();
+		if (!moving.isEmpty()) {
+			forget(to);
+		}
+		for (Deploy deploy : moving) {
+			put(deploy.at(to, 0));
+			put(deploy.forgotten());
+		}
+	}
+
+}

@@ -1,0 +1,30 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Clock;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.server.security.RoleRights;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@Import({ ProjectsController.class, ProjectContainers.class, Projects.class, ComposeRuns.class, ProjectBackups.class,
+		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class, DeployImages.class,
+		DeployPlanner.class, Deployer.class, Deployer.Parts.class, DeployRecovery.class, RunningDeploys.class,
+		ComposeFilter.Services.class })
+class DeploysConfiguration {
+
+	@Bean
+	DeployHistory deployHistory(DurableMaps maps, Clock clock) {
+		return new DeployHistory(maps.open("compose-deploys", Deploy.class), clock);
+	}
+
+	@Bean
+	ComposeFilter composeFilter(NodeName self, RoleRights rights, ObjectProvider<ComposeFilter.Services> services) {
+		return new ComposeFilter(self, rights, services::getObject);
+	}
+
+}

@@ -1,0 +1,232 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.networks.NodePorts;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.ComposeProgram;
+import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.compose.ModelLoader;
+import com.deblox.dockermod.features.compose.Workspace;
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Loads a draft, and finds out what a run of it would change or lose. Each run starts
+ * with this check. Thread-safe.
+ */
+final class DraftChecker {
+
+	private final ComposeProgram program;
+
+	private final ProjectContainers containers;
+
+	private final ProjectFiles files;
+
+	private final FileHosts hosts;
+
+	private final NodePorts ports;
+
+	private final DeployPlanner planner;
+
+	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileHosts hosts,
+			NodePorts ports, DeployPlanner planner) {
+		this.planner = planner;
+		this.program = program;
+		this.containers = containers;
+		this.files = files;
+		this.hosts = hosts;
+		this.ports = ports;
+	}
+
+	Loaded load(ProjectId project, DeployOrder order, RequestContext context) throws IOException, InterruptedException {
+		ProjectDraft draft = order.draft();
+		ProjectLayout layout = order.layout();
+		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
+		Loaded loaded;
+		try (Workspace workspace = new Workspace()) {
+			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
+					context.caller());
+			ComposeModel model = loader.load(draft.files(), existing.keySet());
+			Map<String, String> images = model.services()
+				.keySet()
+				.stream()
+				.collect(Collectors.toMap(Function.identity(), model::imageOf));
+			model.setImages(order.images().pinned());
+			this.containers.checkAlone(project, context.caller(), model.owners());
+			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
+					: loader.hashes(new ComposePlan(model, existing).toHash());
+			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, context);
+			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context),
+					new ComposeWarnings());
+			loaded.findings().warnings().addAll(loader.warnings());
+		}
+		HostConflicts conflicts = new HostConflicts(project, loaded.model(), loaded.findings());
+		conflicts.checkPorts(this.ports.ofNode(), existing);
+		if (!loaded.model().volumes().isEmpty()) {
+			conflicts.checkVolumes(this.containers.volumes(project, context));
+		}
+		new MissingFiles(loaded.model(), layout, draft.files(), existing)
+			.report((names) -> this.files.findOnHost(layout, names, context), loaded.findings());
+		checkMovedFiles(project, loaded);
+		EnvReferences references = new EnvReferences(draft.files());
+		checkEnvFiles(references, draft, loaded.findings());
+		// only an apply can lose variables, because a deploy sends those of its shell
+		if (order.sent() == null) {
+			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
+		}
+		return loaded;
+	}
+
+	/**
+	 * Objects if a container with changed files has moved to another host. It mounts a
+	 * copy of the folder there, and a deploy changes only the folder of the home.
+	 */
+	private static void checkMovedFiles(ProjectId project, Loaded loaded) {
+		loaded.goal()
+			.outdated()
+			.stream()
+			.flatMap((service) -> loaded.containers().getOrDefault(service, List.of()).stream())
+			.filter((row) -> !ProjectContainers.nodeOf(row).value().equals(project.node()))
+			.forEach((row) -> row.mounts()
+				.filter((mount) -> !mount.isVolume()
+						&& UnixPaths.isIn(mount.source(), List.of(loaded.layout().folder())))
+				.forEach((mount) -> loaded.findings()
+					.add(true,
+							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
+									+ ", and the changed files are on " + project.node()
+									+ ": copy them there, unless both hosts share the folder.")));
+	}
+
+	/** Loads the model of some files, without a check. */
+	ComposeModel read(ProjectId project, ProjectLayout layout, Map<String, String> texts, RequestContext context)
+			throws IOException, InterruptedException {
+		try (Workspace workspace = new Workspace()) {
+			return new ModelLoader(this.program, workspace, project, layout, this.hosts, context.caller()).load(texts,
+					Set.of());
+		}
+	}
+
+	/**
+	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
+	 * other missing ones.
+	 */
+	private static void checkEnvFiles(EnvReferences references, ProjectDraft draft, ComposeWarnings findings) {
+		for (String name : references.envFiles()) {
+			// do not warn of a file that the node has already looked for in the folder on
+			// the host
+			if (!draft.files().containsKey(name) && !(draft.onHost() && ProjectDraft.isName(name))) {
+				findings.add(false, "The env file " + name
+						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
+			}
+		}
+	}
+
+	/**
+	 * Finds the variables that a recreate would lose. Only containers that the docker CLI
+	 * created can have variables from a shell.
+	 */
+	private void checkVariables(ProjectId project, ProjectDraft draft, Loaded loaded, Set<String> unset,
+			RequestContext context) throws IOException, InterruptedException {
+		Map<String, MissingVariables> lost = new LinkedHashMap<>();
+		for (String service : replaced(loaded.steps())) {
+			JsonNode settings = loaded.model().entry("services", service);
+			loaded.containers()
+				.getOrDefault(service, List.of())
+				.stream()
+				.filter((row) -> Stream.ofNullable(ProjectLayout.ofLabels(row.labels()))
+					.anyMatch(ProjectLayout::hasFilesOnHost))
+				.findFirst()
+				.map((row) -> this.containers.inspect(row, context))
+				.ifPresent((found) -> lost.put(service,
+						new MissingVariables(service, settings, found.container(), found.image())));
+		}
+		if (lost.isEmpty() || (unset.isEmpty() && lost.values().stream().allMatch(MissingVariables::isEmpty))) {
+			return;
+		}
+		Saved saved = loadSaved(project, draft, loaded, context);
+		Set<String> stillUnset = new TreeSet<>(unset);
+		if (saved != null) {
+			stillUnset.retainAll(saved.unset());
+		}
+		lost.forEach((service, variables) -> variables.report(
+				(saved != null) ? saved.model().services().get(service) : null,
+				(saved == null || saved.replaced().contains(service)) ? stillUnset : Set.of(), loaded.findings()));
+	}
+
+	/** Returns {@code null} if the project has no saved files that compose accepts. */
+	private @Nullable Saved loadSaved(ProjectId project, ProjectDraft draft, Loaded loaded, RequestContext context)
+			throws IOException, InterruptedException {
+		Map<String, String> texts = ProjectDraft.versionsOf(draft.files()).equals(draft.versions()) ? draft.files()
+				: this.files.open(project, loaded.layout(), List.of(), context).files();
+		if (texts.isEmpty()) {
+			return null;
+		}
+		try (Workspace workspace = new Workspace()) {
+			ModelLoader loader = new ModelLoader(this.program, workspace, project, loaded.layout(), this.hosts,
+					context.caller());
+			ComposeModel model = loader.load(texts, Set.of());
+			ComposePlan plan = new ComposePlan(model, loaded.containers());
+			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),
+					new EnvReferences(texts).unsetVariables(loaded.layout()));
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode() != ErrorCode.BAD_REQUEST) {
+				throw ex;
+			}
+			return null;
+		}
+	}
+
+	private static List<String> replaced(List<ComposePlan.Step> steps) {
+		return steps.stream()
+			.filter((step) -> step.action().equals("recreate"))
+			.map(ComposePlan.Step::service)
+			.toList();
+	}
+
+	/**
+	 * A checked draft.
+	 *
+	 * @param containers the listed containers of the project, by service
+	 * @param layout the location of the project
+	 * @param images the image of each service, as the files name it
+	 * @param steps the change of each service, unless a pull brings a newer image
+	 */
+	record Loaded(Map<String, List<ContainerSummary>> containers, ProjectLayout layout, DeployPlanner.Goal goal,
+			Map<String, String> images, List<ComposePlan.Step> steps, ComposeWarnings findings) {
+
+		ComposeModel model() {
+			return this.goal.model();
+		}
+
+	}
+
+	/**
+	 * The project as its saved files describe it, without the changes of the draft.
+	 *
+	 * @param replaced the services whose containers they do not reproduce
+	 * @param unset the variables that they use, and do not set
+	 */
+	private record Saved(ComposeModel model, List<String> replaced, Set<String> unset) {
+	}
+
+}

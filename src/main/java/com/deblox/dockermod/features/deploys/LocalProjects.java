@@ -1,0 +1,121 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.features.compose.ComposeProgram;
+import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.OpenedProject;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+
+/**
+ * Opens and removes the compose projects whose home is this host.
+ */
+final class LocalProjects {
+
+	private final DraftChecker checks;
+
+	private final ComposeRuns runs;
+
+	private final ProjectContainers containers;
+
+	private final ProjectFiles files;
+
+	private final FileVolumes volumes;
+
+	private final Deployer.Parts deploys;
+
+	LocalProjects(DraftChecker checks, ComposeRuns runs, ProjectContainers containers, ProjectFiles files,
+			FileVolumes volumes, Deployer.Parts deploys) {
+		this.checks = checks;
+		this.runs = runs;
+		this.containers = containers;
+		this.files = files;
+		this.volumes = volumes;
+		this.deploys = deploys;
+	}
+
+	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
+		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
+				context);
+	}
+
+	/** Returns the hooks of each service, from the files that have last run. */
+	Map<String, Hooks> hooks(ProjectId project, RequestContext context) throws IOException, InterruptedException {
+		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
+		ProjectLayout layout = this.files.layout(project, existing);
+		OpenedProject opened = this.files.open(project, layout, List.of(), context);
+		Map<String, String> texts = opened.previous().isEmpty() ? opened.files() : opened.previous();
+		Map<String, Hooks> hooks = new TreeMap<>();
+		if (ProjectHooks.mayHaveHooks(texts)) {
+			this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts, context)
+				.services()
+				.forEach((name, service) -> hooks.put(name, ProjectHooks.of(service)));
+		}
+		return hooks;
+	}
+
+	/**
+	 * Removes containers and networks. The files stay, and so do the volumes with data.
+	 */
+	RunOutput down(ProjectId project, RequestContext context) {
+		this.containers.checkAlone(project, context.caller(), Set.of());
+		return this.runs.start(project, context, (progress) -> {
+		}, (progress) -> {
+			String error = this.runs.call(
+					new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
+							Map.of(), ""),
+					context.caller(), UnaryOperator.identity(), progress::print);
+			if (error == null) {
+				this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
+				this.files.unmount(project);
+				this.deploys.images()
+					.release(this.deploys.history().of(project),
+							this.deploys.history().all().filter((other) -> !other.project().equals(project)));
+			}
+			return error;
+		});
+	}
+
+	/** Refuses as {@link #down} does, or names the containers that it would remove. */
+	Removal previewDown(ProjectId project, RequestContext context) {
+		this.containers.checkAlone(project, context.caller(), Set.of());
+		this.runs.checkReady(project);
+		return new Removal(project.node(), this.containers.names(project, context.caller()));
+	}
+
+	/** Fails if a run could not start now. */
+	void checkReady(ProjectId project) {
+		this.runs.checkReady(project);
+	}
+
+	RunOutput progress(ProjectId project) {
+		RunOutput last = this.runs.last(project);
+		if (last == null) {
+			throw new EngineException(ErrorCode.NOT_FOUND, null, project.node() + " remembers no run of compose for "
+					+ project.name() + ". If the node has restarted during a run, apply the files again");
+		}
+		return last;
+	}
+
+	/**
+	 * The preview of a removal.
+	 *
+	 * @param dockerInstance the home of the project
+	 * @param containers the names of its containers
+	 */
+	record Removal(String dockerInstance, List<String> containers) {
+	}
+
+}

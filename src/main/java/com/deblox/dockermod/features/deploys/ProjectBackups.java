@@ -1,0 +1,242 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.projectfiles.OpenedProject;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a backup the compose files of a project on this host, and makes this host the
+ * home of a project that a restore brings back. Only administrators reach it.
+ */
+public final class ProjectBackups {
+
+	private final NodeName self;
+
+	private final Projects projects;
+
+	private final ComposeFilter.Services local;
+
+	private final ProjectContainers containers;
+
+	private final ProjectFiles files;
+
+	private final ProjectStore store;
+
+	ProjectBackups(NodeName self, Projects projects, ComposeFilter.Services local, ProjectContainers containers,
+			ProjectFiles files, ProjectStore store) {
+		this.self = self;
+		this.projects = projects;
+		this.local = local;
+		this.containers = containers;
+		this.files = files;
+		this.store = store;
+	}
+
+	/**
+	 * Returns the files of a project, or {@code null} if neither the cluster nor this
+	 * host has them. A user's project never gets those of the administrators' project
+	 * with the same name.
+	 * @param owner the owner of its containers, or an empty string
+	 */
+	public @Nullable SavedProject save(String name, String owner) {
+		ProjectId project = new ProjectId(name, owner, this.containers.homeOfPart(name, this.self));
+		if (!owner.isEmpty()) {
+			return saved(find(project, Set.of()));
+		}
+		this.projects.followFailover(project, RequestContext.ofNode());
+		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
+				: null;
+		return (onHost != null) ? onHost : saved(this.store.find(project));
+	}
+
+	/**
+	 * Returns the paths of the files that compose reads for an administrator's project.
+	 */
+	public List<String> pathsOf(String name) {
+		SavedProject saved = save(name, "");
+		return (saved != null) ? saved.files().keySet().stream().map(saved::pathOf).toList() : List.of();
+	}
+
+	private static @Nullable SavedProject saved(@Nullable StoredProject stored) {
+		return (stored != null)
+				? new SavedProject(stored.project().name(), stored.project().owner(), stored.layout(), stored.files())
+				: null;
+	}
+
+	private @Nullable SavedProject readFolder(ProjectId project, RequestContext context) {
+		ProjectLayout layout = this.files.layout(project, this.containers.list(project, context));
+		try {
+			OpenedProject opened = this.files.open(project, layout, List.of(), context);
+			return opened.onHost() ? new SavedProject(project.name(), "", layout, opened.files()) : null;
+		}
+		catch (EngineException ex) {
+			// the backup still gets a file that is too large or no text, because it
+			// archives the whole folder
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return null;
+		}
+	}
+
+	/**
+	 * Finds the stored files of a project: those of its home, or else the newest of any
+	 * home that is not in {@code others}.
+	 */
+	private @Nullable StoredProject find(ProjectId project, Set<String> others) {
+		return this.store.of(project.owner())
+			.stream()
+			.filter((stored) -> stored.project().name().equals(project.name())
+					&& !others.contains(stored.project().node()))
+			.min(Comparator.comparing((stored) -> !stored.project().equals(project)))
+			.orElse(null);
+	}
+
+	/** Refuses a project that this host could not start after its restore. */
+	public void checkStart(SavedProject saved) {
+		ProjectId project = here(saved);
+		if (!saved.owner().isEmpty()) {
+			throw refusal(
+					saved.name() + " belongs to " + saved.owner() + ", and must start with the rights of its owner: "
+							+ "restore it without --start, and ask the owner to run 'dockermod projects apply "
+							+ saved.name() + "'");
+		}
+		List<String> hosts = this.containers.hosts(saved.name(), RequestContext.ofNode().caller());
+		if (!hosts.isEmpty()) {
+			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
+					+ ": remove them, unregister a host that is gone for good, or restore without --start");
+		}
+		Map<String, String> files = merge(saved, find(project, this.containers.otherHomes(project)));
+		ProjectDraft.check(files);
+		this.store.checkRoom(project, saved.layout(), files, List.of());
+		this.local.projects().checkReady(project);
+	}
+
+	private static EngineException refusal(String reason) {
+		return new EngineException(ErrorCode.CONFLICT, null, "Nothing was restored, because " + reason);
+	}
+
+	/**
+	 * Makes this host the home of a restored project's files, unless the project still
+	 * has a home elsewhere. The files of the backup replace those of the cluster if the
+	 * restore starts the project, or if the project has them in its folder.
+	 */
+	public void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
+		ProjectId project = here(saved);
+		Set<String> others = this.containers.otherHomes(project);
+		StoredProject stored = find(project, others);
+		boolean moves = stored != null && !stored.project().equals(project);
+		if (!starts && (!others.isEmpty() || (!moves && saved.layout().hasFilesOnHost()))) {
+			return;
+		}
+		boolean prefersSaved = starts || stored == null || saved.layout().hasFilesOnHost();
+		List<String> changed = changed(saved, stored);
+		if (!changed.isEmpty()) {
+			warn.accept("The last applied files of the project differ from the backup in " + String.join(", ", changed)
+					+ (prefersSaved
+							? ". It gets those of the backup, and keeps the others as *" + ProjectFiles.REPLACED + "."
+							: ". It keeps them. Those of the backup are in its manifest.json."));
+		}
+		if (stored != null && moves) {
+			this.projects.moved(stored.project(), this.self);
+		}
+		if (prefersSaved
+				&& !this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller())) {
+			warn.accept("The compose files can be lost when all nodes stop, so keep the backup. " + this.self + " "
+					+ this.store.failure());
+		}
+	}
+
+	/** Returns the saved files, and beside them those of the cluster that differ. */
+	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored) {
+		Map<String, String> files = new LinkedHashMap<>(saved.files());
+		if (stored != null) {
+			changed(saved, stored)
+				.forEach((name) -> files.put(name.endsWith(ProjectFiles.REPLACED) ? name : name + ProjectFiles.REPLACED,
+						stored.files().get(name)));
+		}
+		return files;
+	}
+
+	private static List<String> changed(SavedProject saved, @Nullable StoredProject stored) {
+		return (stored == null) ? List.of()
+				: stored.files()
+					.entrySet()
+					.stream()
+					.filter((file) -> !file.getValue().equals(saved.files().get(file.getKey())))
+					.map(Map.Entry::getKey)
+					.sorted()
+					.toList();
+	}
+
+	/**
+	 * Runs {@code compose up} for an adopted project, and waits until its services run.
+	 * @param images the images of the services in this run, whatever the files say
+	 * @param warn gets the warnings of the check, such as of a variable without a value
+	 * @return the error, or {@code null}
+	 */
+	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context,
+			Consumer<String> warn) {
+		ProjectId project = here(saved);
+		OpenedProject opened = this.local.projects().open(project, List.of(), context);
+		ProjectDraft draft = new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false);
+		try {
+			DeployOrder order = this.local.orders().apply(project, draft, images, context);
+			this.local.deployer().check(project, order, context).warnings().forEach(warn);
+			return this.local.deployer().start(project, () -> order, context).awaitError(ComposeRuns.LONGEST_WAIT);
+		}
+		catch (IOException ex) {
+			return "Compose could not run: " + ex.getMessage();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+	}
+
+	/** Asks the daemons for the containers of an adopted project. */
+	public List<ContainerSummary> containersOf(SavedProject saved) {
+		return this.containers.list(here(saved), RequestContext.ofNode())
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.toList();
+	}
+
+	/**
+	 * Returns the id that a saved project gets on this host. Checks its names and paths
+	 * first, because anybody can have written the manifest.
+	 */
+	private ProjectId here(SavedProject saved) {
+		ProjectDraft.check(saved.files());
+		String folder = saved.layout().folder();
+		if (!folder.startsWith("/") || !UnixPaths.clean(folder).equals(folder)) {
+			throw BadRequests.badRequest("The manifest.json names the folder \"" + BadRequests.shown(folder)
+					+ "\" for the project: use a clean, absolute path");
+		}
+		return new ProjectId(ProjectId.of(saved.name(), RequestContext.ofNode().caller(), this.self.value()).name(),
+				saved.owner(), this.self.value());
+	}
+
+}

@@ -1,0 +1,329 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.OpenedProject;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.BodyReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the compose projects of the cluster on the node that received the request. The
+ * home of a project does the work, so this node can die during a run.
+ */
+public final class Projects {
+
+	/** Names the operation in the message that refuses a viewer. */
+	static final String USE = "use the files of compose projects";
+
+	/**
+	 * Twice the size of the files and more, because JSON needs two characters for a quote
+	 * or a line break.
+	 */
+	private static final int LONGEST_BODY = 2 * ProjectDraft.MOST_BYTES + 60_000;
+
+	private static final String NO_DEPLOYS = "cannot deploy a project";
+
+	private static final Duration SILENCE = Duration.ofMinutes(3);
+
+	private final Cluster cluster;
+
+	private final RoleRights rights;
+
+	private final ProjectContainers containers;
+
+	private final ProjectStore store;
+
+	private final DeployHistory history;
+
+	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectStore store,
+			DeployHistory history) {
+		this.history = history;
+		this.cluster = cluster;
+		this.rights = rights;
+		this.containers = containers;
+		this.store = store;
+	}
+
+	/**
+	 * Finds the owner of a project that a client names. All members of a group mean the
+	 * same project, whatever their default groups are.
+	 * @param node its home, or {@code null}
+	 * @return the project, with a {@link Caller} whose new objects belong to its owner
+	 */
+	Target target(String name, @Nullable String node, RequestContext context) {
+		Caller caller = context.caller();
+		if (caller.role() != Caller.Role.USER) {
+			return new Target(name, node, context);
+		}
+		Predicate<String> hasFiles = (
+				owner) -> this.store.of(owner).stream().anyMatch((stored) -> stored.project().name().equals(name));
+		Predicate<String> hasObjects = (owner) -> this.containers.exists(name, owner);
+		// prefer the owner of the files, because a label in a user's files can give the
+		// containers to a group
+		String owner = Stream.of(hasFiles.and(hasObjects), hasFiles, hasObjects)
+			.flatMap((has) -> ownersOf(caller).filter(has))
+			.findFirst()
+			.orElse(caller.defaultOwner());
+		return new Target(name, node, new RequestContext(caller.creatingFor(owner), context.id()));
+	}
+
+	private static Stream<String> ownersOf(Caller caller) {
+		return caller.isAdmin() ? Stream.of("")
+				: Stream.concat(Stream.of(caller.defaultOwner()), caller.owners().stream()).distinct();
+	}
+
+	/**
+	 * Lists the projects whose files the cluster keeps for a user or the user's groups,
+	 * the newest first.
+	 * @param all whether to add those that only have containers
+	 */
+	List<Listed> list(boolean all, RequestContext context) {
+		this.rights.checkUse(context, USE);
+		List<Listed> kept = ownersOf(context.caller()).flatMap((owner) -> this.store.of(owner).stream())
+			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
+			.map((stored) -> new Listed(stored.project().name(), stored.project().node(),
+					Instant.ofEpochMilli(stored.changed()).toString(), stored.by()))
+			.toList();
+		return !all ? kept
+				: Stream
+					.concat(kept.stream(),
+							this.containers.projects(context.caller())
+								.filter((other) -> kept.stream()
+									.noneMatch((one) -> other.equals(List.of(one.name(), one.dockerInstance()))))
+								.map((other) -> new Listed(other.getFirst(), other.getLast(), "", ""))
+								.sorted(Comparator.comparing(Listed::name).thenComparing(Listed::dockerInstance)))
+					.toList();
+	}
+
+	/**
+	 * Lists the deploys of a project that a rollback can return to, the newest first.
+	 * @param withFiles the number of the one deploy whose files to add, or {@code null}
+	 */
+	List<Deployed> deploys(Target target, @Nullable Long withFiles) {
+		return this.history.of(find(target)).stream().map((deploy) -> {
+			Map<String, String> images = new TreeMap<>();
+			deploy.images().forEach((service, image) -> images.put(service, image.name()));
+			return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), images,
+					deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null);
+		}).toList();
+	}
+
+	/**
+	 * Reads the files of a project. If its home does not answer, reads the cluster's
+	 * copy.
+	 * @param moreFiles further files to read from its folder
+	 * @return an {@link OpenedProject}
+	 */
+	EngineResponse open(Target target, List<String> moreFiles) {
+		ProjectId project = find(target);
+		DockerPath path = DockerPath.of("host", "compose", "open");
+		for (String file : moreFiles) {
+			path = path.with("file", file);
+		}
+		try {
+			return send(project, path, null, target.context());
+		}
+		catch (EngineException ex) {
+			StoredProject stored = this.store.find(project);
+			if (stored == null || !moreFiles.isEmpty()) {
+				throw ex;
+			}
+			return ComposeFilter.json(this.cluster.self(), OpenedProject.of(project, stored.layout(), stored.files(),
+					stored, ex.getMessage() + ". You see the files that " + stored.by() + " last applied."));
+		}
+	}
+
+	/**
+	 * Sends an operation to the home of a project.
+	 * @param verb a verb of the {@link ComposeFilter}
+	 * @param to the number of the deploy for a rollback, or {@code null}
+	 * @throws IOException if the client has disconnected
+	 */
+	EngineResponse send(Target target, String verb, @Nullable Long to, InputStream body) throws IOException {
+		ProjectId project = find(target);
+		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
+		if (draft.length > LONGEST_BODY) {
+			throw ProjectDraft.tooLarge();
+		}
+		StoredProject stored = this.store.find(project);
+		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
+			// an older home would ignore the options
+			this.cluster.node(project.node()).require(Capability.DEPLOYS, NO_DEPLOYS);
+		}
+		return send(project, DockerPath.of("host", "compose", verb).with("to", to), (draft.length > 0) ? draft : null,
+				target.context(), verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : "cannot run compose");
+	}
+
+	/**
+	 * Asks the home of a project what a removal would do.
+	 * @return a {@link LocalProjects.Removal}
+	 */
+	EngineResponse previewDown(Target target) {
+		return send(locate(target), DockerPath.of("host", "compose", "preview-down"), null, target.context(),
+				"has no preview of a removal");
+	}
+
+	/**
+	 * Deletes the files that the cluster keeps. Changes nothing on any host.
+	 */
+	void deleteFiles(Target target) {
+		ProjectId project = find(target);
+		StoredProject stored = this.store.find(project);
+		if (stored != null) {
+			if (!stored.mountedFiles().isEmpty() && this.containers.hasContainers(project, target.context())) {
+				throw new EngineException(ErrorCode.CONFLICT, null, "The containers of " + project.name()
+						+ " mount these files, and need them after a failover or a move: remove the project first");
+			}
+			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
+		}
+		this.history.forget(project);
+	}
+
+	/**
+	 * Moves the stored files of a project to its new home.
+	 * @param project the project, as the index names it
+	 */
+	public void moved(String project, NodeName from, NodeName to) {
+		int slash = project.indexOf('/');
+		String name = project.substring(slash + 1);
+		moved(new ProjectId(name, project.substring(0, Math.max(0, slash)), from.value()), to);
+	}
+
+	void moved(ProjectId old, NodeName to) {
+		StoredProject stored = this.store.find(old);
+		if (stored != null) {
+			Caller by = new Caller(stored.by());
+			this.store.put(new ProjectId(old.name(), old.owner(), to.value()), stored.layout(), stored.files(),
+					stored.previousOf(stored.files()), stored.mountedFiles(), by);
+			this.store.put(old, stored.layout(), Map.of(), by);
+			this.history.moved(old, new ProjectId(old.name(), old.owner(), to.value()));
+		}
+	}
+
+	/**
+	 * Returns the location at which an administrator last applied a project. The labels
+	 * of the containers from that run name no compose file.
+	 */
+	public @Nullable ProjectLayout appliedLayout(String name, NodeName home) {
+		StoredProject stored = this.store.find(new ProjectId(name, "", home.value()));
+		return (stored != null) ? stored.layout() : null;
+	}
+
+	private ProjectId find(Target target) {
+		ProjectId project = locate(target);
+		followFailover(project, target.context());
+		return project;
+	}
+
+	/**
+	 * Moves the stored files to the new home of a project that has failed over, because
+	 * they still name the lost host.
+	 */
+	void followFailover(ProjectId project, RequestContext context) {
+		if (this.store.find(project) != null) {
+			return;
+		}
+		this.store.of(project.owner())
+			.stream()
+			.filter((stored) -> stored.project().name().equals(project.name())
+					&& this.containers.hasFailedOver(project, stored, context))
+			.findFirst()
+			.ifPresent((stored) -> moved(stored.project(), new NodeName(project.node())));
+	}
+
+	private ProjectId locate(Target target) {
+		this.rights.checkUse(target.context(), USE);
+		Caller caller = target.context().caller();
+		if (target.node() != null) {
+			return ProjectId.of(target.name(), caller, target.node());
+		}
+		String self = this.cluster.self().value();
+		List<String> homes = this.containers.homes(target.name(), caller);
+		if (homes.size() > 1) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + target.name()
+					+ " exists separately on " + String.join(", ", homes) + ": choose one of these hosts");
+		}
+		Stream<String> stored = this.store.of(ProjectId.ownerOf(caller))
+			.stream()
+			.map(StoredProject::project)
+			.filter((each) -> each.name().equals(target.name()))
+			.map(ProjectId::node);
+		return ProjectId.of(target.name(), caller, Stream.concat(homes.stream(), stored).findFirst().orElse(self));
+	}
+
+	private EngineResponse send(ProjectId project, DockerPath path, byte @Nullable [] body, RequestContext context) {
+		return send(project, path, body, context, "cannot run compose");
+	}
+
+	private EngineResponse send(ProjectId project, DockerPath path, byte @Nullable [] body, RequestContext context,
+			String lack) {
+		NodeName home = this.cluster.node(project.node()).name();
+		EngineRequest request = EngineRequest
+			.of("POST", path.with("project", project.name()), context, Deadline.whileActive(SILENCE))
+			.withBody(body)
+			.withStreaming(StreamOptions.ANSWER);
+		return NodeCalls.send(this.cluster, home, request, lack);
+	}
+
+	/**
+	 * A project, as a client names it.
+	 *
+	 * @param node its home. Without it, the node that has the project, or else this one
+	 */
+	record Target(String name, @Nullable String node, RequestContext context) {
+	}
+
+	/**
+	 * A project whose files the cluster keeps.
+	 *
+	 * @param dockerInstance its home
+	 * @param changed the time at which somebody last applied them
+	 * @param by the name of this user
+	 */
+	record Listed(String name, String dockerInstance, String changed, String by) {
+	}
+
+	/**
+	 * A successful deploy.
+	 *
+	 * @param images the image of each service, as the files name it
+	 * @param rollbackTo the number of the deploy that it has repeated
+	 * @param files the text of each of its files, if the client has asked for them
+	 */
+	record Deployed(long number, String time, String by, Map<String, String> images,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> files) {
+
+	}
+
+}

@@ -1,0 +1,150 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.server.observability.Subject;
+import com.deblox.dockermod.server.rest.ApiController;
+import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.deblox.dockermod.server.web.StreamedResponse;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/**
+ * Serves compose projects: their files, and the runs of compose.
+ */
+@ApiController
+class ProjectsController {
+
+	private final Projects projects;
+
+	ProjectsController(Projects projects) {
+		this.projects = projects;
+	}
+
+	@GetMapping("/cluster/projects")
+	Map<String, List<Projects.Listed>> list(@RequestParam(defaultValue = "false") boolean all,
+			HttpServletRequest request) {
+		return Map.of("projects", this.projects.list(all, ObservedRequests.context(request)));
+	}
+
+	@GetMapping("/cluster/projects/{name}/files")
+	void open(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(defaultValue = "") List<String> file, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
+		ObservedRequests.audit(request, null);
+		write(this.projects.open(target(name, node, request), file), response);
+	}
+
+	@DeleteMapping("/cluster/projects/{name}/files")
+	void deleteFiles(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) {
+		this.projects.deleteFiles(target(name, node, request));
+		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+	}
+
+	@PostMapping("/cluster/projects/{name}/check")
+	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), "check", null, request.getInputStream()), response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/up")
+	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "up", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/deploy")
+	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "deploy", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/deploy/preview")
+	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), "preview-deploy", null, request.getInputStream()),
+				response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/rollback")
+	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
+			throws IOException, ServletException {
+		follow(target(name, node, request), "rollback", to, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/rollback/preview")
+	void previewRollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), "preview-rollback", to, request.getInputStream()),
+				response);
+	}
+
+	@GetMapping("/cluster/projects/{name}/deploys")
+	Map<String, List<Projects.Deployed>> deploys(@PathVariable String name,
+			@RequestParam(required = false) @Nullable String node, @RequestParam(required = false) @Nullable Long files,
+			HttpServletRequest request) {
+		if (files != null) {
+			ObservedRequests.audit(request, null);
+		}
+		return Map.of("deploys", this.projects.deploys(target(name, node, request), files));
+	}
+
+	@PostMapping("/cluster/projects/{name}/down")
+	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "down", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/down/preview")
+	void previewDown(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.previewDown(target(name, node, request)), response);
+	}
+
+	@GetMapping("/cluster/projects/{name}/progress")
+	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "progress", null, request, response);
+	}
+
+	private void follow(Projects.Target target, String verb, @Nullable Long to, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		StreamedResponse.send(request, response, this.projects.send(target, verb, to, request.getInputStream()), null,
+				false);
+	}
+
+	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
+		Projects.Target target = this.projects.target(name, node, ObservedRequests.context(request));
+		// name only the project in the audit log, because compose's own requests name the
+		// containers
+		String owner = Objects.requireNonNullElse(target.context().caller().ownerOfNew(null), "");
+		ObservedRequests.about(request,
+				(subjects) -> subjects.add(new Subject(Subject.Kind.PROJECT, name, "", name, "", "", owner, "")));
+		return target;
+	}
+
+	private static void write(EngineResponse answer, HttpServletResponse response) throws IOException {
+		byte[] body = answer.takeBody();
+		StreamedResponse.head(response, answer);
+		response.getOutputStream().write(body);
+	}
+
+}

@@ -1,0 +1,203 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.CreateRequest;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.Dependency;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Filters the requests of compose while it creates and starts some replicas of one
+ * service. Compose sees none of the service's containers, and so changes none. Each new
+ * one gets the number and the anonymous volumes of the one that it replaces, and a
+ * temporary name as in compose's own recreate. Thread-safe.
+ */
+final class ReplicaGate implements UnaryOperator<Engine> {
+
+	private final Template template;
+
+	private final Set<String> hidden;
+
+	private final List<Slot> slots;
+
+	private final List<Created> created = new CopyOnWriteArrayList<>();
+
+	/** Runs before the first start. A later start repeats it only if it has failed. */
+	private final SingletonSupplier<Boolean> preparation;
+
+	/**
+	 * Creates the gate for one call of compose.
+	 * @param hidden the ids of the containers that compose must not see
+	 * @param slots the places of the new replicas, which compose counts from 1
+	 * @param beforeStart runs when all are created, and none has started
+	 */
+	ReplicaGate(Template template, Set<String> hidden, List<Slot> slots, Consumer<List<Created>> beforeStart) {
+		this.template = template;
+		this.hidden = hidden;
+		this.slots = slots;
+		this.preparation = SingletonSupplier.of(() -> {
+			beforeStart.accept(created());
+			return true;
+		});
+	}
+
+	List<Created> created() {
+		return List.copyOf(this.created);
+	}
+
+	@Override
+	public Engine apply(Engine next) {
+		return (request) -> switch (request.operation().name()) {
+			case "GET /containers/json" -> hide(next.execute(request));
+			case "POST /containers/create" -> create(request, next);
+			case "POST /containers/{id}/start" -> start(request, next);
+			default -> next.execute(request);
+		};
+	}
+
+	private EngineResponse hide(EngineResponse list) {
+		if (list.isError()) {
+			return list;
+		}
+		ArrayNode rows = JsonMapper.shared().readValue(list.takeBody(), ArrayNode.class);
+		rows.removeIf((row) -> this.hidden.contains(new ContainerSummary(row).id()));
+		return list.withBody(JsonMapper.shared().writeValueAsBytes(rows));
+	}
+
+	private EngineResponse create(EngineRequest request, Engine next) {
+		ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
+		ObjectNode labels = spec.withObjectProperty("Labels");
+		int index = labels.path(Labels.NUMBER).asInt(0) - 1;
+		if (index < 0 || index >= this.slots.size()) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"Somebody else changes the containers of the project at the same time: deploy it again");
+		}
+		Slot slot = this.slots.get(index);
+		String given = Objects.toString(request.path().parameter("name"), "");
+		String name = this.template.hasFixedName() ? given : given.replaceFirst("\\d+$", String.valueOf(slot.number()));
+		labels.put(Labels.NUMBER, String.valueOf(slot.number()))
+
+			// compose leaves out the dependencies if it starts one service alone
+			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
+		for (JsonNode endpoint : new CreateRequest(spec).endpoints()) {
+			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
+				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
+			}
+		}
+		ContainerDetails old = slot.old();
+		if (old != null) {
+			inheritVolumes(old, spec);
+		}
+		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
+		NodeResponse.Answered response = NodeResponse.Answered
+			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
+				.withContext(new RequestContext(request.caller(), new RequestId(this.template.deploy())))
+				.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
+		String id = response.createdId();
+		if (id != null) {
+			this.created.add(new Created(id, response.node(), name, old));
+		}
+		return response.toResponse();
+	}
+
+	/**
+	 * Gives a new replica the anonymous volumes of the old one, as compose's own recreate
+	 * does.
+	 */
+	private void inheritVolumes(ContainerDetails old, ObjectNode spec) {
+		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
+		CreateRequest request = new CreateRequest(spec);
+		Set<String> open = Stream.concat(this.template.image().volumePaths().stream(), request.volumePaths().stream())
+			.map(UnixPaths::clean)
+			.collect(Collectors.toSet());
+		request.settings().tmpfsPaths().forEach((path) -> open.remove(UnixPaths.clean(path)));
+		request.settings().binds().forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
+		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
+		request.settings()
+			.mounts()
+			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
+		for (MountPoint had : old.mounts().filter((one) -> one.isVolume() && !FileVolume.isName(one.name())).toList()) {
+			if (open.contains(had.destination())) {
+				mounts.putIfAbsent(had.destination(),
+						spec.objectNode().put("Type", "volume").put("Target", had.destination()));
+			}
+			ObjectNode mount = mounts.get(had.destination());
+			if (mount != null && new MountRequest(mount).isAnonymousVolume()) {
+				mount.put("Source", had.name());
+			}
+		}
+		hostConfig.putArray("Mounts").addAll(mounts.values());
+	}
+
+	private EngineResponse start(EngineRequest request, Engine next) {
+		try {
+			this.preparation.obtain();
+		}
+		catch (DaemonError ex) {
+			throw new EngineException(ErrorCode.CONFLICT, null, ex.getMessage(), ex);
+		}
+		return next.execute(request);
+	}
+
+	/**
+	 * What all new replicas of a service have in common.
+	 *
+	 * @param deploy the request id of the deploy, which becomes a label
+	 * @param hasFixedName whether the service has {@code container_name}
+	 */
+	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, boolean hasFixedName) {
+
+	}
+
+	/**
+	 * The place of one replica.
+	 *
+	 * @param old the container that has it now, or {@code null}
+	 */
+	record Slot(int number, @Nullable ContainerDetails old) {
+
+	}
+
+	/**
+	 * A new replica.
+	 *
+	 * @param name the name that it has, or gets from the old one
+	 */
+	record Created(String id, NodeName host, String name, @Nullable ContainerDetails old) {
+
+	}
+
+}

@@ -1,0 +1,269 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.traffic.Traffic;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Brings the containers of a project to its model, service by service in the order of
+ * their dependencies. It removes no old container, so that a {@link DeploySettlement} can
+ * keep either version. Each instance serves one run.
+ */
+final class Rollout {
+
+	/**
+	 * Matches the lines of compose that the rollout hides. They have wrong names, because
+	 * compose counts the new replicas from 1.
+	 */
+	private static final Pattern PROGRESS = Pattern.compile("\\s*Container \\S+\\s+(Creat|Start)(ing|ed)\\s*");
+
+	private final Deployer.Run run;
+
+	private final ComposeModel model;
+
+	private final Deploy.Journal journal;
+
+	private final Project before;
+
+	private final EngineClient client;
+
+	/** The ids of the old containers that this run has renamed. */
+	private final Set<String> retired = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The ids of the containers that this run has started, and of those that have passed
+	 * their startup check.
+	 */
+	private final Set<String> started = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> proved = ConcurrentHashMap.newKeySet();
+
+	/** The hosts of the new containers, which the index may not show yet. */
+	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Allows one call of compose at a time, because two would both create a missing
+	 * network.
+	 */
+	private final Lock compose = new ReentrantLock();
+
+	/**
+	 * The first failure of any service. After it, the rollout stops no further old
+	 * container.
+	 */
+	private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+
+	Rollout(Deployer.Run run, Project before, Deploy.Journal journal) {
+		this.run = run;
+		this.model = run.model();
+		this.journal = journal;
+		this.before = before;
+		this.client = run.parts().containers().client(run.context());
+	}
+
+	/**
+	 * Executes the steps of a plan.
+	 * @throws DaemonError if a service does not run
+	 */
+	void run(List<ComposePlan.Step> plan) {
+		Map<String, ComposePlan.Step> steps = plan.stream()
+			.collect(Collectors.toMap(ComposePlan.Step::service, Function.identity()));
+		// stop these containers first, because another service may need their ports and
+		// volumes
+		retire(plan.stream()
+			.filter((step) -> step.is("remove") || (step.is("recreate")
+					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
+			.flatMap((step) -> replicas(step.service()).stream())
+			.toList(), List.of(), false);
+		for (List<String> level : this.model.levels()) {
+			Concurrently.forEach(level, (service) -> {
+				try {
+					new ServiceRollout(this, Objects.requireNonNull(steps.get(service)))
+						.run(DeployPlanner.restarts(service, this.model, steps));
+				}
+				catch (RuntimeException ex) {
+					this.failure.compareAndSet(null, ex);
+				}
+			});
+			checkWanted();
+		}
+		Set<String> ids = new HashSet<>(this.started);
+		this.before.containers().stream().filter(ContainerDetails::isWell).map(DockerObject::id).forEach(ids::add);
+		ids.removeAll(this.retired);
+		this.before.containers()
+			.stream()
+			.filter(ContainerDetails::isWell)
+			.map(DockerObject::id)
+			.forEach(this.proved::add);
+		await(ids);
+	}
+
+	private void checkWanted() {
+		RuntimeException first = this.failure.get();
+		if (first != null) {
+			throw first;
+		}
+	}
+
+	Deployer.Run deploy() {
+		return this.run;
+	}
+
+	EngineClient client() {
+		return this.client;
+	}
+
+	String id() {
+		return this.journal.id();
+	}
+
+	/** Returns the containers that a service had, the lowest number first. */
+	List<ContainerDetails> replicas(String service) {
+		return this.before.containers()
+			.stream()
+			.filter((one) -> one.label(Labels.SERVICE).equals(service))
+			.sorted(Comparator.comparing((ContainerDetails one) -> TemporaryName.isRetired(one.name()))
+				.thenComparingInt(Rollout::numberOf))
+			.toList();
+	}
+
+	static int numberOf(ContainerDetails replica) {
+		return replica.labels().path(Labels.NUMBER).asInt(0);
+	}
+
+	Set<String> retired() {
+		return Set.copyOf(this.retired);
+	}
+
+	/**
+	 * Lets compose scale one service. Compose counts only the containers that the gate
+	 * shows.
+	 */
+	void up(String service, int scale, ReplicaGate gate) {
+		this.compose.lock();
+		try {
+			checkWanted();
+			String error = this.run.parts()
+				.runs()
+				.call(this.model.command("up", "--detach", "--no-build", "--pull=never", "--no-deps", "--no-recreate",
+						"--scale=" + service + "=" + scale, service), this.run.context().caller(), gate, (line) -> {
+							if (!PROGRESS.matcher(line).matches()) {
+								this.run.progress().print(line);
+							}
+						});
+			if (error != null) {
+				throw new DaemonError(ErrorCode.CONFLICT.status(),
+						"The service " + service + " does not start: " + error);
+			}
+		}
+		finally {
+			this.compose.unlock();
+		}
+	}
+
+	/**
+	 * Notes a container that compose has started.
+	 * @param host the host of a new one, or {@code null}
+	 */
+	void started(String id, @Nullable NodeName host, String name) {
+		this.started.add(id);
+		Stream.ofNullable(host).forEach(this.hosts::add);
+		this.run.progress().print(name, (host != null) ? "Started on " + host : "Started");
+	}
+
+	/**
+	 * Gives the names of old containers to their successors, and stops the old ones once
+	 * they get no new requests. It renames them first, because a rollback brings back
+	 * only the containers with a retired name.
+	 * @param isReplaced whether their successors serve already
+	 */
+	void retire(List<ContainerDetails> containers, List<ReplicaGate.Created> successors, boolean isReplaced) {
+		checkWanted();
+		List<ContainerDetails> old = containers.stream().filter((one) -> !this.retired.contains(one.id())).toList();
+		Concurrently.forEach(old, (one) -> {
+			this.retired.add(one.id());
+			this.client.rename(one.id(), this.journal.retiredName(one.name()));
+		});
+		Concurrently.forEach(successors, (one) -> this.client.rename(one.id(), one.name()));
+		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
+		running.forEach((one) -> this.run.progress().print(one.name(), "Stopping the old one"));
+		Runnable stop = () -> Concurrently.forEach(old, (one) -> {
+			this.client.stop(one);
+			// clear the restart policy, or a restart of the daemon would run the old
+			// container beside the new one
+			this.client.setRestartPolicy(one.id(), JsonNodeFactory.instance.objectNode().put("Name", "no"));
+		});
+		Traffic traffic = this.run.parts().lifecycle().traffic();
+		if (isReplaced) {
+			traffic.without(running, stop);
+		}
+		else {
+			traffic.withoutReplicas(running, stop);
+		}
+		running.forEach((one) -> this.run.progress().print(one.name(), "Stopped the old one"));
+	}
+
+	/** Waits until containers are healthy, have run for a while, or have ended well. */
+	void await(Collection<String> ids) {
+		ProjectContainers containers = this.run.parts().containers();
+		List<ContainerSummary> rows = containers.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context())
+			.stream()
+			.filter((row) -> ids.contains(row.id()))
+			.toList();
+		if (rows.size() < ids.size()) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(),
+					"A container of the project is gone, or its host does not answer: deploy it again");
+		}
+		try {
+			String error = health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(
+					rows.stream().filter((row) -> !this.proved.contains(row.id()) || !isWell(row)).toList(),
+					this.run.progress());
+			if (error != null) {
+				throw new DaemonError(ErrorCode.CONFLICT.status(), error);
+			}
+			this.proved.addAll(ids);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+	}
+
+	private boolean isWell(ContainerSummary row) {
+		return this.client.inspect(row.id()).isWell();
+	}
+
+	ServiceHealth health(List<ContainerSummary> proved) {
+		return this.run.parts().containers().health(this.run.project(), Map.of("", proved), this.run.context());
+	}
+
+}

@@ -1,0 +1,130 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The output of one run of compose, as lines of JSON. Clients can start to read it at any
+ * time, and none of them delays the run. Thread-safe.
+ */
+final class RunOutput {
+
+	private static final int MOST_LINES = 500;
+
+	private static final int LONGEST_LINE = 1000;
+
+	/** An empty line after this time keeps proxies from closing the connection. */
+	private static final Duration SILENCE = Duration.ofSeconds(10);
+
+	private final Deque<String> lines = new ArrayDeque<>();
+
+	private final Runnable whenOver;
+
+	private long written;
+
+	private boolean isOver;
+
+	private @Nullable String error;
+
+	/**
+	 * Creates the output of a run.
+	 * @param whenOver runs before any client learns that the run is over
+	 */
+	RunOutput(Runnable whenOver) {
+		this.whenOver = whenOver;
+	}
+
+	synchronized void print(String line) {
+		if (!line.isBlank() && !this.isOver) {
+			add(Map.of("line", shorten(line)));
+		}
+	}
+
+	/** Prints what happens to a container, as compose does. */
+	void print(String container, String event) {
+		print("Container " + TemporaryName.withoutComposePrefix(container) + "  " + event);
+	}
+
+	static String shorten(String line) {
+		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
+	}
+
+	synchronized void end(@Nullable String error) {
+		this.whenOver.run();
+		this.isOver = true;
+		this.error = error;
+		add((error != null) ? Map.of("done", true, "error", error) : Map.of("done", true));
+	}
+
+	/** Waits for the end of the run, and returns its error or {@code null}. */
+	synchronized @Nullable String awaitError(Duration limit) throws InterruptedException {
+		Deadline deadline = Deadline.in(limit);
+		while (!this.isOver && !deadline.isExpired()) {
+			wait(deadline.remaining().toMillis() + 1);
+		}
+		return this.isOver ? this.error
+				: "Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end";
+	}
+
+	synchronized boolean isOver() {
+		return this.isOver;
+	}
+
+	synchronized void add(Map<String, ?> message) {
+		if (this.lines.size() == MOST_LINES) {
+			this.lines.removeFirst();
+		}
+		this.lines.addLast(JsonMapper.shared().writeValueAsString(message));
+		this.written++;
+		notifyAll();
+	}
+
+	/** Returns the lines so far, and all further ones. */
+	InputStream follow() {
+		return new Follower();
+	}
+
+	private final class Follower extends ProducedStream {
+
+		private long read;
+
+		@Override
+		@SuppressWarnings("WaitNotInLoop")
+		protected byte @Nullable [] next() throws IOException {
+			synchronized (RunOutput.this) {
+				if (this.read == RunOutput.this.written) {
+					if (isOver()) {
+						return null;
+					}
+					try {
+						RunOutput.this.wait(SILENCE.toMillis());
+					}
+					catch (InterruptedException ex) {
+						Thread.currentThread().interrupt();
+						throw new IOException("The reader of the progress has left", ex);
+					}
+				}
+				long known = Math.max(0, RunOutput.this.lines.size() - (RunOutput.this.written - this.read));
+				this.read = RunOutput.this.written;
+				return RunOutput.this.lines.stream()
+					.skip(known)
+					.collect(Collectors.joining("\n", "", "\n"))
+					.getBytes(StandardCharsets.UTF_8);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,97 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+
+/**
+ * Compares the files of a deploy with those in the folder on the host. The client has not
+ * seen the host's files, so a deploy may replace only the texts that the cluster has put
+ * there.
+ *
+ * @param files the files of the deploy
+ * @param onHost the texts that the folder on the host has under their names, and under
+ * the stored ones
+ * @param stored the files that the cluster has last saved
+ * @param isSameFolder whether the client works in that very folder
+ */
+record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<String, String> stored,
+		boolean isSameFolder) {
+
+	/**
+	 * Returns the files whose new text the host does not get, because a service keeps its
+	 * data in them.
+	 */
+	Set<String> left(ComposeModel model) {
+		return this.files.keySet()
+			.stream()
+			.filter((name) -> this.onHost.containsKey(name) && model.mayWrite(name)
+					&& (this.isSameFolder || Objects.equals(this.files.get(name), this.stored.get(name))))
+			.collect(Collectors.toSet());
+	}
+
+	/** Returns the current texts of the host's files that the deploy replaces. */
+	Map<String, String> replaced(ComposeModel model) {
+		Map<String, String> replaced = new TreeMap<>(this.onHost);
+		replaced.keySet().retainAll(this.files.keySet());
+		replaced.keySet().removeAll(left(model));
+		replaced.entrySet().removeAll(this.files.entrySet());
+		return replaced;
+	}
+
+	/**
+	 * Objects if the deploy would overwrite a text that only the host has, or leave a
+	 * dropped file where a service sees it.
+	 */
+	void check(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+		replaced(model).forEach((name, text) -> {
+			if (!text.equals(this.stored.get(name))) {
+				findings.add(true, "The file " + Path.of(model.folder(), name) + " on " + project.node()
+						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
+			}
+		});
+		// the user must delete a dropped file, because Docker's API cannot
+		Map<String, String> dropped = new TreeMap<>(this.onHost);
+		dropped.keySet().removeIf((name) -> this.files.containsKey(name) || model.mayWrite(name) || this.isSameFolder);
+		model.services()
+			.keySet()
+			.stream()
+			.flatMap((service) -> model.versions(service, dropped).keySet().stream())
+			.filter(dropped::containsKey)
+			.forEach((name) -> findings.add(true,
+					"The project no longer has " + name + ", and its service would still see it: delete "
+							+ Path.of(model.folder(), name) + " on " + project.node() + "."));
+		checkData(model, findings);
+	}
+
+	/**
+	 * Objects to a new mode or owner of a file that a service writes to. The service
+	 * would get a fresh copy, and lose what it has written.
+	 */
+	private void checkData(ComposeModel model, ComposeWarnings findings) {
+		for (MountedFile file : model.files()) {
+			if (!file.isPortable() && file.text().equals(this.stored.get(file.name()))
+					&& !DeployOptions.of(this.files)
+						.modeOf(file.name(), file.text())
+						.equals(DeployOptions.of(this.stored).modeOf(file.name(), file.text()))) {
+				findings.add(true, "The file " + file.name() + " has another mode or owner, so its service would start "
+						+ "again with your copy, and lose what it has written there.");
+			}
+		}
+	}
+
+	/** Leaves out the texts, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "SentFiles" + this.files.keySet();
+	}
+
+}

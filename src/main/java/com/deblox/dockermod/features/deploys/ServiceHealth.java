@@ -1,0 +1,236 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits until the containers of a project pass the same startup check as in an update.
+ * Each instance serves one run of compose.
+ */
+final class ServiceHealth {
+
+	/**
+	 * The longest wait: a health check can be configured to take any time, and only a few
+	 * runs may be active at once.
+	 */
+	static final Duration LIMIT = Duration.ofMinutes(10);
+
+	/**
+	 * The time in which a container may restart, because many services exit until their
+	 * database is ready.
+	 */
+	static final Duration RESTARTS = Duration.ofSeconds(30);
+
+	/** Extra time for the last requests to the daemons. */
+	private static final Duration RESERVE = Duration.ofMinutes(5);
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private static final int AT_ONCE = 32;
+
+	private static final int LONGEST_TEXT = 1000;
+
+	private final ProjectId project;
+
+	private final EngineClient client;
+
+	private final Set<String> ranBefore;
+
+	private final Duration limit;
+
+	private final Duration restarts;
+
+	private volatile boolean isOver;
+
+	/**
+	 * Prepares the wait.
+	 * @param before the listed containers before the run, by service
+	 * @param limit the time for the health checks
+	 * @param restarts the time in which a container may restart
+	 */
+	ServiceHealth(ProjectId project, Engine cluster, RequestContext context, Map<String, List<ContainerSummary>> before,
+			Duration limit, Duration restarts) {
+		this.project = project;
+		this.client = new EngineClient((request) -> {
+			if (this.isOver) {
+				throw new CancellationException("The run is over");
+			}
+			return cluster.execute(request);
+		}, context);
+		this.ranBefore = before.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((row) -> row.status().equals("running"))
+			.map(DockerObject::id)
+			.collect(Collectors.toSet());
+		this.limit = limit;
+		this.restarts = restarts;
+	}
+
+	/**
+	 * Waits for all containers, or for the first one that fails.
+	 * @param rows the listed containers
+	 * @return the error with the last lines of the log, or {@code null}
+	 */
+	@Nullable String await(List<ContainerSummary> rows, RunOutput progress) throws InterruptedException {
+		long began = System.nanoTime();
+		ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("health").factory());
+		try {
+			CompletionService<String> results = new ExecutorCompletionService<>(threads);
+			for (ContainerSummary row : rows) {
+				Future<String> _ = results.submit(() -> await(row, began, progress));
+			}
+			for (int i = 0; i < rows.size(); i++) {
+				Future<String> result = results.poll(left(this.limit.plus(RESERVE), began).toMillis(),
+						TimeUnit.MILLISECONDS);
+				String error = (result != null) ? result.get() : unknown("Docker does not answer");
+				if (!error.isEmpty()) {
+					return error;
+				}
+			}
+			return null;
+		}
+		catch (ExecutionException ex) {
+			return unknown((ex.getCause() != null) ? ex.getCause().getMessage() : ex.getMessage());
+		}
+		finally {
+			this.isOver = true;
+			threads.shutdown();
+		}
+	}
+
+	/** Returns the error, or an empty string. */
+	private String await(ContainerSummary row, long began, RunOutput progress) {
+		String id = row.id();
+
+		ContainerDetails container = this.client.inspect(id);
+		boolean isKept = this.ranBefore.contains(id);
+		if (isKept && container.restartCount() == 0 && container.isRunning() && !container.hasHealth()) {
+			return "";
+		}
+		progress.print(row.name(), "Waiting");
+		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
+		while (failure != null && isRestarted(failure.container()) && left(this.restarts, began).isPositive()) {
+			this.client.pause(INTERVAL);
+			failure = findFailure(id, this.client.inspect(id).restartCount(), began);
+		}
+		if (failure != null && !hasCompleted(failure.container())) {
+			progress.print(row.name(), "Failed");
+			return describe(failure);
+		}
+		boolean hasCheck = container.hasHealth();
+		progress.print(row.name(), ((failure != null) ? "Exited with code 0" : (hasCheck ? "Healthy" : "Running")));
+		return "";
+	}
+
+	private StartupCheck.@Nullable Failure findFailure(String id, int restartsSoFar, long began) {
+		return new StartupCheck(this.client).findFailure(id, restartsSoFar, left(this.limit, began));
+	}
+
+	/**
+	 * Adds the reason to an error of compose, which only names the container that another
+	 * service depends on.
+	 * @param rows the listed containers
+	 */
+	String explain(String error, List<ContainerSummary> rows) {
+		for (ContainerSummary row : rows) {
+			String status = row.statusText();
+			boolean isNamed = Stream.of(error.split("[\\s\"]+", -1))
+				.anyMatch((word) -> word.equals(row.name()) || word.equals(row.label(Labels.SERVICE)));
+			if (isNamed && status.matches("Exited \\([1-9].*|Restarting.*|.*\\(unhealthy\\)")) {
+				try {
+					StartupCheck.Failure failure = new StartupCheck(this.client).findFailure(row.id(), 0,
+							Duration.ZERO);
+					return (failure != null) ? error + ". " + describe(failure) : error;
+				}
+				catch (DaemonError | EngineException ex) {
+					// the log only explains the error, so report the error without it
+					return error;
+				}
+			}
+		}
+		return error;
+	}
+
+	/** Describes a container that has ended or fails its health check. */
+	String describe(String id) {
+		StartupCheck.Failure failure = new StartupCheck(this.client).findFailure(id, -1, Duration.ZERO);
+		return describe(Objects.requireNonNull(failure));
+	}
+
+	private static boolean isRestarted(ContainerDetails container) {
+		return container.isRestarting()
+				|| (container.isRunning() && container.restartCount() > 0 && !container.health().equals("unhealthy"));
+	}
+
+	private static boolean hasCompleted(ContainerDetails container) {
+		return container.status().equals("exited") && container.exitCode(1) == 0;
+	}
+
+	/** Describes a failure: the reason on the first line, and then the end of the log. */
+	private String describe(StartupCheck.Failure failure) {
+		ContainerDetails container = failure.container();
+		String failed = "The container " + TemporaryName.withoutComposePrefix(container.name()) + " has failed";
+		// hide the log of another owner's container, because all members of the group can
+		// read this output
+		if (this.project.owner().startsWith(Caller.GROUP) && !container.owner().equals(this.project.owner())) {
+			return failed + ": read its log";
+		}
+		String reason = failure.reason();
+		if (isRestarted(container)) {
+			// Docker forgets the exit code when it starts the container again
+			reason = (container.isRestarting() ? reason : "it has exited") + ", and Docker keeps restarting it";
+		}
+		else if (container.isRunning() && container.health().equals("starting")) {
+			reason = "it is not healthy yet, and the node waits no longer. Apply the files again to wait once more";
+		}
+		return failed + ": " + cut(reason.replaceAll("\\s+", " "))
+				+ (failure.lastLines().isEmpty() ? ""
+						: failure.lastLines()
+							.lines()
+							.map(ServiceHealth::cut)
+							.collect(Collectors.joining("\n", ". Its last lines:\n", "")));
+	}
+
+	private static String cut(String text) {
+		return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
+	}
+
+	static String unknown(@Nullable String reason) {
+		return "The node cannot tell whether the containers run (" + reason
+				+ "): look at them, or apply the files again";
+	}
+
+	private static Duration left(Duration time, long began) {
+		return time.minusNanos(System.nanoTime() - began);
+	}
+
+}

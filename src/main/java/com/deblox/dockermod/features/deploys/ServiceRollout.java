@@ -1,0 +1,216 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Executes the step of one service in a {@link Rollout}.
+ */
+final class ServiceRollout {
+
+	private final Rollout rollout;
+
+	private final ComposePlan.Step step;
+
+	private final String name;
+
+	private final ComposeModel model;
+
+	private final JsonNode service;
+
+	private final EngineClient client;
+
+	private final boolean isJob;
+
+	/** The ids of all containers that the service has had until now. */
+	private final Set<String> known = new HashSet<>();
+
+	ServiceRollout(Rollout rollout, ComposePlan.Step step) {
+		this.rollout = rollout;
+		this.step = step;
+		this.name = step.service();
+		this.model = rollout.deploy().model();
+		this.service = this.model.entry("services", this.name);
+		this.client = rollout.client();
+		this.isJob = this.model.isNeeded(this.name, Dependency.COMPLETED);
+	}
+
+	/**
+	 * Adds, replaces, starts and removes replicas, in an order that keeps as many as
+	 * possible running.
+	 * @param restarts whether the replicas that stay must restart
+	 */
+	void run(boolean restarts) {
+		List<ContainerDetails> all = this.rollout.replicas(this.name);
+		all.forEach((one) -> this.known.add(one.id()));
+		if (this.isJob) {
+			all.forEach((one) -> Lifecycle.awaitEnd(one, this.client));
+		}
+		if (this.step.is("keep")) {
+			return;
+		}
+		Set<Integer> numbers = new HashSet<>();
+		List<ContainerDetails> staying = all.stream()
+			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(Rollout.numberOf(one)))
+			.toList();
+		List<ContainerDetails> surplus = all.stream().filter((one) -> !staying.contains(one)).toList();
+		boolean startsFirst = UpdateConfig.START_FIRST.equals(this.step.order());
+		if (!startsFirst) {
+			this.rollout.retire(surplus, List.of(), false);
+		}
+		if (this.step.is("recreate")) {
+			replace(staying, startsFirst);
+		}
+		else {
+			resume(staying, restarts);
+		}
+		add(IntStream.iterate(1, (number) -> number + 1)
+			.filter((number) -> !numbers.contains(number))
+			.limit(this.step.containers() - staying.size())
+			.mapToObj((number) -> new ReplicaGate.Slot(number, null))
+			.toList());
+		if (startsFirst) {
+			this.rollout.retire(surplus, List.of(), false);
+		}
+	}
+
+	private void replace(List<ContainerDetails> replicas, boolean startsFirst) {
+		UpdateConfig config = UpdateConfig.of(this.service);
+		boolean isFirst = true;
+		for (List<ContainerDetails> old : replicas.stream()
+			.gather(Gatherers
+				.windowFixed(Math.min(replicas.size() + 1, config.groupSize(startsFirst || this.step.order() == null))))
+			.toList()) {
+			this.client.pause(isFirst ? Duration.ZERO : config.delay());
+			isFirst = false;
+			List<ReplicaGate.Created> created = create(
+					old.stream().map((one) -> new ReplicaGate.Slot(Math.max(1, Rollout.numberOf(one)), one)).toList(),
+					(successors) -> {
+						if (!startsFirst) {
+							this.rollout.retire(old, successors, false);
+						}
+					});
+			await(created.stream().map(ReplicaGate.Created::id).toList());
+			monitor(created, config.monitor());
+			if (startsFirst) {
+				this.rollout.retire(old, created, true);
+			}
+		}
+	}
+
+	/**
+	 * Watches new replicas for some time. One that replaces a working replica fails the
+	 * deploy if it exits, even with the code 0.
+	 */
+	private void monitor(List<ReplicaGate.Created> created, Duration time) {
+		List<ContainerDetails> watched = created.stream()
+			.filter((one) -> !this.isJob && Stream.ofNullable(one.old()).anyMatch(ContainerDetails::isWell))
+			.map((one) -> this.client.inspect(one.id()))
+			.toList();
+		Deadline end = Deadline.in(time);
+		do {
+			this.client.pause(end.remaining(Duration.ofSeconds(1)));
+			for (ContainerDetails first : watched) {
+				ContainerDetails now = this.client.inspect(first.id());
+				if (!now.isWell() || now.restartCount() > first.restartCount()) {
+					throw new DaemonError(ErrorCode.CONFLICT.status(),
+							this.rollout.health(List.of()).describe(now.id()));
+				}
+			}
+		}
+		while (!end.isExpired());
+	}
+
+	private void add(List<ReplicaGate.Slot> slots) {
+		if (!slots.isEmpty()) {
+			awaitIfNeeded(create(slots, (created) -> {
+			}).stream().map(ReplicaGate.Created::id).toList());
+		}
+	}
+
+	private List<ReplicaGate.Created> create(List<ReplicaGate.Slot> slots,
+			Consumer<List<ReplicaGate.Created>> beforeStart) {
+		ReplicaGate gate = gate(this.known, slots, beforeStart);
+		this.rollout.up(this.name, slots.size(), gate);
+		for (ReplicaGate.Created created : gate.created()) {
+			this.known.add(created.id());
+			this.rollout.started(created.id(), created.host(), created.name());
+		}
+		if (gate.created().size() != slots.size()) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(),
+					"Somebody else changes the containers of " + this.name + " at the same time: deploy it again");
+		}
+		return gate.created();
+	}
+
+	private ReplicaGate gate(Set<String> hidden, List<ReplicaGate.Slot> slots,
+			Consumer<List<ReplicaGate.Created>> beforeStart) {
+		Deployer.Run run = this.rollout.deploy();
+		Set<String> all = new HashSet<>(hidden);
+		all.addAll(this.rollout.retired());
+		return new ReplicaGate(new ReplicaGate.Template(this.rollout.id(), this.model.dependencies(this.name),
+				run.parts().images().find(this.model.imageOf(this.name), run.context()),
+				this.service.has("container_name")), all, slots, beforeStart);
+	}
+
+	/**
+	 * Restarts the replicas that run one at a time, and lets compose start the others.
+	 */
+	private void resume(List<ContainerDetails> replicas, boolean restarts) {
+		Deployer.Run run = this.rollout.deploy();
+		List<ContainerDetails> stopped = replicas.stream().filter((one) -> this.isJob || !one.isRunning()).toList();
+		for (ContainerDetails replica : replicas) {
+			if (restarts && !stopped.contains(replica)) {
+				run.progress().print(replica.name(), "Restarting");
+				try {
+					run.parts().lifecycle().restart(replica, ProjectHooks.of(this.service), this.client);
+				}
+				catch (DaemonError ex) {
+					throw new DaemonError(ex.status(),
+							replica.name() + " does not run after its restart: " + ex.getMessage());
+				}
+			}
+		}
+		if (!stopped.isEmpty()) {
+			this.rollout.up(this.name, replicas.size(), gate(Set.of(), List.of(), (created) -> {
+			}));
+			stopped.forEach((one) -> this.rollout.started(one.id(), null, one.name()));
+			awaitIfNeeded(stopped.stream().map(DockerObject::id).toList());
+		}
+	}
+
+	/**
+	 * Waits only for a job, or for a service that others need healthy. The rollout checks
+	 * the rest at its end, because they may need a service that starts later.
+	 */
+	private void awaitIfNeeded(List<String> ids) {
+		if (this.isJob || this.model.isNeeded(this.name, Dependency.HEALTHY)) {
+			await(ids);
+		}
+	}
+
+	private void await(List<String> ids) {
+		if (this.isJob) {
+			ids.forEach((id) -> Lifecycle.awaitEnd(this.client.inspect(id), this.client));
+		}
+		this.rollout.await(ids);
+	}
+
+}

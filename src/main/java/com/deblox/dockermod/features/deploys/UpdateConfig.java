@@ -1,0 +1,57 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import com.deblox.dockermod.server.web.BadRequests;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The {@code deploy.update_config} of a service.
+ *
+ * @param order start-first, stop-first, or an empty string if the node chooses
+ * @param parallelism how many replicas are replaced at once. 0 means all, and a negative
+ * number that the node chooses
+ * @param delay the pause between two groups of replicas
+ * @param monitor how long new replicas must stay well before the next step
+ */
+record UpdateConfig(String order, int parallelism, Duration delay, Duration monitor) {
+
+	static final String START_FIRST = "start-first";
+
+	static final String STOP_FIRST = "stop-first";
+
+	private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(h|ms|m|s)");
+
+	private static final Map<String, Integer> MILLIS = Map.of("h", 3_600_000, "m", 60_000, "s", 1000, "ms", 1);
+
+	/** Reads a service of a model, in which compose has written each time as Go does. */
+	static UpdateConfig of(JsonNode service) {
+		JsonNode config = service.path("deploy").path("update_config");
+		return new UpdateConfig(config.path("order").asString(""), config.path("parallelism").asInt(-1),
+				time(config, "delay"), time(config, "monitor"));
+	}
+
+	private static Duration time(JsonNode config, String field) {
+		Duration time = Duration.ofMillis((long) PART.matcher(config.path(field).asString(""))
+			.results()
+			.mapToDouble((part) -> Double.parseDouble(part.group(1)) * MILLIS.getOrDefault(part.group(2), 0))
+			.sum());
+		if (time.compareTo(ServiceHealth.LIMIT) > 0) {
+			throw BadRequests.badRequest("The " + field + " in an update_config is " + config.path(field).asString("")
+					+ ": use at most " + ServiceHealth.LIMIT.toMinutes() + "m");
+		}
+		return time;
+	}
+
+	/**
+	 * Returns how many replicas to replace at once. The default is all if the new ones
+	 * start first, and otherwise one.
+	 */
+	int groupSize(boolean startsFirst) {
+		return (this.parallelism > 0) ? this.parallelism
+				: (this.parallelism == 0 || startsFirst) ? Integer.MAX_VALUE : 1;
+	}
+
+}

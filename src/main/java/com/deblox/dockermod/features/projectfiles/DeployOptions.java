@@ -1,0 +1,114 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * The options that {@code dockermod deploy} sends with the files of a project. The node
+ * stores them as one more file, so that a later apply, a rollback and a backup have them,
+ * too. Other versions read the names of the components.
+ *
+ * @param composeFiles the files of {@code --file}
+ * @param envFiles the files of {@code --env-file}
+ * @param variables the variables of the shell that the files use
+ * @param modes the permissions and owners of the mounted files, by their names
+ */
+public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
+		Map<String, String> variables, Map<String, Mode> modes) {
+
+	/** The node never writes this file into a folder of the host. */
+	public static final String FILE = ".dockermod.json";
+
+	public static final int PERMISSIONS = 0b111_111_111;
+
+	static final int READABLE = 0b110_100_100;
+
+	private static final int EXECUTABLE = 0b111_101_101;
+
+	private static final int GROUP_WRITES = 0b000_010_000;
+
+	public DeployOptions {
+		composeFiles = List.copyOf(Objects.requireNonNullElse(composeFiles, List.of()));
+		envFiles = List.copyOf(Objects.requireNonNullElse(envFiles, List.of()));
+		profiles = List.copyOf(Objects.requireNonNullElse(profiles, List.of()));
+		variables = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(variables, Map.of())));
+		modes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(modes, Map.of())));
+		Stream.concat(composeFiles.stream(), envFiles.stream()).forEach(ProjectDraft::checkName);
+	}
+
+	/**
+	 * Reads the options among the files of a project. Without the file, there are none.
+	 */
+	public static DeployOptions of(Map<String, String> files) {
+		try {
+			JsonNode json = JsonMapper.shared().readTree(files.getOrDefault(FILE, "{}"));
+			return JsonMapper.shared()
+				.treeToValue(json.isObject() ? json : JsonNodeFactory.instance.objectNode(), DeployOptions.class);
+		}
+		catch (JacksonException ex) {
+			throw BadRequests.badRequest("The options in " + FILE + " are malformed, or name a file outside the folder "
+					+ "of the project: deploy it again, or delete this file");
+		}
+	}
+
+	/**
+	 * Returns the mode of a file. By default, everybody may read it, and run it if it is
+	 * a script.
+	 */
+	public Mode modeOf(String name, String text) {
+		return this.modes.getOrDefault(name, new Mode(text.startsWith("#!") ? EXECUTABLE : READABLE, null, null));
+	}
+
+	/**
+	 * Keeps the stored mode and owner of each unchanged file, unless its permissions
+	 * differ by more than the group's write bit. Checkouts differ in owner and umask, and
+	 * a deploy from another one must not recreate the services.
+	 */
+	public DeployOptions keepModes(Map<String, String> files, Map<String, String> stored) {
+		DeployOptions before = of(stored);
+		Map<String, Mode> kept = new TreeMap<>(this.modes);
+		kept.replaceAll((name, mode) -> {
+			String text = files.getOrDefault(name, "");
+			Mode had = before.modeOf(name, text);
+			return (text.equals(stored.get(name)) && (had.mode() | GROUP_WRITES) == (mode.mode() | GROUP_WRITES)) ? had
+					: mode;
+		});
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept);
+	}
+
+	/**
+	 * Writes the variables as an env file, except those that would control compose
+	 * itself.
+	 */
+	public String toEnvFile() {
+		return this.variables.entrySet()
+			.stream()
+			.filter((variable) -> variable.getKey().matches("(?!COMPOSE_)\\w+"))
+			.map((variable) -> variable.getKey() + "=\""
+					+ variable.getValue().replaceAll("[\\\\\"$]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
+					+ "\"\n")
+			.collect(Collectors.joining());
+	}
+
+	/**
+	 * The permissions and the owner of a file.
+	 *
+	 * @param user its uid
+	 * @param group its gid
+	 */
+	public record Mode(long mode, @Nullable Long user, @Nullable Long group) {
+
+	}
+
+}

@@ -1,0 +1,130 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/**
+ * The env files and variables that compose files name. The {@link ComposeModel} has only
+ * their values, and no trace of those that compose has not found.
+ */
+public final class EnvReferences {
+
+	private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
+
+	private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\ufeff \\t]*(?:export +)?(\\w+) *[=:]");
+
+	private final Map<String, String> files;
+
+	private final Set<String> envFiles = new TreeSet<>();
+
+	private final Set<String> variables = new TreeSet<>();
+
+	/** The visited nodes, because YAML aliases share nodes and can form a cycle. */
+	private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	public EnvReferences(Map<String, String> files) {
+		this.files = files;
+		files.forEach((name, text) -> {
+			if (name.matches(".*\\.ya?ml")) {
+				read(name, text);
+			}
+		});
+	}
+
+	private void read(String file, String text) {
+		LoaderOptions options = new LoaderOptions();
+		options.setMaxAliasesForCollections(ProjectDraft.MOST_BYTES);
+		options.setTagInspector((tag) -> true);
+		try {
+			// this builds a tree of strings, and no objects
+			for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+				// skip other YAML files, whose variables belong to the program that reads
+				// them
+				if (document instanceof MappingNode top && top.getValue()
+					.stream()
+					.anyMatch((entry) -> Set.of("services", "include").contains(keyOf(entry)))) {
+					visit(file, document);
+				}
+			}
+		}
+		catch (RuntimeException ex) {
+			// compose reports the error if it reads this file; the parser also throws
+			// other exceptions than YAMLException
+		}
+	}
+
+	/** Uses no recursion, because a chain of aliases can be deeper than the stack. */
+	private void visit(String file, Node document) {
+		Deque<Value> waiting = new ArrayDeque<>(List.of(new Value(document, false)));
+		while (!waiting.isEmpty()) {
+			Value value = waiting.pop();
+			if (value.node() instanceof ScalarNode scalar) {
+				readScalar(file, scalar.getValue(), value.isEnvFile());
+			}
+			else if (value.node() instanceof SequenceNode list && this.seen.add(list)) {
+				list.getValue().reversed().forEach((item) -> waiting.push(new Value(item, value.isEnvFile())));
+			}
+			else if (value.node() instanceof MappingNode map && this.seen.add(map)) {
+				List<String> keys = value.isEnvFile() ? List.of("path") : List.of("env_file", "label_file");
+				map.getValue()
+					.reversed()
+					.forEach((entry) -> waiting.push(new Value(entry.getValueNode(), keys.contains(keyOf(entry)))));
+			}
+		}
+	}
+
+	private void readScalar(String file, String text, boolean isEnvFile) {
+		VARIABLE.matcher(text.replace("$$", "")).results().forEach((found) -> this.variables.add(found.group(1)));
+		if (isEnvFile && text.matches("[ -#%-~]+")) {
+			this.envFiles.add(Path.of(file).resolveSibling(text).normalize().toString());
+		}
+	}
+
+	private static String keyOf(NodeTuple entry) {
+		return (entry.getKeyNode() instanceof ScalarNode key) ? key.getValue() : "";
+	}
+
+	/**
+	 * Returns the paths under {@code env_file} and {@code label_file}, relative to the
+	 * folder of the project.
+	 */
+	public Set<String> envFiles() {
+		return this.envFiles;
+	}
+
+	/** Returns the variables that only a shell could set. */
+	public Set<String> unsetVariables(ProjectLayout layout) {
+		Set<String> unset = new TreeSet<>(this.variables);
+		unset.removeAll(Set.of("PWD", "COMPOSE_PROJECT_NAME"));
+		DeployOptions options = DeployOptions.of(this.files);
+		unset.removeAll(options.variables().keySet());
+		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : options.envFiles();
+		for (String file : named.isEmpty() ? List.of(".env") : named) {
+			ASSIGNMENT.matcher(this.files.getOrDefault(file, ""))
+				.results()
+				.forEach((found) -> unset.remove(found.group(1)));
+		}
+		return unset;
+	}
+
+	private record Value(Node node, boolean isEnvFile) {
+	}
+
+}

@@ -1,0 +1,332 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.files.HostFolders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and saves the files of this host's projects. If somebody started a project from a
+ * folder of the host, this folder is the source of truth, and the cluster keeps a copy.
+ * The files of all other projects are only in the {@link ProjectStore}.
+ * <p>
+ * A file that is saved in a folder of the host keeps its owner and mode.
+ */
+public final class ProjectFiles {
+
+	/** The suffix for a file of the cluster that the file of a backup replaces. */
+	public static final String REPLACED = ".before-restore";
+
+	/** Words of a compose file that may name another file which compose needs. */
+	private static final Pattern MENTIONED = Pattern.compile("(.*\\.env[\\w.-]*|.*\\.ya?ml)");
+
+	private static final long PRIVATE = 0b110_000_000;
+
+	/**
+	 * The text that stands for a file which is too large or binary. It equals no sent
+	 * file, because a draft cannot contain this character.
+	 */
+	private static final String UNREADABLE = "\0";
+
+	private static final String REJECTED = ".dockermod-rejected/";
+
+	private final ProjectStore store;
+
+	private final HostFolders folders;
+
+	private final String newFolders;
+
+	ProjectFiles(ProjectStore store, HostFolders folders, String newFolders) {
+		this.store = store;
+		this.folders = folders;
+		this.newFolders = newFolders;
+	}
+
+	/**
+	 * Finds the location of a project. The labels count if the docker CLI has created a
+	 * container since the last change in the web UI. Users can write any label, so their
+	 * containers never lead to files of the host.
+	 */
+	public ProjectLayout layout(ProjectId project, Map<String, List<ContainerSummary>> containers) {
+		StoredProject stored = this.store.find(project);
+		long changed = (stored != null) ? TimeUnit.MILLISECONDS.toSeconds(stored.changed()) : 0;
+		boolean isOfUser = !project.owner().isEmpty();
+		ProjectLayout layout = containers.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((container) -> isOfUser || !container.hasLabel(Caller.OWNER))
+			// skip a container from an update, because it only has the labels of the one
+			// that it replaced
+			.filter((container) -> stored == null
+					|| (container.created() > changed && !container.hasLabel(Labels.REPLACES)))
+			.sorted(Comparator.comparingLong((container) -> -container.created()))
+			.flatMap((container) -> Stream.ofNullable(ProjectLayout.ofLabels(container.labels())))
+			.filter((labelled) -> stored == null || labelled.hasFilesOnHost())
+			.findFirst()
+			.orElseGet(() -> (stored != null) ? stored.layout() : ProjectLayout
+				.of(this.newFolders + "/" + project.name() + (isOfUser ? "." + project.owner() : "")));
+		return isOfUser ? layout.withoutFiles() : layout;
+	}
+
+	public OpenedProject open(ProjectId project, ProjectLayout layout, List<String> more, RequestContext context) {
+		more.forEach(ProjectDraft::checkName);
+		StoredProject stored = this.store.find(project);
+		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
+		if (!layout.hasFilesOnHost()) {
+			return OpenedProject.of(project, layout, kept, stored);
+		}
+		Map<String, String> files = new LinkedHashMap<>();
+		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
+			if (folder != null) {
+				Stream.of(layout.composeFiles(), layout.envFiles(), List.of(".env"), more)
+					.flatMap(Collection::stream)
+					.forEach((name) -> read(folder, name, files));
+				// a service may have filled such a file with its data, so skip one that
+				// is too large or no text
+				kept.keySet().forEach((name) -> tryRead(folder, name, files));
+				// an included file can name further ones
+				int known = 0;
+				while (known < files.size()) {
+					known = files.size();
+					readMentioned(folder, files);
+				}
+			}
+		}
+		// the folder never has the options, and gets the files that a restore has set
+		// aside only with the next run
+		kept.forEach((name, text) -> {
+			if (name.endsWith(REPLACED) || name.equals(DeployOptions.FILE)) {
+				files.putIfAbsent(name, text);
+			}
+		});
+		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files, stored)
+				: OpenedProject.of(project, layout.withoutFiles(), kept, stored,
+						"Somebody started this project from " + String.join(", ", layout.composeFiles()) + ", which "
+								+ project.node() + " does not have in " + layout.folder() + ".");
+	}
+
+	private static void read(HostFolders.Folder folder, String name, Map<String, String> files) {
+		String text = (ProjectDraft.isName(name) && !files.containsKey(name))
+				? folder.read(name, ProjectDraft.MOST_BYTES - ProjectDraft.size(files)) : null;
+		if (text != null) {
+			files.put(name, text);
+		}
+	}
+
+	/**
+	 * Reads the files that the others seem to name. A wrong guess costs one request to
+	 * the daemon.
+	 */
+	private static void readMentioned(HostFolders.Folder folder, Map<String, String> files) {
+		Stream<String> guessed = files.values()
+			.stream()
+			.flatMap((text) -> Stream.of(text.split("[^\\w./-]+", -1)))
+			.map((word) -> word.startsWith("./") ? word.substring(2) : word)
+			.filter((word) -> MENTIONED.matcher(word).matches());
+		List<String> names = Stream.concat(new EnvReferences(files).envFiles().stream(), guessed)
+			.filter((name) -> ProjectDraft.isName(name) && !files.containsKey(name))
+			.distinct()
+			.limit(Math.max(0, ProjectDraft.MOST_FILES - files.size()))
+			.toList();
+		// skip a file that is too large or no text; if compose needs it, its error names
+		// the file
+		names.forEach((name) -> tryRead(folder, name, files));
+	}
+
+	/** Returns {@code false} for a file that is too large or no text. */
+	private static boolean tryRead(HostFolders.Folder folder, String name, Map<String, String> files) {
+		try {
+			read(folder, name, files);
+			return true;
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return false;
+		}
+	}
+
+	/** Reads those of some files that a folder of the host has. */
+	public Map<String, String> readOnHost(String path, Collection<String> names, RequestContext context) {
+		Map<String, String> files = new HashMap<>();
+		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+			for (String name : names) {
+				Map<String, String> one = new HashMap<>();
+				files.putAll((folder == null || tryRead(folder, name, one)) ? one : Map.of(name, UNREADABLE));
+			}
+		}
+		return files;
+	}
+
+	public @Nullable StoredProject stored(ProjectId project) {
+		return this.store.find(project);
+	}
+
+	/**
+	 * Gives mounted files in the folder on the host their former texts, so that the old
+	 * containers can start again. A file that they did not have becomes empty.
+	 * @param rejected the texts that have failed, which stay in another folder
+	 * @return the output lines for the client
+	 */
+	public List<String> reject(ProjectLayout layout, Map<String, String> rejected, Map<String, String> former,
+			RequestContext context) {
+		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), rejected.keySet(), context));
+		texts.entrySet().retainAll(rejected.entrySet());
+		Map<String, String> written = new LinkedHashMap<>();
+		texts.forEach((name, text) -> written.put(REJECTED + name, text));
+		texts.keySet().forEach((name) -> written.put(name, former.getOrDefault(name, "")));
+		write(layout, written, context);
+		return texts.keySet()
+			.stream()
+			.map((name) -> "File " + Path.of(layout.folder(), name) + "  Rolled back. The new text is in " + REJECTED
+					+ name)
+			.toList();
+	}
+
+	private void write(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
+		try (HostFolders.Folder folder = texts.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
+			if (folder != null) {
+				folder.write(texts, (name) -> PRIVATE);
+			}
+		}
+	}
+
+	/**
+	 * Reverts {@link #save}.
+	 * @param before what the cluster had, or {@code null}
+	 * @param replaced the former texts of the files in the folder on the host
+	 */
+	public void restore(ProjectId project, ProjectLayout layout, @Nullable StoredProject before,
+			Map<String, String> replaced, RequestContext context) {
+		write(layout, replaced, context);
+		if (before == null) {
+			this.store.put(project, layout, Map.of(), context.caller());
+			return;
+		}
+		this.store.put(project, before.layout(), before.files(), before.previousOf(before.files()), mounted(project),
+				new Caller(before.by()));
+	}
+
+	/** Returns those of some names that are files in the folder on the host. */
+	public Set<String> findOnHost(ProjectLayout layout, Set<String> names, RequestContext context) {
+		if (!context.caller().isAdmin()) {
+			return Set.of();
+		}
+		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
+			return (folder != null) ? names.stream().filter((name) -> isFile(folder, name)).collect(Collectors.toSet())
+					: Set.of();
+		}
+	}
+
+	private static boolean isFile(HostFolders.Folder folder, String name) {
+		try {
+			return folder.read(name, 0) != null;
+		}
+		catch (EngineException ex) {
+			// the file has a content, or is a link that only Docker follows
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return true;
+		}
+	}
+
+	/** Returns the files that the cluster keeps for the mounts of a project. */
+	public List<MountedFile> mounted(ProjectId project) {
+		StoredProject stored = this.store.find(project);
+		return (stored != null) ? stored.mountedFiles() : List.of();
+	}
+
+	/**
+	 * Saves a draft, and returns output lines for the client.
+	 * @param left the files that stay as they are in the folder on the host
+	 */
+	public List<String> save(ProjectId project, ProjectLayout layout, ProjectDraft draft, List<MountedFile> mounted,
+			Predicate<String> isSecret, Set<String> left, RequestContext context) {
+		if (!layout.hasFilesOnHost()) {
+			StoredProject stored = this.store.find(project);
+			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
+			draft.checkAgainst(current);
+			return this.store.put(project, layout, draft.files(), previous(project, current, current), mounted,
+					context.caller()) ? List.of()
+							: List.of("The files can be lost when all nodes stop, so keep a copy. " + project.node()
+									+ " " + this.store.failure());
+		}
+		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
+			if (folder == null) {
+				throw new EngineException(ErrorCode.CONFLICT, null,
+						project.node() + " no longer has the folder " + layout.folder() + ": open the project again");
+			}
+			Map<String, String> current = new HashMap<>();
+			draft.files()
+				.keySet()
+				.stream()
+				.filter((name) -> !left.contains(name))
+				.forEach((name) -> read(folder, name, current));
+			draft.checkAgainst(current);
+			this.store.checkRoom(project, layout, draft.files(), mounted);
+			Map<String, String> changed = new LinkedHashMap<>(draft.files());
+			changed.entrySet().removeAll(current.entrySet());
+			changed.keySet().removeIf((name) -> name.equals(DeployOptions.FILE) || left.contains(name));
+			Map<String, DeployOptions.Mode> modes = DeployOptions.of(draft.files()).modes();
+			folder.write(changed,
+					(name) -> Optional.ofNullable(modes.get(name))
+						.map((own) -> own.mode() & DeployOptions.PERMISSIONS)
+						.orElse(isSecret.test(name) ? PRIVATE : DeployOptions.READABLE));
+			Map<String, String> before = new HashMap<>(current);
+			// a rollback must empty a new .env, because the file stays in the folder, and
+			// compose always reads it
+			if (changed.containsKey(".env")) {
+				before.putIfAbsent(".env", "");
+			}
+			this.store.put(project, layout, draft.files(),
+					previous(project, current, changed.isEmpty() ? Map.of() : before), mounted, context.caller());
+			return changed.keySet()
+				.stream()
+				.map((name) -> "File " + Path.of(layout.folder(), name) + "  Saved")
+				.toList();
+		}
+	}
+
+	/**
+	 * Returns the files to roll back to. After several failed runs, these are the files
+	 * from before the first.
+	 */
+	private Map<String, String> previous(ProjectId project, Map<String, String> current, Map<String, String> before) {
+		StoredProject stored = this.store.find(project);
+		Map<String, String> earlier = (stored != null) ? stored.previousOf(current) : Map.of();
+		return earlier.isEmpty() ? before : earlier;
+	}
+
+	/** Records that a run of a draft has succeeded. */
+	public void confirm(ProjectId project, ProjectDraft draft, List<MountedFile> mounted) {
+		this.store.confirm(project, draft.files(), mounted);
+	}
+
+	/** Records that the containers of a project are gone. */
+	public void unmount(ProjectId project) {
+		this.store.unmount(project);
+	}
+
+}

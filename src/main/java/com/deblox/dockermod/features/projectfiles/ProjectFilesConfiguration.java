@@ -1,0 +1,27 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.time.Clock;
+
+import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.features.files.HostFolders;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ProjectFolderProperties.class)
+@Import({ VolumeWriter.class, FileVolumes.class, FileSupplyFilter.class })
+class ProjectFilesConfiguration {
+
+	@Bean
+	ProjectStore projectStore(DurableMaps maps, Clock clock) {
+		return new ProjectStore(maps.open("compose-projects", StoredProject.class), clock);
+	}
+
+	@Bean
+	ProjectFiles projectFiles(ProjectStore store, HostFolders folders, ProjectFolderProperties properties) {
+		return new ProjectFiles(store, folders, properties.folder());
+	}
+
+}

@@ -1,0 +1,166 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the files of all projects on all nodes, and limits their size. Thread-safe.
+ * <p>
+ * The key that encrypts the stored files comes from the cluster's secret, and a running
+ * node follows a new secret within a minute. A new node gets the files from the others.
+ */
+public final class ProjectStore {
+
+	private static final int MOST_BYTES = 6_000_000;
+
+	private static final int MOST_BYTES_OF_USER = 500_000;
+
+	/**
+	 * How long a deletion is remembered. A node that returns within this time does not
+	 * bring deleted files back.
+	 */
+	private static final Duration DELETION_KEPT = Duration.ofDays(90);
+
+	private final DurableMap<StoredProject> map;
+
+	private final Clock clock;
+
+	public ProjectStore(DurableMap<StoredProject> map, Clock clock) {
+		this.map = map;
+		this.clock = clock;
+		map.expire(
+				(stored) -> stored.files().isEmpty() && stored.changed() < clock.millis() - DELETION_KEPT.toMillis());
+	}
+
+	public @Nullable StoredProject find(ProjectId project) {
+		StoredProject stored = this.map.copy().get(project.key());
+		return (stored == null || stored.files().isEmpty()) ? null : stored;
+	}
+
+	/** Finds the files of an owner's volume, whichever home their project has. */
+	List<MountedFile> findMounted(String owner, String volume) {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((stored) -> volume.startsWith(stored.project().name() + "_"))
+			.flatMap((stored) -> stored.mountedFiles().stream())
+			.filter((file) -> file.owner().equals(owner) && file.volume().equals(volume))
+			.toList();
+	}
+
+	/** Returns the projects of an owner, the newest first. */
+	public List<StoredProject> of(String owner) {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((stored) -> stored.project().owner().equals(owner) && !stored.files().isEmpty())
+			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
+			.toList();
+	}
+
+	/**
+	 * Stores the files of a project, and waits until all nodes have them.
+	 * @return whether they are on the disk of this node
+	 */
+	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Caller caller) {
+		return put(project, layout, files, Map.of(), List.of(), caller);
+	}
+
+	/**
+	 * Also keeps the mounted files, and those to roll back to if there is room for them.
+	 */
+	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Map<String, String> previous,
+			Collection<MountedFile> mounted, Caller caller) {
+		StoredProject before = this.map.copy().get(project.key());
+		long time = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
+		if (!files.isEmpty()) {
+			checkRoom(project, layout, files, mounted);
+		}
+		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous, null)
+			.withMounted(mounted);
+		boolean keepsPrevious = !previous.isEmpty() && !previous.equals(files) && findExceededLimit(whole) == null;
+		return this.map.put(keepsPrevious ? whole
+				: new StoredProject(project, layout, files, time, caller.name(), null, null).withMounted(mounted));
+	}
+
+	public String failure() {
+		return this.map.failure();
+	}
+
+	/**
+	 * Forgets the files to roll back to, because a run of these files has succeeded.
+	 * @param mounted the files that containers still mount
+	 */
+	void confirm(ProjectId project, Map<String, String> files, Collection<MountedFile> mounted) {
+		StoredProject stored = find(project);
+		if (stored != null && stored.files().equals(files)) {
+			replace(stored, null, mounted);
+		}
+	}
+
+	/** Forgets the mounted files, because the project has no containers any more. */
+	void unmount(ProjectId project) {
+		StoredProject stored = find(project);
+		if (stored != null) {
+			replace(stored, stored.previous(), List.of());
+		}
+	}
+
+	private void replace(StoredProject stored, @Nullable Map<String, String> previous,
+			Collection<MountedFile> mounted) {
+		if (!Objects.equals(previous, stored.previous())
+				|| !Set.copyOf(mounted).equals(Set.copyOf(stored.mountedFiles()))) {
+			// add only a millisecond, because ProjectFiles compares this time with the
+			// age of the containers
+			this.map.put(new StoredProject(stored.project(), stored.layout(), stored.files(), stored.changed() + 1,
+					stored.by(), previous, null)
+				.withMounted(mounted));
+		}
+	}
+
+	public void checkRoom(ProjectId project, ProjectLayout layout, Map<String, String> files,
+			Collection<MountedFile> mounted) {
+		String limit = findExceededLimit(
+				new StoredProject(project, layout, files, 0, "", null, null).withMounted(mounted));
+		if (limit != null) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null,
+					"The cluster keeps at most " + limit + ": delete the files of projects that nobody needs");
+		}
+	}
+
+	private @Nullable String findExceededLimit(StoredProject stored) {
+		ProjectId project = stored.project();
+		int size = stored.toJson().length();
+		if (!project.owner().isEmpty() && size + sizeBeside(project, project.owner() + "/") > MOST_BYTES_OF_USER) {
+			return MOST_BYTES_OF_USER + " bytes of compose files for one user";
+		}
+		// users cannot take the space reserved for the administrators
+		int most = project.owner().isEmpty() ? MOST_BYTES : MOST_BYTES * 2 / 3;
+		return (size + sizeBeside(project, "") > most) ? most + " bytes of compose files" : null;
+	}
+
+	private long sizeBeside(ProjectId project, String prefix) {
+		return this.map.copy()
+			.all()
+			.keySet()
+			.stream()
+			.filter((key) -> key.startsWith(prefix) && !key.equals(project.key()))
+			.mapToLong(this.map::size)
+			.sum();
+	}
+
+}

@@ -1,0 +1,42 @@
+package com.deblox.dockermod.features.projectfiles;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.linux.UnixPaths;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The compose files of a project in the manifest of a backup. Its JSON is a stored
+ * format.
+ *
+ * @param owner the user or the group that keeps the files, or an empty string for the
+ * administrators
+ * @param layout names compose files if the project has them in a folder of its host
+ * @param files the contents by file name
+ */
+public record SavedProject(String name, String owner, ProjectLayout layout, Map<String, String> files) {
+
+	/**
+	 * Leaves out some paths of the host. Returns {@code null} if a compose file is among
+	 * them.
+	 */
+	public @Nullable SavedProject without(List<String> paths) {
+		Map<String, String> kept = new LinkedHashMap<>(this.files);
+		kept.keySet().removeIf((file) -> UnixPaths.isIn(pathOf(file), paths));
+		return (!kept.isEmpty() && kept.keySet().containsAll(this.layout.composeFiles()))
+				? new SavedProject(this.name, this.owner, this.layout, kept) : null;
+	}
+
+	public String pathOf(String file) {
+		return UnixPaths.clean(this.layout.folder() + "/" + file);
+	}
+
+	/** Leaves out the files, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "SavedProject[" + this.name + "]";
+	}
+
+}

@@ -1,0 +1,33 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Clock;
+
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.cluster.membership.TestTasks;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.server.security.ClusterSecret;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.hazelcast.core.HazelcastInstance;
+
+/**
+ * Parts of this package for the tests of others.
+ */
+public final class ComposeFixtures {
+
+	private ComposeFixtures() {
+	}
+
+	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
+		return new Projects(cluster, new RoleRights(), org.mockito.Mockito.mock(ProjectContainers.class),
+				new ProjectStore(
+						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
+								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
+						Clock.systemUTC()),
+				org.mockito.Mockito.mock(DeployHistory.class));
+	}
+
+}

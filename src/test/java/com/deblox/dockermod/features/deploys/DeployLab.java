@@ -1,0 +1,84 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.lab.Docker;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.LabDaemon;
+import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.LabTests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A compose project in a folder, and the commands that a test runs on it.
+ *
+ * @param node the node to which the command connects, with the token of its user
+ */
+record DeployLab(Path folder, LabNode node) {
+
+	/** Stops at once, and is healthy while it serves its version. */
+	static final String WEB = """
+			image: busybox
+			    command: [sh, -c, 'mkdir -p /www; echo $$V >/www/index.html; echo starting $$V; [ $$V = bad ] || httpd -h /www; sleep 1000']
+			    stop_signal: SIGKILL
+			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 700ms, retries: 4}""";
+
+	void write(String name, String text) throws IOException {
+		Files.createDirectories(Objects.requireNonNull(this.folder.resolve(name).getParent()));
+		Files.writeString(this.folder.resolve(name), text.replace("WEB", WEB));
+	}
+
+	String[] words(String... options) {
+		return Stream.concat(Stream.of("deploy", "--project-directory", this.folder.toString()), Stream.of(options))
+			.toArray(String[]::new);
+	}
+
+	Dockermod tryDeploy(String... options) {
+		return Dockermod.run(this.node, words(options));
+	}
+
+	/** Deploys, and returns the output. */
+	String deploy(String... options) {
+		return succeeded(tryDeploy(options));
+	}
+
+	String run(String... words) {
+		return succeeded(Dockermod.run(this.node, words));
+	}
+
+	private static String succeeded(Dockermod command) {
+		assertThat(command.status()).as(command.toString()).isZero();
+		return command.out();
+	}
+
+	static String docker(String... words) {
+		Docker docker = LabTests.lab.docker("node1", words);
+		assertThat(docker.exit()).as(docker.output()).isZero();
+		return docker.output().strip();
+	}
+
+	/** Lists the name, the id and the state of each container. */
+	static List<String> containers() {
+		return docker("ps", "-a", "-f", "label=" + Labels.PROJECT, "--format", "{{.Names}} {{.ID}} {{.State}}").lines()
+			.sorted()
+			.toList();
+	}
+
+	static List<String> names() {
+		return containers().stream().map((line) -> line.split(" ", -1)[0]).toList();
+	}
+
+	void clean() {
+		Dockermod.run(this.node, "projects", "remove", "shop");
+		LabTests.lab.engines().forEach(LabDaemon::clear);
+		this.node.send("DELETE", "/cluster/projects/shop/files");
+	}
+
+}

@@ -1,0 +1,39 @@
+package com.deblox.dockermod.features.deploys;
+
+import com.deblox.dockermod.frontends.api.ServedApi;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The refusals of the node that received the request. {@code WebUiComposeLabTests} runs
+ * compose.
+ */
+class ProjectsControllerTests extends ServedApi {
+
+	@ParameterizedTest
+	@CsvSource({ "GET, ''", "GET, /shop/files", "DELETE, /shop/files", "POST, /shop/check", "POST, /shop/up",
+			"POST, /shop/down", "POST, /shop/down/preview", "GET, /shop/progress", "POST, /shop/deploy",
+			"POST, /shop/deploy/preview", "POST, /shop/rollback", "POST, /shop/rollback/preview",
+			"GET, /shop/deploys" })
+	void requestWhenFromViewerIsRefused(String method, String path) {
+		assertThat(as("viewer/vera/", method, "/cluster/projects" + path).statusCode()).isEqualTo(403);
+	}
+
+	@Test
+	void checkWhenHomeIsOlderNamesIt() {
+		this.node.engine.answers(404, "{\"message\": \"page not found\"}");
+		assertThat(post("/cluster/projects/shop/check", "{}").body()).contains("upgrade node1 first");
+		assertThat(post("/cluster/projects/shop/down/preview").body()).contains("has no preview of a removal");
+		assertThat(post("/cluster/projects/shop/deploy/preview", "{}").body()).contains("cannot deploy a project");
+	}
+
+	@Test
+	void checkWhenNameOrSizeIsWrongSaysWhatIsAllowed() {
+		assertThat(post("/cluster/projects/Shop/check", "{}").body()).contains("lower-case letters");
+		assertThat(post("/cluster/projects/shop/check", "x".repeat(300_001)).body()).contains("120000 bytes");
+	}
+
+}
