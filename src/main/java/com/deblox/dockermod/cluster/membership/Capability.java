@@ -71,7 +71,10 @@ public enum Capability {
 	RESTORE_STARTS,
 
 	/** It can leave out a part of a folder in a restore. */
-	RESTORE_SUBFOLDERS;
+	RESTORE_SUBFOLDERS,
+
+	/** It takes holds for its changes, and lets another node deploy in its place. */
+	HOLDS;
 
 	/** The member attribute with the names, separated by commas. */
 	static final String ATTRIBUTE = "dockermod.capabilities";

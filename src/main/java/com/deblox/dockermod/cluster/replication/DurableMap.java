@@ -122,6 +122,21 @@ public final class DurableMap<V extends DurableMap.Value> {
 	}
 
 	/**
+	 * Reads all values of the shared map, also those whose events are on their way.
+	 * Blocks.
+	 */
+	public void refresh() {
+		if (!this.map.shared().values().stream().filter((json) -> learn(json, true)).toList().isEmpty()) {
+			save();
+		}
+	}
+
+	/** Whether this node has a folder for its state. */
+	public boolean isStored() {
+		return this.file.isStored();
+	}
+
+	/**
 	 * Says why a value is not on the disk, as a phrase that follows the name of this node
 	 * in a message.
 	 */

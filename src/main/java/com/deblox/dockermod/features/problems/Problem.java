@@ -4,12 +4,16 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.CompactFields;
 import com.deblox.dockermod.cluster.membership.HostNotice;
+import com.deblox.dockermod.core.holds.HoldRecord;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
@@ -54,6 +58,19 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				notice.since().getEpochSecond(), 0, shortened(notice.what() + ": " + notice.fix(), MAX_TEXT), "");
 	}
 
+	/** A change of the things of several owners is a problem of the administrators. */
+	static Problem of(HoldRecord hold) {
+		ProjectChange change = hold.change();
+		HoldScope first = change.scopes().getFirst();
+		boolean hasOwner = !first.owner().isEmpty()
+				&& change.scopes().stream().allMatch((scope) -> scope.owner().equals(first.owner()));
+		return new Problem(Kind.CHANGE_UNFINISHED, new NodeName(hold.node()), "", first.name() + " on " + hold.node(),
+				hasOwner ? first.owner() : null, TimeUnit.MILLISECONDS.toSeconds(hold.since()), 0,
+				shortened("the node keeps trying to end the " + change.kind().noun() + " by " + change.by() + ": "
+						+ hold.trouble(), MAX_TEXT),
+				"");
+	}
+
 	static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason, String output) {
 		return new Problem(kind, container.node(), container.id(), shortened(container.name(), MAX_TEXT),
 				container.owner(), since, restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
@@ -74,6 +91,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	String key() {
 		return this.node + "/" + switch (this.kind) {
 			case DISK_FULL -> "disk";
+			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> NOTICES.contains(this.kind) ? this.kind.label() + "/" + this.name : this.containerId;
 		};
@@ -94,8 +112,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	/** A restart loop can keep the reason of the failed start before it. */
 	private boolean mayQuoteDaemon() {
-		return isOfContainer() && this.kind != Kind.UNHEALTHY && this.kind != Kind.UPDATE_FAILED
-				&& !ProblemClassifier.isExit(this.reason);
+		return this.kind == Kind.CHANGE_UNFINISHED || (isOfContainer() && this.kind != Kind.UNHEALTHY
+				&& this.kind != Kind.UPDATE_FAILED && !ProblemClassifier.isExit(this.reason));
 	}
 
 	Shown shownTo(Caller caller) {
@@ -123,8 +141,9 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		ENGINE_DOWN("has no Docker engine that answers"), INDEX_STALE("cannot list its containers"),
 		STATE_UNSAVED("cannot write its state"), DISK_FULL("has a nearly full disk"),
 		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
-		ADDRESS_CHANGED("has another address"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
-		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
+		ADDRESS_CHANGED("has another address"), CHANGE_UNFINISHED("has a change that cannot end"),
+		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
 
 		private final String words;
 

@@ -40,7 +40,7 @@ public final class Problems {
 
 	private final ContainerIndex index;
 
-	/** The failed updates, and the notices of hosts. */
+	/** The failed updates, the changes that cannot end, and the notices of hosts. */
 	private final Supplier<List<Problem>> others;
 
 	private final Clock clock;
@@ -62,7 +62,8 @@ public final class Problems {
 	 */
 	Page describe(Caller caller, @Nullable String id, int limit) {
 		List<Problem> seen = all().stream()
-			.filter((problem) -> !problem.isOfContainer() || caller.sees(problem.owner(), projectOf(problem)))
+			.filter((problem) -> (!problem.isOfContainer() && problem.kind() != Kind.CHANGE_UNFINISHED)
+					|| caller.sees(problem.owner(), projectOf(problem)))
 			.filter((problem) -> id == null || id.equals(problem.containerId()))
 			.sorted(Problem.ORDER)
 			.toList();

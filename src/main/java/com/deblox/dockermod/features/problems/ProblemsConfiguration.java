@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.EngineClient;
@@ -26,6 +27,7 @@ import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.updates.FailedUpdates;
@@ -58,9 +60,13 @@ class ProblemsConfiguration {
 
 	@Bean
 	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, FailedUpdates updates,
-			HostNotices notices, Clock clock) {
+			HostNotices notices, Holds holds, Clock clock) {
 		return new Problems(nodes, reported, index,
-				() -> Stream.concat(problemsOf(updates).stream(), notices.all().stream().map(Problem::of)).toList(),
+				() -> Stream
+					.of(problemsOf(updates).stream(), notices.all().stream().map(Problem::of),
+							holds.troubled().stream().map(Problem::of))
+					.flatMap(Function.identity())
+					.toList(),
 				clock);
 	}
 

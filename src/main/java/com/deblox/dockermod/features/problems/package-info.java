@@ -8,7 +8,7 @@
  */
 @ApplicationModule(id = "problems",
 		allowedDependencies = { "updates", "index", "membership", "replication", "rest", "security", "web", "client",
-				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks" })
+				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

@@ -1,0 +1,159 @@
+package com.deblox.dockermod.core.holds;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.cluster.membership.Nodes;
+
+/**
+ * Gives holds to changes. A node writes its hold first, and reads those of the others
+ * afterwards, so at least one of two nodes sees the other, and steps back. Thread-safe.
+ */
+public final class Holds {
+
+	/** The updates of different containers of a project wait for each other. */
+	private static final Duration BETWEEN_UPDATES = Duration.ofMinutes(30);
+
+	/** A deploy waits this long for an attempt to end the deploy that it replaces. */
+	private static final Duration FOR_RECOVERY = Duration.ofMinutes(1);
+
+	private static final int LONGEST_PAUSE_MILLIS = 200;
+
+	private final HoldStore store;
+
+	private final Nodes nodes;
+
+	private volatile Supplier<Stream<HoldRecord>> ofOlderNodes = Stream::empty;
+
+	Holds(HoldStore store, Nodes nodes) {
+		this.store = store;
+		this.nodes = nodes;
+	}
+
+	/** Sets what finds the changes of the nodes that write no holds. */
+	public void includeOlderNodes(Supplier<Stream<HoldRecord>> holds) {
+		this.ofOlderNodes = holds;
+	}
+
+	/**
+	 * Takes the hold for a change.
+	 * @throws EngineException with the change that is in its way
+	 */
+	public Hold take(ProjectChange change) {
+		return acquire(change, HoldRecord.State.FREE, (other) -> patience(other, change));
+	}
+
+	/**
+	 * Takes a hold when it is free, after those who have waited for longer.
+	 * @param whileWaiting gets the reason several times a second, and may throw
+	 */
+	public Hold await(ProjectChange change, Duration patience, Consumer<String> whileWaiting) {
+		return acquire(change, HoldRecord.State.WAITING, (other) -> {
+			whileWaiting.accept(other.describe(change));
+			return patience;
+		});
+	}
+
+	/** Refuses as {@link #take} would, and takes nothing. */
+	public void checkFree(ProjectChange change) {
+		blockers(change).filter((other) -> patience(other, change).isZero()).findFirst().ifPresent((other) -> {
+			throw refusal(other, change);
+		});
+	}
+
+	/** Returns the changes that their nodes have tried to end, in vain so far. */
+	public List<HoldRecord> troubled() {
+		return this.store.all().filter((one) -> !one.trouble().isEmpty() && stateOf(one).isPresent()).toList();
+	}
+
+	private Hold acquire(ProjectChange change, HoldRecord.State idle, Function<HoldRecord, Duration> patience) {
+		Hold hold = this.store.open(change);
+		long began = System.nanoTime();
+		try {
+			while (true) {
+				List<HoldRecord> others = obstacles(hold, idle);
+				if (others.isEmpty()) {
+					hold.enter(HoldRecord.State.RUNNING, "");
+					this.store.share();
+					if (obstacles(hold, HoldRecord.State.FREE).isEmpty()) {
+						return hold;
+					}
+				}
+				for (HoldRecord other : others) {
+					if (System.nanoTime() - began >= patience.apply(other).toNanos()) {
+						throw refusal(other, change);
+					}
+				}
+				hold.enter(idle, "");
+				Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_PAUSE_MILLIS));
+			}
+		}
+		catch (InterruptedException ex) {
+			hold.close();
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+		catch (RuntimeException ex) {
+			hold.close();
+			throw ex;
+		}
+	}
+
+	private List<HoldRecord> obstacles(Hold hold, HoldRecord.State idle) {
+		Stream<HoldRecord> earlier = this.store.all()
+			.filter((other) -> other.state() == idle && other.since() < hold.since() && isPresent(other)
+					&& other.change().overlaps(hold.change()));
+		return Stream.concat(blockers(hold.change()), earlier)
+			.filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
+			.toList();
+	}
+
+	private Stream<HoldRecord> blockers(ProjectChange change) {
+		return Stream.concat(this.store.all(), this.ofOlderNodes.get())
+			.filter((other) -> stateOf(other).filter((host) -> other.blocks(change, host)).isPresent());
+	}
+
+	private Duration patience(HoldRecord other, ProjectChange change) {
+		if (!isPresent(other)) {
+			return Duration.ZERO;
+		}
+		if (other.state() == HoldRecord.State.RECOVERING && other.yieldsTo(change, NodeState.UP)) {
+			return FOR_RECOVERY;
+		}
+		boolean areUpdates = change.kind() == ProjectChange.Kind.UPDATE && other.change().kind() == change.kind();
+		return (areUpdates && other.state() == HoldRecord.State.RUNNING
+				&& change.sharedWith(other.change()).allMatch((scope) -> scope.type() == HoldScope.Type.PROJECT))
+						? BETWEEN_UPDATES : Duration.ZERO;
+	}
+
+	private EngineException refusal(HoldRecord other, ProjectChange change) {
+		String remedy = other.trouble().isEmpty() ? ": wait for its end" : ": 'dockermod problems' says what it needs";
+		return new EngineException(ErrorCode.CONFLICT, null,
+				other.describe(change) + (isPresent(other) ? remedy : ", and " + other.node()
+						+ " is lost: bring it back, or give it up with 'dockermod unregister " + other.node() + "'"));
+	}
+
+	boolean isPresent(HoldRecord hold) {
+		return stateOf(hold).orElse(NodeState.LOST) != NodeState.LOST;
+	}
+
+	/**
+	 * Returns nothing for a node that the cluster has forgotten, whose holds are void.
+	 */
+	private Optional<NodeState> stateOf(HoldRecord hold) {
+		Optional<NodeState> known = Optional.ofNullable(this.nodes.find(new NodeName(hold.node()))).map(Node::state);
+		return this.store.isOwn(hold) ? Optional.of(NodeState.UP) : known;
+	}
+
+}

@@ -1,0 +1,41 @@
+package com.deblox.dockermod.cluster.replication;
+
+import java.util.function.BooleanSupplier;
+
+import com.deblox.dockermod.cluster.membership.LocalCopy;
+import org.mockito.Answers;
+import org.mockito.Mockito;
+
+import static org.mockito.Mockito.mock;
+
+/**
+ * A {@link DurableMap} without a cluster and a file.
+ *
+ * @param <V> the type of the values
+ */
+public final class MemoryMap<V extends DurableMap.Value> {
+
+	private final LocalCopy<V> values = new LocalCopy<>();
+
+	/** Runs before each write, and says whether it reaches the disk. It may throw. */
+	public volatile BooleanSupplier disk = () -> true;
+
+	public final DurableMap<V> map = mock(
+			Mockito.withSettings().stubOnly().defaultAnswer((call) -> switch (call.getMethod().getName()) {
+				case "copy" -> this.values;
+				case "put" -> put(call.getArgument(0));
+				case "isStored" -> true;
+				case "failure" -> "has a full disk";
+				default -> Answers.RETURNS_DEFAULTS.answer(call);
+			}));
+
+	private synchronized boolean put(V value) {
+		boolean isOnDisk = this.disk.getAsBoolean();
+		V known = this.values.get(value.key());
+		if (known == null || known.changed() <= value.changed()) {
+			this.values.set(value.key(), value);
+		}
+		return isOnDisk;
+	}
+
+}
