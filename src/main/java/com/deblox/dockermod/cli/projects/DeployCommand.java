@@ -3,6 +3,7 @@ package com.deblox.dockermod.cli.projects;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.ToIntFunction;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -61,6 +62,9 @@ public final class DeployCommand implements Callable<Integer> {
 	@Option(names = "--force", description = "Go on in spite of objections, and of files that cannot be sent")
 	private boolean force;
 
+	@Mixin
+	private TurnOption turn = new TurnOption();
+
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
@@ -77,6 +81,11 @@ public final class DeployCommand implements Callable<Integer> {
 			.of(project.imagesWithout(built)));
 
 		ProjectRun run = new ProjectRun(this.parent, project.name());
+		ToIntFunction<ProjectRun> deploy = (held) -> deploy(held, project, files, built, request);
+		return this.dryRun ? deploy.applyAsInt(run) : this.turn.during(run, this.node, false, deploy);
+	}
+
+	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, JsonNode request) {
 		JsonNode preview = preview(run, request, files.problems());
 		String home = text(preview, "dockerInstance");
 		LinePrinter out = this.parent.out();

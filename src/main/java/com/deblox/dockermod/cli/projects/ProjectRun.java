@@ -1,6 +1,7 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -24,14 +25,20 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * The requests that preview and change a compose project at its home.
  *
  * @param name the name of the project
+ * @param turn the id under which the node holds the project for this command, or
+ * {@code null}
  */
-record ProjectRun(DockerModCommand command, String name) {
+record ProjectRun(DockerModCommand command, String name, @Nullable String turn) {
 
 	static final String HOME_HELP = "The home of the project, if it is new or several nodes have the name "
 			+ "(default: the node that has it, else the one that you are connected to)";
 
 	/** Several times the interval at which a node sends an empty line as a keep-alive. */
 	private static final Duration SILENCE = Duration.ofMinutes(1);
+
+	ProjectRun(DockerModCommand command, String name) {
+		this(command, name, null);
+	}
 
 	DockerPath path(String verb, @Nullable String node) {
 		return DockerPath.of("cluster", "projects", this.name, verb).with("node", node);
@@ -77,30 +84,39 @@ record ProjectRun(DockerModCommand command, String name) {
 
 	/** Starts a run, and prints its plan and its output until it ends. */
 	void follow(String verb, String home, @Nullable Integer to, JsonNode body) {
-		String brokeOff = "The response broke off, and compose goes on: 'dockermod ps -a' shows the containers";
-		try (BufferedReader lines = new BufferedReader(new InputStreamReader(
-				this.command.node().download(path(verb, home).with("to", to), body, MoveCommand.PLANNING_TIME, SILENCE),
-				StandardCharsets.UTF_8))) {
-			for (String next = lines.readLine(); next != null; next = lines.readLine()) {
-				JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
-				if (line.has("plan")) {
-					new ProjectPlan(this.name, home).print(line.path("plan"), this.command.out());
-				}
-				if (line.has("line")) {
-					this.command.out().printNow(text(line, "line"));
-				}
-				if (line.has("error")) {
-					throw new CommandException(ExitStatus.FAILED, text(line, "error"));
-				}
-				if (line.has("done")) {
-					return;
-				}
-			}
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff);
+		try (BufferedReader lines = open(path(verb, home).with("to", to).with("turn", this.turn), body)) {
+			printUntil("done", lines, home);
 		}
 		catch (IOException | JacksonException ex) {
-			throw new CommandException(ExitStatus.NO_NODE, brokeOff, ex);
+			throw new CommandException(ExitStatus.NO_NODE,
+					"The response broke off, and compose goes on: 'dockermod ps -a' shows the containers", ex);
 		}
+	}
+
+	BufferedReader open(DockerPath path, JsonNode body) {
+		return new BufferedReader(new InputStreamReader(
+				this.command.node().download(path, body, MoveCommand.PLANNING_TIME, SILENCE), StandardCharsets.UTF_8));
+	}
+
+	/** Prints the output until a line has a field, and returns its value. */
+	JsonNode printUntil(String field, BufferedReader lines, String home) throws IOException {
+		for (String next = lines.readLine(); next != null; next = lines.readLine()) {
+			JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
+			if (line.has("plan")) {
+				new ProjectPlan(this.name, home).print(line.path("plan"), this.command.out());
+			}
+			if (line.has("line")) {
+				this.command.out().printNow(text(line, "line"));
+			}
+			if (line.has("error")) {
+				throw new CommandException(line.has("waiting") ? ExitStatus.PARTIAL : ExitStatus.FAILED,
+						text(line, "error"));
+			}
+			if (line.has(field)) {
+				return line.path(field);
+			}
+		}
+		throw new EOFException();
 	}
 
 }

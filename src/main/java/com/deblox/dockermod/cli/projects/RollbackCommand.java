@@ -59,6 +59,9 @@ public final class RollbackCommand implements Callable<Integer> {
 	@Option(names = "--force", description = "Go on in spite of objections")
 	private boolean force;
 
+	@Mixin
+	private TurnOption turn = new TurnOption();
+
 	@Option(names = "--dry-run", description = DryRun.HELP)
 	private boolean dryRun;
 
@@ -69,11 +72,15 @@ public final class RollbackCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
 		}
 		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : projectOfFolder());
-		JsonNode deploys = run.deploys(this.node);
 		if (this.list) {
-			print(deploys);
+			print(run.deploys(this.node));
 			return ExitStatus.SUCCESS;
 		}
+		return this.dryRun ? rollBack(run) : this.turn.during(run, this.node, true, this::rollBack);
+	}
+
+	private int rollBack(ProjectRun run) {
+		JsonNode deploys = run.deploys(this.node);
 		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
 		request.set("logins",
 				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));

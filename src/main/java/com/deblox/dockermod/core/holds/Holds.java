@@ -132,7 +132,7 @@ public final class Holds {
 			return FOR_RECOVERY;
 		}
 		boolean areUpdates = change.kind() == ProjectChange.Kind.UPDATE && other.change().kind() == change.kind();
-		return (areUpdates && other.state() == HoldRecord.State.RUNNING
+		return (areUpdates && change.reservation() && other.state() == HoldRecord.State.RUNNING
 				&& change.sharedWith(other.change()).allMatch((scope) -> scope.type() == HoldScope.Type.PROJECT))
 						? BETWEEN_UPDATES : Duration.ZERO;
 	}

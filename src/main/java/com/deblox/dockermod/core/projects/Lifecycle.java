@@ -24,7 +24,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Stops and starts containers as their project wants it: with their hooks, and only after
  * they have left the traffic.
  */
-public record Lifecycle(Hooks.Source hooks, Traffic traffic, Deploys deploys) {
+public record Lifecycle(Hooks.Source hooks, Traffic traffic) {
 
 	/** The longest wait for a job or a hook of the administrators. */
 	private static final Duration LONGEST = Duration.ofHours(1);

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.compose;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -323,7 +324,10 @@ public final class ComposeModel {
 		return this.kept.contains(service);
 	}
 
-	/** Returns a compose command that reads this model, and no file. */
+	/**
+	 * Returns a compose command that reads this model from its standard input, so
+	 * {@code docker compose ls} shows a dash as the file.
+	 */
 	public ComposeProgram.Command command(String... words) {
 		ObjectNode input = this.json.deepCopy();
 		this.kept.forEach((name) -> input.withObjectProperty("services")
@@ -336,6 +340,29 @@ public final class ComposeModel {
 		arguments.addAll(List.of(words));
 		return new ComposeProgram.Command(arguments, this.variables, NOT_YAML.matcher(input.toString())
 			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))));
+	}
+
+	/**
+	 * Leaves out the volumes that only some services mount, so that compose creates none
+	 * of them.
+	 */
+	public void dropVolumesOf(Collection<String> names) {
+		names
+			.forEach((name) -> entry("services", name).asObjectOpt().ifPresent((service) -> service.remove("volumes")));
+		section("volumes").retain(all("services").flatMap((service) -> service.path("volumes").valueStream())
+			.map((mount) -> mount.path("source").asString(""))
+			.toList());
+	}
+
+	/** Whether a service gets any file from the folder of the project on the host. */
+	public boolean mountsFolder(String name) {
+		JsonNode service = entry("services", name);
+		Stream<JsonNode> files = Stream.of("configs", "secrets")
+			.flatMap((section) -> service.path(section)
+				.valueStream()
+				.map((use) -> entry(section, use.path("source").asString("")).path("file")));
+		return Stream.concat(files, service.path("volumes").valueStream().map((mount) -> mount.path("source")))
+			.anyMatch((path) -> UnixPaths.isIn(text(path), List.of(this.folder)));
 	}
 
 }

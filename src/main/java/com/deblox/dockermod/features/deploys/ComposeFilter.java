@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
@@ -14,13 +15,15 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
- * Answers the requests for the compose projects of this host. Only nodes send them.
+ * Answers the requests for the compose projects of this host, and for those whose home is
+ * unavailable. Only nodes send them.
  */
 public final class ComposeFilter implements EngineFilter {
 
@@ -50,7 +53,8 @@ public final class ComposeFilter implements EngineFilter {
 		RequestContext context = request.context();
 		this.rights.checkUse(context, Projects.USE);
 		ProjectId project = ProjectId.of(String.valueOf(request.path().parameter("project")), request.caller(),
-				this.self.value());
+				Objects.requireNonNullElse(request.path().parameter("home"), this.self.value()));
+		String turn = request.path().parameter("turn");
 		Services services = this.services.get();
 		LocalProjects projects = services.projects();
 		Deployer deployer = services.deployer();
@@ -63,11 +67,17 @@ public final class ComposeFilter implements EngineFilter {
 			return new NodeEndpoint(this.self).onIoError("could not run compose")
 				.verb("open", () -> json(this.self, projects.open(project, request.path().values("file"), context)))
 				.verb("check", () -> json(this.self, deployer.check(project, apply.get(), context)))
-				.verb("up", () -> lines(context, () -> deployer.start(project, apply, context)))
+				.verb("up",
+						() -> lines(context,
+								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, apply, context)))
 				.verb("preview-deploy", () -> json(this.self, deployer.check(project, deploy.get(), context)))
-				.verb("deploy", () -> lines(context, () -> deployer.start(project, deploy, context)))
+				.verb("deploy",
+						() -> lines(context,
+								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, deploy, context)))
 				.verb("preview-rollback", () -> json(this.self, deployer.check(project, rollback.get(), context)))
-				.verb("rollback", () -> lines(context, () -> deployer.start(project, rollback, context)))
+				.verb("rollback",
+						() -> lines(context,
+								() -> deployer.start(project, ProjectChange.Kind.ROLLBACK, turn, rollback, context)))
 				.verb(ProjectHooks.VERB, () -> json(this.self, projects.hooks(project, context)))
 				.verb("down", () -> lines(context, () -> projects.down(project, context)))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))

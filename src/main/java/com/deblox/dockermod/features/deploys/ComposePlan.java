@@ -13,8 +13,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
+import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -92,7 +91,7 @@ final class ComposePlan {
 	 * @param imageIds returns the id of an image, or an empty string
 	 * @param outdated the services that change for a reason which compose does not see
 	 */
-	List<Step> steps(Map<String, String> hashes, UnaryOperator<String> imageIds, Set<String> outdated) {
+	List<DeployStep> steps(Map<String, String> hashes, UnaryOperator<String> imageIds, Set<String> outdated) {
 		Set<String> changed = new HashSet<>(outdated);
 		this.model.services().forEach((name, service) -> {
 			String image = containersOf(name).isEmpty() ? "" : imageIds.apply(this.model.imageOf(name));
@@ -103,13 +102,14 @@ final class ComposePlan {
 				changed.add(name);
 			}
 		});
-		List<Step> steps = new ArrayList<>();
+		List<DeployStep> steps = new ArrayList<>();
 		this.model.services()
-			.forEach((name, service) -> steps.add(new Step(name, action(name, ComposeModel.replicas(service), changed),
-					ComposeModel.text(service.path("image")), ComposeModel.replicas(service), null, null)));
+			.forEach((name, service) -> steps
+				.add(new DeployStep(name, action(name, ComposeModel.replicas(service), changed),
+						ComposeModel.text(service.path("image")), ComposeModel.replicas(service), null, null)));
 		this.containers.forEach((name, listed) -> {
 			if (!this.model.services().containsKey(name) && !this.model.keeps(name)) {
-				steps.add(new Step(name, "remove", listed.getFirst().imageName(), 0, null, null));
+				steps.add(new DeployStep(name, Action.REMOVE, listed.getFirst().imageName(), 0, null, null));
 			}
 		});
 		return steps;
@@ -140,18 +140,19 @@ final class ComposePlan {
 				|| this.shared.values().stream().anyMatch((used) -> used.contains(service));
 	}
 
-	private String action(String service, long replicas, Set<String> changed) {
+	private Action action(String service, long replicas, Set<String> changed) {
 		List<ContainerSummary> existing = containersOf(service);
 		if (existing.isEmpty()) {
-			return (replicas > 0) ? "create" : "keep";
+			return (replicas > 0) ? Action.CREATE : Action.KEEP;
 		}
 		if (replicas > 0 && isRecreated(service, changed)) {
-			return "recreate";
+			return Action.RECREATE;
 		}
 		if (existing.size() != replicas) {
-			return "scale";
+			return Action.SCALE;
 		}
-		return existing.stream().allMatch((container) -> container.status().equals("running")) ? "keep" : "start";
+		return existing.stream().allMatch((container) -> container.status().equals("running")) ? Action.KEEP
+				: Action.START;
 	}
 
 	/**
@@ -162,28 +163,6 @@ final class ComposePlan {
 		return changed.contains(service) || this.shared.getOrDefault(service, Set.of())
 			.stream()
 			.anyMatch((other) -> isRecreated(other, changed));
-	}
-
-	/**
-	 * The change of one service.
-	 *
-	 * @param action create, recreate, scale, start, restart, run, remove or keep
-	 * @param containers the number of its replicas afterwards
-	 * @param order start-first or stop-first, if running replicas are replaced
-	 * @param reason why its clients can lose requests, and what would avoid that
-	 */
-	record Step(String service, String action, String image, long containers,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String order,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason) {
-
-		Step with(String action, @Nullable String order, @Nullable String reason) {
-			return new Step(this.service, action, this.image, this.containers, order, reason);
-		}
-
-		boolean is(String... actions) {
-			return List.of(actions).contains(this.action);
-		}
-
 	}
 
 }

@@ -3,12 +3,18 @@ package com.deblox.dockermod.features.deploys;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -25,16 +31,22 @@ import tools.jackson.databind.JsonNode;
  * @param images the image of each service
  * @param versions the versions of each service's files
  * @param overlapping compose's hash of each service whose new replicas can start first
+ * @param waiting the services that it has left alone, because they needed an unavailable
+ * host
  * @param journal what is left to finish or to roll back, or {@code null}
  */
 record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
-		Map<String, Map<String, String>> versions, Map<String, String> overlapping,
+		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
 		@Nullable Journal journal) implements DurableMap.Value {
 
-	/** Accepts the records of older nodes, which lack {@code overlapping}. */
+	/**
+	 * Accepts the records of older nodes, which lack {@code overlapping} and
+	 * {@code waiting}.
+	 */
 	Deploy {
 		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
+		waiting = Objects.requireNonNullElse(waiting, List.of());
 	}
 
 	@Override
@@ -43,24 +55,40 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	}
 
 	/** Returns this deploy as done. From then on, a recovery keeps the new containers. */
-	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping) {
+	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping, List<String> waiting,
+			Map<String, Map<String, String>> versions) {
 		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, images, this.versions, overlapping, this.journal);
+				this.layout, this.files, images, versions, overlapping, waiting, this.journal);
 	}
 
-	Deploy withoutJournal() {
+	Deploy with(@Nullable Journal journal) {
 		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, this.images, this.versions, this.overlapping, null);
+				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, journal);
+	}
+
+	/** Returns the node that has run this deploy, while it has a journal. */
+	String runner() {
+		return Objects.requireNonNullElse(Objects.requireNonNull(this.journal).node(), this.project.node());
+	}
+
+	/** Whether another deploy has left the same files and images running. */
+	boolean repeats(Deploy other) {
+		return this.files.equals(other.files) && this.waiting.equals(other.waiting)
+				&& imageIds().equals(other.imageIds());
+	}
+
+	private List<String> imageIds() {
+		return new TreeMap<>(this.images).values().stream().map(Image::id).toList();
 	}
 
 	Deploy forgotten() {
 		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, "", null, this.layout,
-				Map.of(), Map.of(), Map.of(), Map.of(), null);
+				Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null);
 	}
 
 	Deploy at(ProjectId project, long changed) {
 		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
-				this.files, this.images, this.versions, this.overlapping, this.journal);
+				this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal);
 	}
 
 	/** Leaves out the files, which can hold secrets. */
@@ -94,9 +122,46 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	 *
 	 * @param id the value of that label
 	 * @param caller the rights of the client, as nodes send them
-	 * @param replicas the containers that the project had
+	 * @param replicas the containers that the project had, once the rollout has begun
+	 * @param node the node that runs the deploy. Older nodes write neither this nor the
+	 * rest
+	 * @param absent the hosts that were unavailable when the rollout began
+	 * @param files what a rollback gives back, or {@code null} once it has done so
+	 * @param whole set once a deploy without a rollback has begun to change containers
 	 */
-	record Journal(String id, String caller, List<Replica> replicas) {
+	record Journal(String id, String caller, List<Replica> replicas, @Nullable String node, List<String> absent,
+			@Nullable FormerFiles files, @Nullable Whole whole) {
+
+		Journal {
+			absent = Objects.requireNonNullElse(absent, List.of());
+		}
+
+		Journal with(List<Replica> replicas, List<String> absent) {
+			return new Journal(this.id, this.caller, replicas, this.node, absent, this.files, this.whole);
+		}
+
+		Journal with(Whole whole) {
+			return new Journal(this.id, this.caller, this.replicas, this.node, this.absent, this.files, whole);
+		}
+
+		Journal withoutFiles(String runner) {
+			return new Journal(this.id, this.caller, this.replicas, runner, this.absent, null, this.whole);
+		}
+
+		boolean hasCreated(ContainerView container) {
+			return container.label(RequestId.LABEL).equals(this.id);
+		}
+
+		/** Finds the entry of a container that the deploy has retired. */
+		Optional<Replica> findRetired(ContainerView container) {
+			return this.replicas.stream()
+				.filter((replica) -> retiredName(replica.name()).equals(container.name()))
+				.findFirst();
+		}
+
+		RequestContext context(RequestId request) {
+			return new RequestContext(Caller.parse(this.caller), request);
+		}
 
 		String retiredName(String name) {
 			return TemporaryName.retired(name, this.id);
@@ -105,13 +170,44 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	}
 
 	/**
+	 * The files before a deploy.
+	 *
+	 * @param applied whether the cluster keeps the new files also after a failure,
+	 * because the web UI still shows them, and offers the former ones
+	 * @param stored what the cluster had, or {@code null}
+	 * @param onHost the texts that the deploy replaces in the folder on the host
+	 */
+	record FormerFiles(boolean applied, @Nullable StoredProject stored, Map<String, String> onHost) {
+
+		/** Leaves out the texts, which can hold secrets. */
+		@Override
+		public String toString() {
+			return "FormerFiles" + this.onHost.keySet();
+		}
+
+	}
+
+	/**
+	 * What it takes to repeat a {@link WholeStart}.
+	 *
+	 * @param before the ids of the containers that the project had
+	 * @param pinned the images that some services get, whatever the files say
+	 */
+	record Whole(List<String> before, Map<String, String> pinned) {
+	}
+
+	/**
 	 * A container before a deploy.
 	 *
-	 * @param runs whether it ran
+	 * @param runs whether a rollback has to make it run
 	 * @param policy its restart policy
 	 * @param overlaps whether it may run beside its successor
 	 */
 	record Replica(String name, String node, boolean runs, JsonNode policy, boolean overlaps) {
+
+		Replica settled() {
+			return new Replica(this.name, this.node, false, this.policy, this.overlaps);
+		}
 
 	}
 

@@ -55,6 +55,40 @@ final class DeployHistory {
 		return all().filter((deploy) -> deploy.journal() != null).toList();
 	}
 
+	/** Returns the deploys of a project that have a journal, the newest first. */
+	List<Deploy> unfinished(ProjectId project) {
+		return unfinished().stream()
+			.filter((deploy) -> deploy.project().equals(project))
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/** Returns the highest number of a project's deploys, also of the unfinished ones. */
+	long lastNumber(ProjectId project) {
+		return all().filter((deploy) -> deploy.project().equals(project)).mapToLong(Deploy::number).max().orElse(0);
+	}
+
+	/**
+	 * Stores a deploy that must survive a crash.
+	 * @throws DeployFailure if the disk does not take it
+	 */
+	Deploy record(Deploy deploy) {
+		if (!put(deploy) && this.map.isStored()) {
+			throw new DeployFailure("The deploy needs a journal, and " + deploy.runner() + " " + this.map.failure());
+		}
+		return deploy;
+	}
+
+	/**
+	 * Stores how far a deploy is settled, with the earliest possible time. A node that
+	 * has not yet rejoined the cluster thus replaces nothing that the others have written
+	 * since.
+	 */
+	void amend(Deploy deploy) {
+		Deploy before = this.map.copy().get(deploy.key());
+		this.map.put(deploy.at(deploy.project(), (before != null) ? before.changed() + 1 : now()));
+	}
+
 	long now() {
 		return this.clock.millis();
 	}
@@ -67,7 +101,8 @@ final class DeployHistory {
 
 	/** Forgets the deploys for which there is no room, and returns them. */
 	List<Deploy> trim(ProjectId project) {
-		List<Deploy> dropped = new ArrayList<>(of(project).stream().skip(KEPT).toList());
+		List<Deploy> dropped = new ArrayList<>(
+				of(project).stream().skip(KEPT).filter((deploy) -> deploy.journal() == null).toList());
 		List<Deploy> ofOwner = all()
 			.filter((deploy) -> deploy.project().owner().equals(project.owner()) && !dropped.contains(deploy))
 			.sorted(Comparator.comparingLong(Deploy::began))

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -28,6 +27,8 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.updates.Registries;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Pulls the images of a deploy, and finds those of an earlier one again.
  */
-record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, RegistryLogins logins,
+record DeployImages(Cluster cluster, ComposeCalls compose, Registries registries, RegistryLogins logins,
 		ImageResolver names) {
 
 	/**
@@ -67,7 +68,7 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 
 	/**
 	 * Pulls on all hosts, before any container changes.
-	 * @throws DaemonError if an image is missing afterwards
+	 * @throws DeployFailure if an image is missing afterwards
 	 */
 	void pull(ComposeModel model, DeployOrder.Images order, RequestContext context, RunOutput progress) {
 		List<String> words = new ArrayList<>(List.of("pull", "--policy=always"));
@@ -79,11 +80,15 @@ record DeployImages(Cluster cluster, ComposeRuns runs, Registries registries, Re
 				words.add(name);
 			}
 		});
-		String error = (words.size() == 2) ? null
-				: this.runs.call(pulled.command(words.toArray(String[]::new)).withConfig(config(model, order, context)),
-						context.caller(), UnaryOperator.identity(), progress::print);
-		if (error != null) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(), error + (order.pull().equals("always")
+		if (words.size() == 2) {
+			return;
+		}
+		try {
+			this.compose.call(pulled.command(words.toArray(String[]::new)).withConfig(config(model, order, context)),
+					context.caller(), UnaryOperator.identity(), progress::print);
+		}
+		catch (ComposeFailure ex) {
+			throw new DeployFailure(ex.getMessage() + (order.pull().equals("always")
 					? "\nNothing has changed. To deploy the images that the cluster has, add --pull missing." : ""));
 		}
 	}

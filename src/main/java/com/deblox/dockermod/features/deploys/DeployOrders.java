@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -96,7 +97,8 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		ProjectLayout known = this.files.layout(project, existing);
 		DeployOptions options = DeployOptions.of(texts);
 		String folder = UnixPaths.clean(json.path("folder").asString(""));
-		boolean isSame = (folder.equals(known.folder()) || (existing.isEmpty() && stored == null))
+		boolean isHome = this.files.isHome(project);
+		boolean isSame = isHome && (folder.equals(known.folder()) || (existing.isEmpty() && stored == null))
 				&& hasSameFiles(folder, options.composeFiles(), texts, context);
 		ProjectLayout layout = new ProjectLayout(isSame ? folder : known.folder(), options.composeFiles(),
 				options.envFiles());
@@ -105,12 +107,19 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			layout = earlier.layout().hasFilesOnHost() ? earlier.layout() : known;
 		}
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
-		Map<String, String> there = !onHost ? Map.of() : this.files.readOnHost(layout.folder(),
+		Map<String, String> there = !onHost ? Map.of() : !isHome ? kept : this.files.readOnHost(layout.folder(),
 				Stream.concat(texts.keySet().stream(), kept.keySet().stream()).distinct().toList(), context);
+		// the folder can still have texts from before a deploy that ran without its host
+		Map<String, String> written = new HashMap<>(kept);
+		there.forEach((name, text) -> {
+			if (stored != null && stored.supersedes(name, text)) {
+				written.put(name, text);
+			}
+		});
 		return new DeployOrder(
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
-				onHost ? layout : layout.withoutFiles(), images, new SentFiles(texts, there, kept, isSame),
+				onHost ? layout : layout.withoutFiles(), images, new SentFiles(texts, there, written, isSame),
 				(earlier != null) ? Long.valueOf(earlier.number()) : null);
 	}
 

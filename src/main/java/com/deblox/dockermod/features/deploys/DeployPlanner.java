@@ -23,8 +23,11 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 
@@ -32,10 +35,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
  * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
  * whether new replicas start first, which jobs run, and what restarts.
  */
-record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImages images, DeployHistory history,
+record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployImages images, DeployHistory history,
 		FileHosts hosts) {
-
-	private static final String RECREATE = "recreate";
 
 	private static final String AT_ONCE = "It has downtime, and no rollback, because a network of the project changes. "
 			+ "To avoid that, give the changed network another name.";
@@ -46,7 +47,7 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 
 	/** Finds the part of the plan that a pull cannot change. */
 	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
-			Map<String, List<ContainerSummary>> existing, RequestContext context) {
+			Map<String, List<ContainerSummary>> existing, WaitingServices waiting, RequestContext context) {
 		SentFiles sent = order.sent();
 		Map<String, String> files = new HashMap<>(order.draft().files());
 		if ((sent != null) ? sent.isSameFolder() : order.draft().onHost()) {
@@ -83,7 +84,7 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 				.filter((name) -> changes(model.onlyNetworks(Set.of(name)), context))
 				.forEach((name) -> checkAlone(name, project, model, existing, context));
 		}
-		return new Goal(model, files, hashes, versions, outdated, changesNetwork);
+		return new Goal(model, files, hashes, versions, outdated, changesNetwork, waiting);
 	}
 
 	/**
@@ -119,51 +120,58 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	private boolean changes(ComposeModel networks, RequestContext context) {
 		AtomicBoolean changes = new AtomicBoolean();
 		if (networks.all("networks").anyMatch((network) -> !network.path("external").asBoolean(false))) {
-			this.runs.call(networks.command("create", "--no-build", "--pull=never"), context.caller(),
-					(next) -> (request) -> {
-						if (List.of("GET", "HEAD").contains(request.method())) {
-							return next.execute(request);
-						}
-						changes.set(true);
-						throw new EngineException(ErrorCode.CONFLICT, null, "This is only a check of the networks");
-					}, (line) -> {
-					});
+			try {
+				this.compose.call(networks.command("create", "--no-build", "--pull=never"), context.caller(),
+						(next) -> (request) -> {
+							if (List.of("GET", "HEAD").contains(request.method())) {
+								return next.execute(request);
+							}
+							changes.set(true);
+							throw new EngineException(ErrorCode.CONFLICT, null, "This is only a check of the networks");
+						}, (line) -> {
+						});
+			}
+			catch (ComposeFailure ex) {
+				// compose fails at the first request that is refused
+			}
 		}
 		return changes.get();
 	}
 
 	/** Plans the steps with the images that the cluster has now. */
-	List<ComposePlan.Step> plan(Goal goal, Map<String, List<ContainerSummary>> existing, RequestContext context) {
+	List<DeployStep> plan(Goal goal, Map<String, List<ContainerSummary>> existing, RequestContext context) {
 		ComposeModel model = goal.model();
 		Map<String, ImageDetails> found = new HashMap<>();
 		Function<String, ImageDetails> image = (name) -> found.computeIfAbsent(name,
 				(same) -> this.images.find(name, context));
 		ComposePlan plan = new ComposePlan(model, existing);
-		Map<String, ComposePlan.Step> steps = new LinkedHashMap<>();
+		Map<String, DeployStep> steps = new LinkedHashMap<>();
 		plan.steps(goal.hashes(), (name) -> image.apply(name).id(), goal.outdated())
 			.forEach((step) -> steps.put(step.service(), step));
+		goal.waiting().checkRollsOut(existing.isEmpty(), goal.changesNetwork());
 		if (goal.changesNetwork()) {
 			return steps.values()
 				.stream()
-				.map((step) -> step.is("create", "remove") ? step
-						: step.with(RECREATE, UpdateConfig.STOP_FIRST, AT_ONCE))
+				.map((step) -> step.is(Action.CREATE, Action.REMOVE) ? step
+						: step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, AT_ONCE))
 				.toList();
 		}
 		planJobs(model, existing, steps);
+		goal.waiting().mark(steps, model, goal.outdated());
 		return steps.values().stream().map((step) -> {
 			List<ContainerSummary> replicas = existing.getOrDefault(step.service(), List.of());
 			if (replicas.stream().noneMatch((row) -> row.status().equals("running"))) {
 				return step;
 			}
-			if (step.is(RECREATE)) {
+			if (step.is(Action.RECREATE)) {
 				Optional<Obstacle> handover = Obstacle.findHandover(model, step.service(), replicas);
 				return handover.isPresent()
-						? step.with(RECREATE, UpdateConfig.STOP_FIRST, handover.get().describe(true))
+						? step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, handover.get().describe(true))
 						: withOrder(step, model, Obstacle.find(model.entry("services", step.service()),
 								image.apply(model.imageOf(step.service())), replicas, plan.shares(step.service())));
 			}
-			return (step.is("keep") && restarts(step.service(), model, steps)) ? step.with("restart", null, null)
-					: step;
+			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
+					? step.with(Action.RESTART, null, null) : step;
 		}).toList();
 	}
 
@@ -172,18 +180,18 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	 * depends on it changes.
 	 */
 	private static void planJobs(ComposeModel model, Map<String, List<ContainerSummary>> existing,
-			Map<String, ComposePlan.Step> steps) {
+			Map<String, DeployStep> steps) {
 		Set<String> needed = new HashSet<>();
 		for (String service : model.levels().reversed().stream().flatMap(List::stream).toList()) {
-			ComposePlan.Step step = Objects.requireNonNull(steps.get(service));
-			if (step.is("start") && model.isNeeded(service, Dependency.COMPLETED)) {
+			DeployStep step = Objects.requireNonNull(steps.get(service));
+			if (step.is(Action.START) && model.isNeeded(service, Dependency.COMPLETED)) {
 				boolean hasSucceeded = existing.getOrDefault(service, List.of())
 					.stream()
 					.allMatch((row) -> row.statusText().startsWith("Exited (0)"));
-				step = step.with((hasSucceeded && !needed.contains(service)) ? "keep" : "run", null, null);
+				step = step.with((hasSucceeded && !needed.contains(service)) ? Action.KEEP : Action.RUN, null, null);
 				steps.put(service, step);
 			}
-			if (!step.is("keep", "scale") || needed.contains(service)) {
+			if (!step.is(Action.KEEP, Action.SCALE) || needed.contains(service)) {
 				model.dependencies(service).forEach((dependency) -> needed.add(dependency.service()));
 			}
 		}
@@ -193,18 +201,19 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	 * Whether {@code depends_on} asks to restart a service because this deploy replaces
 	 * one of its dependencies.
 	 */
-	static boolean restarts(String service, ComposeModel model, Map<String, ComposePlan.Step> steps) {
+	static boolean restarts(String service, ComposeModel model, Map<String, DeployStep> steps) {
 		return model.dependencies(service)
 			.stream()
 			.filter(Dependency::restarts)
 			.flatMap((dependency) -> Stream.ofNullable(steps.get(dependency.service())))
-			.anyMatch((step) -> step.is(RECREATE));
+			.anyMatch((step) -> step.is(Action.RECREATE));
 	}
 
-	private ComposePlan.Step withOrder(ComposePlan.Step step, ComposeModel model, Optional<Obstacle> obstacle) {
+	private DeployStep withOrder(DeployStep step, ComposeModel model, Optional<Obstacle> obstacle) {
 		boolean isDown = UpdateConfig.of(model.entry("services", step.service())).groupSize(false) >= step.containers();
-		return obstacle.map((one) -> step.with(RECREATE, UpdateConfig.STOP_FIRST, one.describe(isDown)))
-			.orElseGet(() -> step.with(RECREATE, UpdateConfig.START_FIRST, this.hosts.spans(model) ? null : BRIDGE));
+		return obstacle.map((one) -> step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, one.describe(isDown)))
+			.orElseGet(() -> step.with(Action.RECREATE, DeployStep.Order.START_FIRST,
+					this.hosts.spans(model) ? null : BRIDGE));
 	}
 
 	/**
@@ -219,7 +228,8 @@ record DeployPlanner(ComposeRuns runs, ProjectContainers containers, DeployImage
 	 * again
 	 */
 	record Goal(ComposeModel model, Map<String, String> files, Map<String, String> hashes,
-			Map<String, Map<String, String>> versions, Set<String> outdated, boolean changesNetwork) {
+			Map<String, Map<String, String>> versions, Set<String> outdated, boolean changesNetwork,
+			WaitingServices waiting) {
 
 	}
 

@@ -1,83 +1,143 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.time.Duration;
-import java.util.HashSet;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 
-import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.core.holds.Journals;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.MissingNode;
 
 /**
- * Ends the deploys of this host that a crash has interrupted, and tries again when a host
- * that they need is back.
+ * Ends the deploys that this node has run, and those of its projects whose node is gone.
  */
-final class DeployRecovery implements AutoCloseable {
+record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs, DeploySettlement settlement,
+		DeploySequence sequence, DraftChecker checks, ProjectStore store,
+		ProjectContainers containers) implements Journals {
 
 	private static final Logger logger = LoggerFactory.getLogger(DeployRecovery.class);
 
-	private final NodeName self;
-
-	private final Deployer.Parts parts;
-
-	/**
-	 * The journals that this process has already tried to settle without all their hosts.
-	 * It tries them again only when all hosts are up.
-	 */
-	private final Set<Deploy.Journal> tried = new HashSet<>();
-
-	private final BackgroundTask task = BackgroundTask.of("deploy-recovery", this::run)
-		.every(Duration.ofSeconds(10))
-		.onFailure((ex) -> logger.debug("An interrupted deploy waits: {}", ex.toString()));
-
-	DeployRecovery(NodeName self, Deployer.Parts parts) {
-		this.self = self;
-		this.parts = parts;
-		this.task.start();
-	}
-
-	private void run() {
-		List<Deploy> own = this.parts.history()
-			.unfinished()
-			.stream()
-			.filter((deploy) -> deploy.project().node().equals(this.self.value()))
-			.toList();
-		this.tried.retainAll(own.stream().map(Deploy::journal).toList());
-		for (Deploy deploy : own) {
-			RequestContext context = RequestContext.ofNode();
-			if (this.parts.runs().isIdle(deploy.project()) && this.parts.containers().isUp(this.self)
-					&& (DeploySettlement.hasAllHosts(deploy, this.parts.containers())
-							|| this.tried.add(deploy.journal()))) {
-				this.parts.runs().start(deploy.project(), context, (progress) -> {
-				}, (progress) -> settle(deploy, context, progress));
-			}
-		}
-	}
-
-	private @Nullable String settle(Deploy deploy, RequestContext context, RunOutput progress) {
-		// the deploy's own run may have finished it meanwhile
-		if (!this.parts.history().unfinished().contains(deploy)) {
-			return null;
-		}
-		boolean isDone = deploy.state() == Deploy.State.DONE;
-		logger.info("A deploy of {} was interrupted, and this node {}", deploy.project().name(),
-				isDone ? "finishes it" : "rolls it back");
-		String left = new DeploySettlement(this.parts, deploy, context.id(), progress).run(false);
-		if (left != null) {
-			logger.warn("The deploy of {} has not ended well: {}", deploy.project().name(), DockerFormat.oneLine(left));
-		}
-		return isDone ? left : "The deploy was interrupted, and is rolled back"
-				+ ((left != null) ? " except for " + left : "") + ": deploy the project again";
+	@Override
+	public boolean covers(ProjectChange.Kind kind) {
+		return kind.definesProject();
 	}
 
 	@Override
-	public void close() {
-		this.task.close();
+	public boolean hasAny() {
+		return this.history.unfinished().stream().anyMatch(this.holds::isOwn);
+	}
+
+	@Override
+	public List<Unfinished> read() {
+		Map<ProjectId, Unfinished> projects = new HashMap<>();
+		this.history.unfinished()
+			.stream()
+			.filter(this.holds::isOwn)
+			.forEach((deploy) -> projects.put(deploy.project(),
+					new Unfinished(this.holds.changeOf(deploy), (hold) -> end(deploy.project()))));
+		return List.copyOf(projects.values());
+	}
+
+	private void end(ProjectId project) {
+		RunOutput progress = new RunOutput(() -> {
+		});
+		if (this.runs.last(project) == null) {
+			logger.info("A deploy of {} was interrupted, and this node ends it", project.name());
+			this.runs.remember(project, progress);
+		}
+		RuntimeException failure = null;
+		for (Deploy deploy : this.history.unfinished(project).stream().filter(this.holds::isOwn).toList()) {
+			try {
+				end(deploy, progress);
+			}
+			catch (RuntimeException ex) {
+				failure = ex;
+			}
+		}
+		progress.end(failure);
+		if (failure != null && this.history.unfinished(project).stream().anyMatch(this.holds::isOwn)) {
+			throw failure;
+		}
+	}
+
+	/** Returns the stored files of a project, if they are still those of a deploy. */
+	private @Nullable StoredProject findFiles(Deploy deploy) {
+		StoredProject stored = this.store.find(deploy.project());
+		return (stored != null && this.history.lastNumber(deploy.project()) == deploy.number()
+				&& stored.files().entrySet().containsAll(deploy.files().entrySet())) ? stored : null;
+	}
+
+	/** Throws unless the deploy has succeeded, and is over. */
+	private void end(Deploy deploy, RunOutput progress) {
+		Deploy.Whole whole = Objects.requireNonNull(deploy.journal()).whole();
+		if (whole != null) {
+			repeat(deploy, whole, progress);
+			return;
+		}
+		StoredProject stored = findFiles(deploy);
+		if (stored != null && deploy.state() == Deploy.State.DONE) {
+			this.store.confirm(deploy.project(), stored.files(), stored.mountedFiles());
+		}
+		DeploySettlement.Outcome outcome = this.settlement.settle(deploy, RequestContext.ofNode(), progress);
+		if (!outcome.faults().isEmpty()) {
+			throw new DeployFailure("It is not complete, because of " + outcome.faults().getFirst()
+					+ ". Fix that, or deploy the project again");
+		}
+		if (deploy.state() != Deploy.State.DONE) {
+			throw new DeployFailure("The deploy was interrupted, and is rolled back: deploy the project again");
+		}
+	}
+
+	/**
+	 * Repeats a deploy without a rollback, unless somebody has changed or removed the
+	 * project since.
+	 */
+	private void repeat(Deploy deploy, Deploy.Whole whole, RunOutput progress) {
+		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
+		RequestContext context = journal.context(RequestId.random());
+		ProjectId project = deploy.project();
+		StoredProject stored = findFiles(deploy);
+		List<ContainerSummary> rows = this.containers.list(project, context)
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.toList();
+		if (stored == null || rows.isEmpty()
+
+				|| rows.stream().anyMatch((row) -> !journal.hasCreated(row) && !whole.before().contains(row.id()))) {
+			this.history.amend(deploy.forgotten());
+			throw new DeployFailure("The deploy was interrupted: deploy the project again");
+		}
+		DeployOrder order = new DeployOrder(
+				new ProjectDraft(stored.files(), ProjectDraft.versionsOf(stored.files()),
+						deploy.layout().hasFilesOnHost(), true, true),
+				deploy.layout(), DeployOrder.Images.missing(whole.pinned(), MissingNode.getInstance()), null,
+				deploy.rollbackTo());
+		try {
+			this.sequence.startWhole(
+					new DeployRun(project, order, this.checks.load(project, order, context), context, progress), deploy,
+					true);
+		}
+		catch (IOException ex) {
+			throw new DeployFailure("Compose could not run: " + ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
 	}
 
 }

@@ -10,22 +10,28 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.NodePorts;
+import com.deblox.dockermod.core.projects.LostReplicas;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.compose.ModelLoader;
 import com.deblox.dockermod.features.compose.Workspace;
+import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -47,8 +53,11 @@ final class DraftChecker {
 
 	private final DeployPlanner planner;
 
+	private final LostReplicas lost;
+
 	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileHosts hosts,
-			NodePorts ports, DeployPlanner planner) {
+			NodePorts ports, DeployPlanner planner, LostReplicas lost) {
+		this.lost = lost;
 		this.planner = planner;
 		this.program = program;
 		this.containers = containers;
@@ -61,11 +70,12 @@ final class DraftChecker {
 		ProjectDraft draft = order.draft();
 		ProjectLayout layout = order.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
+		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
 					context.caller());
-			ComposeModel model = loader.load(draft.files(), existing.keySet());
+			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()));
 			Map<String, String> images = model.services()
 				.keySet()
 				.stream()
@@ -74,7 +84,7 @@ final class DraftChecker {
 			this.containers.checkAlone(project, context.caller(), model.owners());
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
-			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, context);
+			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, waiting, context);
 			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context),
 					new ComposeWarnings());
 			loaded.findings().warnings().addAll(loader.warnings());
@@ -84,16 +94,59 @@ final class DraftChecker {
 		if (!loaded.model().volumes().isEmpty()) {
 			conflicts.checkVolumes(this.containers.volumes(project, context));
 		}
-		new MissingFiles(loaded.model(), layout, draft.files(), existing)
-			.report((names) -> this.files.findOnHost(layout, names, context), loaded.findings());
+		new MissingFiles(loaded.model(), layout, draft.files(), existing).report(
+				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
+				loaded.findings());
 		checkMovedFiles(project, loaded);
+		checkFolder(project, order, loaded.findings());
 		EnvReferences references = new EnvReferences(draft.files());
 		checkEnvFiles(references, draft, loaded.findings());
-		// only an apply can lose variables, because a deploy sends those of its shell
-		if (order.sent() == null) {
+		SentFiles sent = order.sent();
+		if (sent != null) {
+			sent.check(project, loaded.model(), loaded.findings());
+		}
+		else {
+			// only an apply can lose variables, because a deploy sends those of its shell
 			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
 		}
 		return loaded;
+	}
+
+	List<LostReplicas.Replica> findLost(ProjectId project, RequestContext context) {
+		return this.containers.owners(project, context.caller())
+			.flatMap((owner) -> this.lost
+				.find(ContainerEntry.project(project.name(), owner.isEmpty() ? null : owner),
+						new NodeName(project.node()), context)
+				.stream())
+			.toList();
+	}
+
+	/**
+	 * Objects if the folder on the host and the cluster's copy can differ, because of an
+	 * outage of that host.
+	 */
+	private void checkFolder(ProjectId project, DeployOrder order, ComposeWarnings findings) {
+		StoredProject stored = this.files.stored(project);
+		ProjectDraft draft = order.draft();
+		SentFiles sent = order.sent();
+		String folder = order.layout().folder() + " on " + project.node();
+		if (draft.onHost() && stored == null && !this.files.isHome(project)) {
+			findings.add(true, "Somebody has started the project from " + folder
+					+ ", which is unavailable, and the cluster "
+					+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
+		}
+		if (draft.onHost() && stored != null && stored.inFolder() != null && (sent == null || sent.isSameFolder())) {
+			stored.files().forEach((name, text) -> {
+				String newer = Sha256.hex(text);
+				if (!draft.files().getOrDefault(name, text).equals(text)
+						&& !draft.versions().getOrDefault(name, newer).equals(newer)) {
+					findings.add(true,
+							"While " + project.node() + " was unavailable, " + stored.by() + " deployed another " + name
+									+ " than that in " + order.layout().folder()
+									+ ", and this would undo it: bring that file up to date.");
+				}
+			});
+		}
 	}
 
 	/**
@@ -196,11 +249,8 @@ final class DraftChecker {
 		}
 	}
 
-	private static List<String> replaced(List<ComposePlan.Step> steps) {
-		return steps.stream()
-			.filter((step) -> step.action().equals("recreate"))
-			.map(ComposePlan.Step::service)
-			.toList();
+	private static List<String> replaced(List<DeployStep> steps) {
+		return steps.stream().filter((step) -> step.is(Action.RECREATE)).map(DeployStep::service).toList();
 	}
 
 	/**
@@ -212,7 +262,7 @@ final class DraftChecker {
 	 * @param steps the change of each service, unless a pull brings a newer image
 	 */
 	record Loaded(Map<String, List<ContainerSummary>> containers, ProjectLayout layout, DeployPlanner.Goal goal,
-			Map<String, String> images, List<ComposePlan.Step> steps, ComposeWarnings findings) {
+			Map<String, String> images, List<DeployStep> steps, ComposeWarnings findings) {
 
 		ComposeModel model() {
 			return this.goal.model();

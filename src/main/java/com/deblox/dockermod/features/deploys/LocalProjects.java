@@ -11,7 +11,9 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
@@ -22,29 +24,9 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 /**
  * Opens and removes the compose projects whose home is this host.
  */
-final class LocalProjects {
-
-	private final DraftChecker checks;
-
-	private final ComposeRuns runs;
-
-	private final ProjectContainers containers;
-
-	private final ProjectFiles files;
-
-	private final FileVolumes volumes;
-
-	private final Deployer.Parts deploys;
-
-	LocalProjects(DraftChecker checks, ComposeRuns runs, ProjectContainers containers, ProjectFiles files,
-			FileVolumes volumes, Deployer.Parts deploys) {
-		this.checks = checks;
-		this.runs = runs;
-		this.containers = containers;
-		this.files = files;
-		this.volumes = volumes;
-		this.deploys = deploys;
-	}
+record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose, DeployHolds holds,
+		ProjectContainers containers, ProjectFiles files, FileVolumes volumes, DeployImages images,
+		DeployHistory history) {
 
 	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
 		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
@@ -68,36 +50,32 @@ final class LocalProjects {
 
 	/**
 	 * Removes containers and networks. The files stay, and so do the volumes with data.
+	 * No recovery repeats a removal, because somebody may have started the project again.
 	 */
-	RunOutput down(ProjectId project, RequestContext context) {
+	RunOutput down(ProjectId project, RequestContext context) throws IOException, InterruptedException {
 		this.containers.checkAlone(project, context.caller(), Set.of());
-		return this.runs.start(project, context, (progress) -> {
-		}, (progress) -> {
-			String error = this.runs.call(
-					new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
-							Map.of(), ""),
-					context.caller(), UnaryOperator.identity(), progress::print);
-			if (error == null) {
-				this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
-				this.files.unmount(project);
-				this.deploys.images()
-					.release(this.deploys.history().of(project),
-							this.deploys.history().all().filter((other) -> !other.project().equals(project)));
-			}
-			return error;
-		});
+		return this.runs.start(project, context, this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context),
+				(progress) -> () -> {
+					this.compose.call(new ComposeProgram.Command(
+							List.of("--project-name=" + project.name(), "down", "--remove-orphans"), Map.of(), ""),
+							context.caller(), UnaryOperator.identity(), progress::print);
+					this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
+					this.files.unmount(project);
+					this.images.release(this.history.of(project),
+							this.history.all().filter((other) -> !other.project().equals(project)));
+				});
 	}
 
 	/** Refuses as {@link #down} does, or names the containers that it would remove. */
 	Removal previewDown(ProjectId project, RequestContext context) {
 		this.containers.checkAlone(project, context.caller(), Set.of());
-		this.runs.checkReady(project);
+		this.holds.checkFree(project, ProjectChange.Kind.REMOVAL, null, context);
+		checkInstalled();
 		return new Removal(project.node(), this.containers.names(project, context.caller()));
 	}
 
-	/** Fails if a run could not start now. */
-	void checkReady(ProjectId project) {
-		this.runs.checkReady(project);
+	void checkInstalled() {
+		this.compose.checkInstalled();
 	}
 
 	RunOutput progress(ProjectId project) {

@@ -38,11 +38,11 @@ record Obstacle(String reason, String remedy) {
 	static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas,
 			boolean shares) {
 		Optional<Obstacle> found = findFinal(service, shares);
-		String order = UpdateConfig.of(service).order();
-		if (found.isPresent() || order.equals(UpdateConfig.START_FIRST)) {
+		DeployStep.Order order = UpdateConfig.of(service).order();
+		if (found.isPresent() || order == DeployStep.Order.START_FIRST) {
 			return found;
 		}
-		return order.equals(UpdateConfig.STOP_FIRST) ? of("its update_config asks for stop-first", "remove that line")
+		return (order == DeployStep.Order.STOP_FIRST) ? of("its update_config asks for stop-first", "remove that line")
 				: findData(service, image).or(() -> findOther(service, image, replicas));
 	}
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -130,7 +131,7 @@ public final class ProjectBackups {
 		Map<String, String> files = merge(saved, find(project, this.containers.otherHomes(project)));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
-		this.local.projects().checkReady(project);
+		this.local.projects().checkInstalled();
 	}
 
 	private static EngineException refusal(String reason) {
@@ -204,7 +205,10 @@ public final class ProjectBackups {
 		try {
 			DeployOrder order = this.local.orders().apply(project, draft, images, context);
 			this.local.deployer().check(project, order, context).warnings().forEach(warn);
-			return this.local.deployer().start(project, () -> order, context).awaitError(ComposeRuns.LONGEST_WAIT);
+			this.local.deployer()
+				.start(project, ProjectChange.Kind.DEPLOY, null, () -> order, context)
+				.await(ComposeRuns.LONGEST_WAIT);
+			return null;
 		}
 		catch (IOException ex) {
 			return "Compose could not run: " + ex.getMessage();

@@ -1,11 +1,14 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -135,13 +139,9 @@ final class ProjectContainers {
 		return isPartlyUnavailable(project, context) || !list(project, context).isEmpty();
 	}
 
-	boolean isPartlyUnavailable(ProjectId project, RequestContext context) {
-		Set<NodeName> unavailable = this.cluster.nodes()
-			.stream()
-			.filter((node) -> node.state() != NodeState.UP)
-			.map(Node::name)
-			.collect(Collectors.toSet());
-		return indexed(project.name(), context.caller()).map(ContainerEntry::node).anyMatch(unavailable::contains);
+	private boolean isPartlyUnavailable(ProjectId project, RequestContext context) {
+		return indexed(project.name(), context.caller()).map((entry) -> entry.node().value())
+			.anyMatch(unavailableHosts()::contains);
 	}
 
 	/** Returns the homes of the projects with a name, sorted. */
@@ -218,17 +218,59 @@ final class ProjectContainers {
 
 	/** Asks the daemons, and returns the containers by service, the newest first. */
 	Map<String, List<ContainerSummary>> list(ProjectId project, RequestContext context) {
-		return list(nodesOf(project, context), project, context);
+		return list(nodesOf(project, context), project, context, (host) -> {
+		});
 	}
 
-	/** Lists the containers on some more hosts, which the index may not show yet. */
-	List<ContainerSummary> listAlsoOn(Stream<NodeName> hosts, ProjectId project, RequestContext context) {
-		return list(Stream.concat(nodesOf(project, context).stream(), hosts.filter(this::isUp)).distinct().toList(),
-				project, context)
+	/**
+	 * Lists the containers on some more hosts, which the index may not show yet.
+	 * @param skipped gets the hosts that are unavailable
+	 */
+	List<ContainerSummary> listAlsoOn(Stream<NodeName> hosts, ProjectId project, RequestContext context,
+			Consumer<NodeName> skipped) {
+		return list(Stream.concat(nodesOf(project, context).stream(), hosts.filter(this::isKnown)).distinct().toList(),
+				project, context, skipped)
 			.values()
 			.stream()
 			.flatMap(List::stream)
 			.toList();
+	}
+
+	NodeName self() {
+		return this.cluster.self();
+	}
+
+	/**
+	 * Returns the node that deploys a project: its home, or else this one or any other
+	 * that can.
+	 */
+	NodeName runnerOf(ProjectId project) {
+		Node home = this.cluster.node(project.node());
+		return (home.state() == NodeState.UP) ? home.name()
+				: this.cluster.nodes()
+					.stream()
+					.filter((node) -> node.state() == NodeState.UP && !node.lacks(Capability.HOLDS))
+					.map(Node::name)
+					.max(Comparator.comparing(self()::equals))
+					.orElse(home.name());
+	}
+
+	List<String> unavailableHosts() {
+		return this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.state() != NodeState.UP)
+			.map((node) -> node.name().value())
+			.toList();
+	}
+
+	/**
+	 * Returns the owner of a project, and those to whom its labels have given containers.
+	 */
+	Stream<String> owners(ProjectId project, Caller caller) {
+		return Stream.concat(Stream.of(project.owner()),
+				indexed(project.name(), caller).filter((entry) -> homeOf(entry).equals(project.node()))
+					.map((entry) -> Objects.toString(entry.owner(), "")))
+			.distinct();
 	}
 
 	boolean isUp(NodeName host) {
@@ -266,13 +308,17 @@ final class ProjectContainers {
 			.distinct();
 	}
 
-	private Map<String, List<ContainerSummary>> list(List<NodeName> nodes, ProjectId project, RequestContext context) {
+	private Map<String, List<ContainerSummary>> list(List<NodeName> nodes, ProjectId project, RequestContext context,
+			Consumer<NodeName> skipped) {
 		EngineRequest list = DockerFilters.of(get(DockerPath.of("containers", "json").with("all", true), context))
 			.add("label", Labels.PROJECT + "=" + project.name())
 			.add("label", Labels.ONE_OFF + "=False")
 			.write();
-		return this.cluster.executeOn(nodes, list)
-			.stream()
+		List<NodeResponse> responses = this.cluster.executeOn(nodes, list);
+		responses.stream()
+			.filter(this::isUnavailable)
+			.forEach((response) -> skipped.accept(Objects.requireNonNull(response.node())));
+		return responses.stream()
 			.filter((response) -> !isUnavailable(response))
 			.flatMap((response) -> json(response).valueStream()
 				.map((row) -> new ContainerSummary(((ObjectNode) row).put(NODE, String.valueOf(response.node())))))

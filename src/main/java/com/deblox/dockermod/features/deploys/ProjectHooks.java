@@ -69,8 +69,10 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 	private Hooks ask(NodeName home, ContainerDetails container, RequestContext context, boolean hasHooks) {
 		String name = container.label(Labels.PROJECT);
 		NodeResponse response = this.cluster
-			.executeOn(List.of(home), EngineRequest.of("POST",
-					DockerPath.of("host", "compose", VERB).with("project", name), context, Deadline.in(TIME)))
+			.executeOn(List.of(this.containers.runnerOf(this.containers.projectOf(container))),
+					EngineRequest.of("POST",
+							DockerPath.of("host", "compose", VERB).with("project", name).with("home", home.value()),
+							context, Deadline.in(TIME)))
 			.getFirst();
 		JsonNode services = response.json();
 		if (services != null) {

@@ -12,17 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
@@ -51,10 +48,6 @@ public final class Projects {
 	 */
 	private static final int LONGEST_BODY = 2 * ProjectDraft.MOST_BYTES + 60_000;
 
-	private static final String NO_DEPLOYS = "cannot deploy a project";
-
-	private static final Duration SILENCE = Duration.ofMinutes(3);
-
 	private final Cluster cluster;
 
 	private final RoleRights rights;
@@ -65,8 +58,11 @@ public final class Projects {
 
 	private final DeployHistory history;
 
+	private final DeployDispatch dispatch;
+
 	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectStore store,
-			DeployHistory history) {
+			DeployHistory history, DeployDispatch dispatch) {
+		this.dispatch = dispatch;
 		this.history = history;
 		this.cluster = cluster;
 		this.rights = rights;
@@ -151,7 +147,7 @@ public final class Projects {
 			path = path.with("file", file);
 		}
 		try {
-			return send(project, path, null, target.context());
+			return this.dispatch.toHome(project, path, target.context(), DeployDispatch.NO_COMPOSE);
 		}
 		catch (EngineException ex) {
 			StoredProject stored = this.store.find(project);
@@ -164,13 +160,18 @@ public final class Projects {
 	}
 
 	/**
-	 * Sends an operation to the home of a project.
+	 * Sends an operation to the node that deploys a project.
 	 * @param verb a verb of the {@link ComposeFilter}
 	 * @param to the number of the deploy for a rollback, or {@code null}
 	 * @throws IOException if the client has disconnected
 	 */
-	EngineResponse send(Target target, String verb, @Nullable Long to, InputStream body) throws IOException {
+	EngineResponse send(Target target, String verb, @Nullable Long to, @Nullable String turn, InputStream body)
+			throws IOException {
 		ProjectId project = find(target);
+		if (verb.endsWith("deploy") && target.node() == null && this.dispatch.isHomeGone(project)) {
+			// only its files are left, and a deploy brings its own
+			project = new ProjectId(project.name(), project.owner(), this.cluster.self().value());
+		}
 		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
@@ -178,10 +179,14 @@ public final class Projects {
 		StoredProject stored = this.store.find(project);
 		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
 			// an older home would ignore the options
-			this.cluster.node(project.node()).require(Capability.DEPLOYS, NO_DEPLOYS);
+			this.cluster.node(project.node()).require(Capability.DEPLOYS, DeployDispatch.NO_DEPLOYS);
 		}
-		return send(project, DockerPath.of("host", "compose", verb).with("to", to), (draft.length > 0) ? draft : null,
-				target.context(), verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : "cannot run compose");
+		return this.dispatch.send(project, verb, to, turn, (draft.length > 0) ? draft : null, target.context());
+	}
+
+	/** Waits until no other change holds a project, and keeps it for the client. */
+	EngineResponse awaitTurn(Target target, ProjectChange.Kind kind, Duration patience) {
+		return this.dispatch.awaitTurn(locate(target), kind, patience, target.context());
 	}
 
 	/**
@@ -189,7 +194,7 @@ public final class Projects {
 	 * @return a {@link LocalProjects.Removal}
 	 */
 	EngineResponse previewDown(Target target) {
-		return send(locate(target), DockerPath.of("host", "compose", "preview-down"), null, target.context(),
+		return this.dispatch.toHome(locate(target), DockerPath.of("host", "compose", "preview-down"), target.context(),
 				"has no preview of a removal");
 	}
 
@@ -224,7 +229,7 @@ public final class Projects {
 		if (stored != null) {
 			Caller by = new Caller(stored.by());
 			this.store.put(new ProjectId(old.name(), old.owner(), to.value()), stored.layout(), stored.files(),
-					stored.previousOf(stored.files()), stored.mountedFiles(), by);
+					stored.previousOf(stored.files()), stored.mountedFiles(), stored.inFolder(), by);
 			this.store.put(old, stored.layout(), Map.of(), by);
 			this.history.moved(old, new ProjectId(old.name(), old.owner(), to.value()));
 		}
@@ -279,20 +284,6 @@ public final class Projects {
 			.filter((each) -> each.name().equals(target.name()))
 			.map(ProjectId::node);
 		return ProjectId.of(target.name(), caller, Stream.concat(homes.stream(), stored).findFirst().orElse(self));
-	}
-
-	private EngineResponse send(ProjectId project, DockerPath path, byte @Nullable [] body, RequestContext context) {
-		return send(project, path, body, context, "cannot run compose");
-	}
-
-	private EngineResponse send(ProjectId project, DockerPath path, byte @Nullable [] body, RequestContext context,
-			String lack) {
-		NodeName home = this.cluster.node(project.node()).name();
-		EngineRequest request = EngineRequest
-			.of("POST", path.with("project", project.name()), context, Deadline.whileActive(SILENCE))
-			.withBody(body)
-			.withStreaming(StreamOptions.ANSWER);
-		return NodeCalls.send(this.cluster, home, request, lack);
 	}
 
 	/**

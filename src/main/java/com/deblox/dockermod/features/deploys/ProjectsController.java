@@ -1,11 +1,13 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
@@ -57,13 +59,24 @@ class ProjectsController {
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "check", null, request.getInputStream()), response);
+		write(this.projects.send(target(name, node, request), "check", null, null, request.getInputStream()), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		follow(target(name, node, request), "up", null, request, response);
+	}
+
+	@PostMapping("/cluster/projects/{name}/turn")
+	void turn(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(name = "wait", defaultValue = "0") int seconds,
+			@RequestParam(defaultValue = "false") boolean rollback, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		ObservedRequests.onlyReads(request);
+		StreamedResponse.send(request, response, this.projects.awaitTurn(target(name, node, request),
+				rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(seconds)), null,
+				true);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
@@ -76,7 +89,7 @@ class ProjectsController {
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "preview-deploy", null, request.getInputStream()),
+		write(this.projects.send(target(name, node, request), "preview-deploy", null, null, request.getInputStream()),
 				response);
 	}
 
@@ -92,7 +105,7 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "preview-rollback", to, request.getInputStream()),
+		write(this.projects.send(target(name, node, request), "preview-rollback", to, null, request.getInputStream()),
 				response);
 	}
 
@@ -127,7 +140,8 @@ class ProjectsController {
 
 	private void follow(Projects.Target target, String verb, @Nullable Long to, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.send(target, verb, to, request.getInputStream()), null,
+		StreamedResponse.send(request, response,
+				this.projects.send(target, verb, to, request.getParameter("turn"), request.getInputStream()), null,
 				false);
 	}
 

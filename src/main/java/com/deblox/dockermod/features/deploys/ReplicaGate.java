@@ -32,6 +32,7 @@ import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.LostReplicas;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
@@ -124,6 +125,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
+				.withHeader(LostReplicas.PLANNED, "1")
 				.withContext(new RequestContext(request.caller(), new RequestId(this.template.deploy())))
 				.withBody(JsonMapper.shared().writeValueAsBytes(spec))));
 		String id = response.createdId();

@@ -21,17 +21,21 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
-import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.traffic.Traffic;
+import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Brings the containers of a project to its model, service by service in the order of
@@ -46,7 +50,7 @@ final class Rollout {
 	 */
 	private static final Pattern PROGRESS = Pattern.compile("\\s*Container \\S+\\s+(Creat|Start)(ing|ed)\\s*");
 
-	private final Deployer.Run run;
+	private final DeployRun run;
 
 	private final ComposeModel model;
 
@@ -74,7 +78,7 @@ final class Rollout {
 	 * Allows one call of compose at a time, because two would both create a missing
 	 * network.
 	 */
-	private final Lock compose = new ReentrantLock();
+	private final Lock turn = new ReentrantLock();
 
 	/**
 	 * The first failure of any service. After it, the rollout stops no further old
@@ -82,25 +86,40 @@ final class Rollout {
 	 */
 	private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
-	Rollout(Deployer.Run run, Project before, Deploy.Journal journal) {
+	private final ComposeCalls compose;
+
+	private final ProjectContainers containers;
+
+	private final DeployImages images;
+
+	private final Lifecycle lifecycle;
+
+	Rollout(DeployRun run, Project before, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers,
+			DeployImages images, Lifecycle lifecycle) {
+		this.compose = compose;
+		this.containers = containers;
+		this.images = images;
+		this.lifecycle = lifecycle;
 		this.run = run;
 		this.model = run.model();
 		this.journal = journal;
 		this.before = before;
-		this.client = run.parts().containers().client(run.context());
+		this.client = containers.client(run.context());
 	}
 
 	/**
 	 * Executes the steps of a plan.
-	 * @throws DaemonError if a service does not run
+	 * @throws DeployFailure if a service does not run
 	 */
-	void run(List<ComposePlan.Step> plan) {
-		Map<String, ComposePlan.Step> steps = plan.stream()
-			.collect(Collectors.toMap(ComposePlan.Step::service, Function.identity()));
+	void run(List<DeployStep> plan) {
+		Map<String, DeployStep> steps = plan.stream()
+			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
+		this.model
+			.dropVolumesOf(plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList());
 		// stop these containers first, because another service may need their ports and
 		// volumes
 		retire(plan.stream()
-			.filter((step) -> step.is("remove") || (step.is("recreate")
+			.filter((step) -> step.is(Action.REMOVE) || (step.is(Action.RECREATE)
 					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
 			.flatMap((step) -> replicas(step.service()).stream())
 			.toList(), List.of(), false);
@@ -134,8 +153,22 @@ final class Rollout {
 		}
 	}
 
-	Deployer.Run deploy() {
-		return this.run;
+	ComposeModel model() {
+		return this.model;
+	}
+
+	ImageDetails imageOf(String service) {
+		return this.images.find(this.model.imageOf(service), this.run.context());
+	}
+
+	void restart(ContainerDetails replica, Hooks hooks) {
+		this.run.progress().print(replica.name(), "Restarting");
+		try {
+			this.lifecycle.restart(replica, hooks, this.client);
+		}
+		catch (DaemonError ex) {
+			throw new DeployFailure(replica.name() + " does not run after its restart: " + ex.getMessage());
+		}
 	}
 
 	EngineClient client() {
@@ -169,24 +202,22 @@ final class Rollout {
 	 * shows.
 	 */
 	void up(String service, int scale, ReplicaGate gate) {
-		this.compose.lock();
+		this.turn.lock();
 		try {
 			checkWanted();
-			String error = this.run.parts()
-				.runs()
-				.call(this.model.command("up", "--detach", "--no-build", "--pull=never", "--no-deps", "--no-recreate",
-						"--scale=" + service + "=" + scale, service), this.run.context().caller(), gate, (line) -> {
-							if (!PROGRESS.matcher(line).matches()) {
-								this.run.progress().print(line);
-							}
-						});
-			if (error != null) {
-				throw new DaemonError(ErrorCode.CONFLICT.status(),
-						"The service " + service + " does not start: " + error);
-			}
+			this.compose.call(this.model.command("up", "--detach", "--no-build", "--pull=never", "--no-deps",
+					"--no-recreate", "--scale=" + service + "=" + scale, service), this.run.context().caller(), gate,
+					(line) -> {
+						if (!PROGRESS.matcher(line).matches()) {
+							this.run.progress().print(line);
+						}
+					});
+		}
+		catch (ComposeFailure ex) {
+			throw new DeployFailure("The service " + service + " does not start: " + ex.getMessage());
 		}
 		finally {
-			this.compose.unlock();
+			this.turn.unlock();
 		}
 	}
 
@@ -216,13 +247,8 @@ final class Rollout {
 		Concurrently.forEach(successors, (one) -> this.client.rename(one.id(), one.name()));
 		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopping the old one"));
-		Runnable stop = () -> Concurrently.forEach(old, (one) -> {
-			this.client.stop(one);
-			// clear the restart policy, or a restart of the daemon would run the old
-			// container beside the new one
-			this.client.setRestartPolicy(one.id(), JsonNodeFactory.instance.objectNode().put("Name", "no"));
-		});
-		Traffic traffic = this.run.parts().lifecycle().traffic();
+		Runnable stop = () -> Concurrently.forEach(old, (one) -> new Retirement(this.client).retire(one.id()));
+		Traffic traffic = this.lifecycle.traffic();
 		if (isReplaced) {
 			traffic.without(running, stop);
 		}
@@ -234,28 +260,20 @@ final class Rollout {
 
 	/** Waits until containers are healthy, have run for a while, or have ended well. */
 	void await(Collection<String> ids) {
-		ProjectContainers containers = this.run.parts().containers();
-		List<ContainerSummary> rows = containers.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context())
+
+		List<ContainerSummary> rows = this.containers
+			.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context(), (host) -> {
+			})
 			.stream()
 			.filter((row) -> ids.contains(row.id()))
 			.toList();
 		if (rows.size() < ids.size()) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(),
-					"A container of the project is gone, or its host does not answer: deploy it again");
+			throw new DeployFailure("A container of the project is gone, or its host does not answer: deploy it again");
 		}
-		try {
-			String error = health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(
-					rows.stream().filter((row) -> !this.proved.contains(row.id()) || !isWell(row)).toList(),
-					this.run.progress());
-			if (error != null) {
-				throw new DaemonError(ErrorCode.CONFLICT.status(), error);
-			}
-			this.proved.addAll(ids);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw EngineException.stopping();
-		}
+		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(
+				rows.stream().filter((row) -> !this.proved.contains(row.id()) || !isWell(row)).toList(),
+				this.run.progress());
+		this.proved.addAll(ids);
 	}
 
 	private boolean isWell(ContainerSummary row) {
@@ -263,7 +281,7 @@ final class Rollout {
 	}
 
 	ServiceHealth health(List<ContainerSummary> proved) {
-		return this.run.parts().containers().health(this.run.project(), Map.of("", proved), this.run.context());
+		return this.containers.health(this.run.project(), Map.of("", proved), this.run.context());
 	}
 
 }

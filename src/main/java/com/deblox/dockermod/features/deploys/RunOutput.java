@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -36,7 +37,7 @@ final class RunOutput {
 
 	private boolean isOver;
 
-	private @Nullable String error;
+	private @Nullable RuntimeException failure;
 
 	/**
 	 * Creates the output of a run.
@@ -57,25 +58,38 @@ final class RunOutput {
 		print("Container " + TemporaryName.withoutComposePrefix(container) + "  " + event);
 	}
 
-	static String shorten(String line) {
+	private static String shorten(String line) {
 		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
 	}
 
-	synchronized void end(@Nullable String error) {
+	/** Ends the run, with its failure or {@code null}. */
+	synchronized void end(@Nullable RuntimeException failure) {
 		this.whenOver.run();
 		this.isOver = true;
-		this.error = error;
-		add((error != null) ? Map.of("done", true, "error", error) : Map.of("done", true));
+		this.failure = failure;
+		Map<String, Object> last = new LinkedHashMap<>(Map.of("done", true));
+		if (failure != null) {
+			last.put("error", String.valueOf(failure.getMessage()));
+		}
+		if (failure instanceof DeployFailure partial && !partial.waiting().isEmpty()) {
+			last.put("waiting", partial.waiting());
+		}
+		add(last);
 	}
 
-	/** Waits for the end of the run, and returns its error or {@code null}. */
-	synchronized @Nullable String awaitError(Duration limit) throws InterruptedException {
+	/** Waits for the end of the run, and throws its failure. */
+	synchronized void await(Duration limit) throws InterruptedException {
 		Deadline deadline = Deadline.in(limit);
 		while (!this.isOver && !deadline.isExpired()) {
 			wait(deadline.remaining().toMillis() + 1);
 		}
-		return this.isOver ? this.error
-				: "Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end";
+		if (!this.isOver) {
+			throw new DeployFailure(
+					"Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end");
+		}
+		if (this.failure != null) {
+			throw this.failure;
+		}
 	}
 
 	synchronized boolean isOver() {

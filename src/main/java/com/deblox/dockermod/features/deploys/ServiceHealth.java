@@ -98,28 +98,32 @@ final class ServiceHealth {
 	/**
 	 * Waits for all containers, or for the first one that fails.
 	 * @param rows the listed containers
-	 * @return the error with the last lines of the log, or {@code null}
+	 * @throws DeployFailure with the last lines of the log
 	 */
-	@Nullable String await(List<ContainerSummary> rows, RunOutput progress) throws InterruptedException {
+	void await(List<ContainerSummary> rows, RunOutput progress) {
 		long began = System.nanoTime();
 		ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("health").factory());
 		try {
-			CompletionService<String> results = new ExecutorCompletionService<>(threads);
+			CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
 			for (ContainerSummary row : rows) {
-				Future<String> _ = results.submit(() -> await(row, began, progress));
+				Future<Boolean> _ = results.submit(() -> await(row, began, progress), true);
 			}
 			for (int i = 0; i < rows.size(); i++) {
-				Future<String> result = results.poll(left(this.limit.plus(RESERVE), began).toMillis(),
+				Future<Boolean> result = results.poll(left(this.limit.plus(RESERVE), began).toMillis(),
 						TimeUnit.MILLISECONDS);
-				String error = (result != null) ? result.get() : unknown("Docker does not answer");
-				if (!error.isEmpty()) {
-					return error;
+				if (result == null) {
+					throw unknown("Docker does not answer");
 				}
+				result.get();
 			}
-			return null;
 		}
 		catch (ExecutionException ex) {
-			return unknown((ex.getCause() != null) ? ex.getCause().getMessage() : ex.getMessage());
+			throw (ex.getCause() instanceof DeployFailure failure) ? failure
+					: unknown(Objects.requireNonNullElse(ex.getCause(), ex).getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
 		}
 		finally {
 			this.isOver = true;
@@ -127,14 +131,13 @@ final class ServiceHealth {
 		}
 	}
 
-	/** Returns the error, or an empty string. */
-	private String await(ContainerSummary row, long began, RunOutput progress) {
+	private void await(ContainerSummary row, long began, RunOutput progress) {
 		String id = row.id();
 
 		ContainerDetails container = this.client.inspect(id);
 		boolean isKept = this.ranBefore.contains(id);
 		if (isKept && container.restartCount() == 0 && container.isRunning() && !container.hasHealth()) {
-			return "";
+			return;
 		}
 		progress.print(row.name(), "Waiting");
 		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
@@ -144,11 +147,11 @@ final class ServiceHealth {
 		}
 		if (failure != null && !hasCompleted(failure.container())) {
 			progress.print(row.name(), "Failed");
-			return describe(failure);
+			throw new DeployFailure(describe(failure));
 		}
 		boolean hasCheck = container.hasHealth();
 		progress.print(row.name(), ((failure != null) ? "Exited with code 0" : (hasCheck ? "Healthy" : "Running")));
-		return "";
+
 	}
 
 	private StartupCheck.@Nullable Failure findFailure(String id, int restartsSoFar, long began) {
@@ -224,9 +227,9 @@ final class ServiceHealth {
 		return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
 	}
 
-	static String unknown(@Nullable String reason) {
-		return "The node cannot tell whether the containers run (" + reason
-				+ "): look at them, or apply the files again";
+	private static DeployFailure unknown(@Nullable String reason) {
+		return new DeployFailure("The node cannot tell whether the containers run (" + reason
+				+ "): look at them, or apply the files again");
 	}
 
 	private static Duration left(Duration time, long began) {

@@ -10,14 +10,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,7 +26,7 @@ final class ServiceRollout {
 
 	private final Rollout rollout;
 
-	private final ComposePlan.Step step;
+	private final DeployStep step;
 
 	private final String name;
 
@@ -42,11 +41,11 @@ final class ServiceRollout {
 	/** The ids of all containers that the service has had until now. */
 	private final Set<String> known = new HashSet<>();
 
-	ServiceRollout(Rollout rollout, ComposePlan.Step step) {
+	ServiceRollout(Rollout rollout, DeployStep step) {
 		this.rollout = rollout;
 		this.step = step;
 		this.name = step.service();
-		this.model = rollout.deploy().model();
+		this.model = rollout.model();
 		this.service = this.model.entry("services", this.name);
 		this.client = rollout.client();
 		this.isJob = this.model.isNeeded(this.name, Dependency.COMPLETED);
@@ -60,10 +59,10 @@ final class ServiceRollout {
 	void run(boolean restarts) {
 		List<ContainerDetails> all = this.rollout.replicas(this.name);
 		all.forEach((one) -> this.known.add(one.id()));
-		if (this.isJob) {
+		if (this.isJob && !this.step.is(Action.WAIT)) {
 			all.forEach((one) -> Lifecycle.awaitEnd(one, this.client));
 		}
-		if (this.step.is("keep")) {
+		if (this.step.is(Action.KEEP, Action.WAIT)) {
 			return;
 		}
 		Set<Integer> numbers = new HashSet<>();
@@ -71,11 +70,11 @@ final class ServiceRollout {
 			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(Rollout.numberOf(one)))
 			.toList();
 		List<ContainerDetails> surplus = all.stream().filter((one) -> !staying.contains(one)).toList();
-		boolean startsFirst = UpdateConfig.START_FIRST.equals(this.step.order());
+		boolean startsFirst = this.step.startsFirst();
 		if (!startsFirst) {
 			this.rollout.retire(surplus, List.of(), false);
 		}
-		if (this.step.is("recreate")) {
+		if (this.step.is(Action.RECREATE)) {
 			replace(staying, startsFirst);
 		}
 		else {
@@ -130,8 +129,7 @@ final class ServiceRollout {
 			for (ContainerDetails first : watched) {
 				ContainerDetails now = this.client.inspect(first.id());
 				if (!now.isWell() || now.restartCount() > first.restartCount()) {
-					throw new DaemonError(ErrorCode.CONFLICT.status(),
-							this.rollout.health(List.of()).describe(now.id()));
+					throw new DeployFailure(this.rollout.health(List.of()).describe(now.id()));
 				}
 			}
 		}
@@ -154,7 +152,7 @@ final class ServiceRollout {
 			this.rollout.started(created.id(), created.host(), created.name());
 		}
 		if (gate.created().size() != slots.size()) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(),
+			throw new DeployFailure(
 					"Somebody else changes the containers of " + this.name + " at the same time: deploy it again");
 		}
 		return gate.created();
@@ -162,30 +160,22 @@ final class ServiceRollout {
 
 	private ReplicaGate gate(Set<String> hidden, List<ReplicaGate.Slot> slots,
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
-		Deployer.Run run = this.rollout.deploy();
+
 		Set<String> all = new HashSet<>(hidden);
 		all.addAll(this.rollout.retired());
 		return new ReplicaGate(new ReplicaGate.Template(this.rollout.id(), this.model.dependencies(this.name),
-				run.parts().images().find(this.model.imageOf(this.name), run.context()),
-				this.service.has("container_name")), all, slots, beforeStart);
+				this.rollout.imageOf(this.name), this.service.has("container_name")), all, slots, beforeStart);
 	}
 
 	/**
 	 * Restarts the replicas that run one at a time, and lets compose start the others.
 	 */
 	private void resume(List<ContainerDetails> replicas, boolean restarts) {
-		Deployer.Run run = this.rollout.deploy();
+
 		List<ContainerDetails> stopped = replicas.stream().filter((one) -> this.isJob || !one.isRunning()).toList();
 		for (ContainerDetails replica : replicas) {
 			if (restarts && !stopped.contains(replica)) {
-				run.progress().print(replica.name(), "Restarting");
-				try {
-					run.parts().lifecycle().restart(replica, ProjectHooks.of(this.service), this.client);
-				}
-				catch (DaemonError ex) {
-					throw new DaemonError(ex.status(),
-							replica.name() + " does not run after its restart: " + ex.getMessage());
-				}
+				this.rollout.restart(replica, ProjectHooks.of(this.service));
 			}
 		}
 		if (!stopped.isEmpty()) {

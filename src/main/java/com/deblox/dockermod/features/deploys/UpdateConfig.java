@@ -3,24 +3,22 @@ package com.deblox.dockermod.features.deploys;
 import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The {@code deploy.update_config} of a service.
  *
- * @param order start-first, stop-first, or an empty string if the node chooses
+ * @param order the order, or {@code null} if the node chooses
  * @param parallelism how many replicas are replaced at once. 0 means all, and a negative
  * number that the node chooses
  * @param delay the pause between two groups of replicas
  * @param monitor how long new replicas must stay well before the next step
  */
-record UpdateConfig(String order, int parallelism, Duration delay, Duration monitor) {
-
-	static final String START_FIRST = "start-first";
-
-	static final String STOP_FIRST = "stop-first";
+record UpdateConfig(DeployStep.@Nullable Order order, int parallelism, Duration delay, Duration monitor) {
 
 	private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(h|ms|m|s)");
 
@@ -29,8 +27,12 @@ record UpdateConfig(String order, int parallelism, Duration delay, Duration moni
 	/** Reads a service of a model, in which compose has written each time as Go does. */
 	static UpdateConfig of(JsonNode service) {
 		JsonNode config = service.path("deploy").path("update_config");
-		return new UpdateConfig(config.path("order").asString(""), config.path("parallelism").asInt(-1),
-				time(config, "delay"), time(config, "monitor"));
+		return new UpdateConfig(
+				Stream.of(DeployStep.Order.values())
+					.filter((one) -> one.word().equals(config.path("order").asString("")))
+					.findFirst()
+					.orElse(null),
+				config.path("parallelism").asInt(-1), time(config, "delay"), time(config, "monitor"));
 	}
 
 	private static Duration time(JsonNode config, String field) {

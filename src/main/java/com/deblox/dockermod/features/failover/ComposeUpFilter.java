@@ -21,6 +21,7 @@ import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.placement.ComposeProject;
+import com.deblox.dockermod.core.projects.LostReplicas;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -115,7 +116,9 @@ public final class ComposeUpFilter implements EngineFilter {
 		CreateRequest replica = new CreateRequest(spec);
 		return this.rollbacks.attempt(replica.label(Labels.PROJECT), request, (deploy) -> {
 			MissingReplicas.Found found = this.missing.find(ComposeProject.of(spec, request.caller()), request);
-			found.check(deploy.hasStopped());
+			if (request.header(LostReplicas.PLANNED) == null) {
+				found.check(deploy.hasStopped());
+			}
 			List<ContainerEntry> replaced = found.replacedBy(replica.label(Labels.SERVICE),
 					ComposeUpRollbacks.finalName(request));
 			return this.leftovers.replace(replaced, () -> next.execute(request));

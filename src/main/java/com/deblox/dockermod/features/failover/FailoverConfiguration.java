@@ -63,10 +63,14 @@ class FailoverConfiguration {
 	}
 
 	@Bean
-	ComposeUpFilter composeDeploys(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
+	MissingReplicas missingReplicas(Cluster cluster, ContainerIndex index, ResourceIndex resources, Locations locations,
 			CopyRecords copies, Leftovers leftovers) {
-		return new ComposeUpFilter(new MissingReplicas(cluster, index, resources, locations, copies, leftovers),
-				new ComposeUpRollbacks(cluster, index));
+		return new MissingReplicas(cluster, index, resources, locations, copies, leftovers);
+	}
+
+	@Bean
+	ComposeUpFilter composeUpFilter(Cluster cluster, ContainerIndex index, MissingReplicas missing) {
+		return new ComposeUpFilter(missing, new ComposeUpRollbacks(cluster, index));
 	}
 
 	@Bean

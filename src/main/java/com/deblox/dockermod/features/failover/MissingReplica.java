@@ -102,11 +102,15 @@ record MissingReplica(ContainerEntry container, boolean isLost, boolean isRestar
 
 	EngineException refusal(String reason) {
 		NodeName node = this.container.node();
-		return new EngineException(this.isLost ? ErrorCode.NODE_LOST : ErrorCode.ENGINE_DOWN, node,
-				"The project " + this.container.labels().get(Labels.PROJECT) + " cannot be deployed now: "
-						+ String.join(", ", this.container.names()) + " is on " + node
-						+ (this.isLost ? ", which is lost" : ", whose Docker engine is down") + ", and " + reason + ". "
-						+ remedy(node));
+		return new EngineException(this.isLost ? ErrorCode.NODE_LOST : ErrorCode.ENGINE_DOWN, node, "The project "
+				+ this.container.labels().get(Labels.PROJECT) + " cannot be deployed now: " + explain(reason));
+	}
+
+	String explain(String reason) {
+		NodeName node = this.container.node();
+		return String.join(", ", this.container.names()) + " is on " + node
+				+ (this.isLost ? ", which is lost" : ", whose Docker engine is down") + ", and " + reason + ". "
+				+ remedy(node);
 	}
 
 	private String remedy(NodeName node) {

@@ -1,23 +1,29 @@
 package com.deblox.dockermod.features.failover;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ReplicaTrait;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Locations;
+import com.deblox.dockermod.core.projects.LostReplicas;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.leases.LeaseProperties;
 
@@ -29,7 +35,24 @@ import com.deblox.dockermod.features.leases.LeaseProperties;
  * @param leftovers the containers that are already replaced
  */
 record MissingReplicas(Cluster cluster, ContainerIndex containers, ResourceIndex resources, Locations locations,
-		CopyRecords copies, Leftovers leftovers) {
+		CopyRecords copies, Leftovers leftovers) implements LostReplicas {
+
+	private static final Duration PING_TIME = Duration.ofSeconds(30);
+
+	@Override
+	public List<Replica> find(String project, NodeName home, RequestContext context) {
+		if (!home.equals(this.cluster.self()) && this.locations.copy(project, this.cluster.self()) != null) {
+			throw new EngineException(ErrorCode.NODE_LOST, home,
+					home + " is unavailable, and other hosts have separate projects "
+							+ "of the same name, so no node can deploy in its place: bring " + home + " back");
+		}
+		return find(project, EngineRequest.of("GET", DockerPath.of("_ping"), context, Deadline.in(PING_TIME)))
+			.replicas()
+			.stream()
+			.map((one) -> new Replica(one.container().name(), MissingReplica.serviceOf(one.container()),
+					Optional.ofNullable(one.obstacle()).map(one::explain).orElse(null)))
+			.toList();
+	}
 
 	/**
 	 * Finds the missing replicas of a project.

@@ -5,19 +5,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.Journals;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HostVolumes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -25,8 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs the moves whose source is this host. Each one has a thread, and continues if its
- * client disconnects. When the daemon is up, this class resumes the moves that a crash
- * has interrupted. Thread-safe.
+ * client disconnects. It keeps its hold until its journal is gone. Thread-safe.
  */
 final class LocalMoves implements AutoCloseable {
 
@@ -48,7 +60,16 @@ final class LocalMoves implements AutoCloseable {
 	private final ExecutorService threads = Executors
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("move-", 0).factory());
 
-	LocalMoves(Move.Parts parts, MovePlanner planner) {
+	/** The moves from before a crash that wait for their hold. */
+	private final Set<Move> interrupted = ConcurrentHashMap.newKeySet();
+
+	private final Holds holds;
+
+	private final HoldScopes scopes;
+
+	LocalMoves(Move.Parts parts, MovePlanner planner, Holds holds, HoldScopes scopes) {
+		this.holds = holds;
+		this.scopes = scopes;
 		this.parts = parts;
 		this.planner = planner;
 	}
@@ -58,11 +79,26 @@ final class LocalMoves implements AutoCloseable {
 	}
 
 	private MovePlan plan(MoveOrder order, Caller caller) {
-		checkFree(
-				(other) -> other.subject().name().equals(order.name()) && other.subject().kind().equals(order.kind()));
-		MovePlan plan = this.planner.plan(order, caller);
-		checkFree(plan.journal()::overlaps);
-		return plan;
+		checkRoom();
+		RequestContext context = RequestContext.ofNode();
+		return this.planner.plan(order, caller, context, (selection) -> this.holds.checkFree(ProjectChange
+			.of(ProjectChange.Kind.MOVE, context, scopesOf(selection.containers(), selection.volumes()).toList())));
+	}
+
+	private Stream<HoldScope> scopesOf(List<ContainerDetails> containers, List<VolumeDetails> volumes) {
+		return Stream.concat(this.scopes.of(containers).stream(),
+				volumes.stream()
+					.filter((volume) -> !HostVolumes.isShared(volume))
+					.flatMap((volume) -> this.scopes.of(this.parts.hosts().nodes().self(), volume)));
+	}
+
+	/** A move holds its things on both hosts. */
+	private static ProjectChange changeOf(MoveJournal journal, Stream<HoldScope> atSource) {
+		return new ProjectChange(ProjectChange.Kind.MOVE, journal.request(), journal.subject().by(),
+				atSource.flatMap(
+						(one) -> Stream.of(one, new HoldScope(one.type(), one.owner(), one.name(), journal.target())))
+					.toList(),
+				false);
 	}
 
 	JsonNode start(MoveOrder order, RequestContext context) {
@@ -70,14 +106,22 @@ final class LocalMoves implements AutoCloseable {
 		MoveJournal journal = plan.journal();
 		Move move = new Move(journal, this.parts);
 		move.status().expect(plan);
-		synchronized (this) {
-			checkFree(journal::overlaps);
-			add(move);
+		Hold hold = this.holds
+			.take(changeOf(journal, scopesOf(plan.selection().containers(), plan.selection().volumes())));
+		try {
+			synchronized (this) {
+				checkRoom();
+				add(move);
+			}
+		}
+		catch (EngineException ex) {
+			hold.close();
+			throw ex;
 		}
 		logger.info("{} moves the {} {} to {} [{}]", context.caller().name(), order.kind(), order.name(),
 				journal.target(), journal.request());
 		CompletableFuture<Void> written = new CompletableFuture<>();
-		this.threads.execute(() -> settle(move, !copy(move, plan, written)));
+		this.threads.execute(() -> settle(move, hold, !copy(move, plan, written)));
 		// Answer only after the journal exists, so that the move survives a crash.
 		written.join();
 		return move.status().toJson();
@@ -106,10 +150,11 @@ final class LocalMoves implements AutoCloseable {
 		return Objects.toString(ex.getMessage(), ex.toString());
 	}
 
-	private void settle(Move move, boolean isRepair) {
+	private void settle(Move move, Hold hold, boolean isRepair) {
 		MoveStatus status = move.status();
 		try (LogContext _ = LogContext.of(status.journal().context().id())) {
-			for (boolean isAgain = isRepair; !this.threads.isShutdown() && !trySettle(move, isAgain); isAgain = true) {
+			for (boolean isAgain = isRepair; !this.threads.isShutdown()
+					&& !trySettle(move, hold, isAgain); isAgain = true) {
 				Thread.sleep(AGAIN);
 			}
 		}
@@ -117,21 +162,27 @@ final class LocalMoves implements AutoCloseable {
 			// After a restart, the node resumes the move from its journal.
 			Thread.currentThread().interrupt();
 		}
+		finally {
+			hold.interrupt("");
+		}
 	}
 
-	private boolean trySettle(Move move, boolean isRepair) {
+	private boolean trySettle(Move move, Hold hold, boolean isRepair) {
 		MoveStatus status = move.status();
 		String name = status.journal().subject().name();
 		try {
 			move.settle(isRepair);
 		}
 		catch (RuntimeException ex) {
-			if (status.waitFor(Objects.toString(ex.getMessage(), ex.toString()))) {
+			String reason = Objects.toString(ex.getMessage(), ex.toString());
+			hold.report(reason, move.isCleaning());
+			if (status.waitFor(reason)) {
 				logger.warn("The move of {} cannot end yet, and this node tries it again: {}", name,
 						DockerFormat.oneLine(describe(ex)));
 			}
 			return false;
 		}
+		hold.close();
 		status.end();
 		JsonNode end = status.toJson();
 		logger.info("The move of {} to {} is {}", name, status.journal().target(),
@@ -139,15 +190,8 @@ final class LocalMoves implements AutoCloseable {
 		return true;
 	}
 
-	private synchronized void checkFree(Predicate<MoveJournal> overlaps) {
-		List<MoveJournal> running = running().stream().map((move) -> move.status().journal()).toList();
-		for (MoveJournal other : running) {
-			if (overlaps.test(other)) {
-				throw DataHost.refusal("A move of " + other.subject().name() + " to " + other.target()
-						+ " goes on: wait for its end ('dockermod move --list' shows it)");
-			}
-		}
-		if (running.size() >= MOST) {
+	private void checkRoom() {
+		if (running().size() >= MOST) {
 			throw new EngineException(ErrorCode.BUSY, null, this.parts.hosts().nodes().self() + " already runs " + MOST
 					+ " moves: wait for the end of one ('dockermod move --list' shows them)");
 		}
@@ -158,20 +202,43 @@ final class LocalMoves implements AutoCloseable {
 		this.moves.put(move.status().id(), move);
 	}
 
-	/** Resumes each move that has a journal in the daemon, but no thread here. */
-	void resume(DataHost self) {
+	/**
+	 * Freezes the containers of each move that has a journal in the daemon, but no
+	 * thread.
+	 */
+	List<Journals.Unfinished> findInterrupted() {
+		DataHost self = this.parts.hosts().self(RequestContext.ofNode());
+		// a move that ends during the read must not start again from an earlier phase
+		Set<String> over = list().stream()
+			.filter((one) -> !Moves.isRunning(one))
+			.map((one) -> one.path("id").asString(""))
+			.collect(Collectors.toSet());
 		MoveJournal.readAll(self).forEach((id, entry) -> {
 			Move move = new Move(entry.journal(), this.parts);
 			move.enter(entry);
 			synchronized (this) {
-				if (this.moves.containsKey(id) && !this.moves.get(id).status().isOver()) {
-					return;
+				if (!this.moves.containsKey(id) || over.contains(id)) {
+					add(move);
+					this.interrupted.add(move);
 				}
-				add(move);
 			}
-			logger.info("The move of {} was interrupted, and this node ends it", entry.journal().subject().name());
-			this.threads.execute(() -> settle(move, true));
 		});
+		return this.interrupted.stream().map((move) -> {
+			MoveJournal journal = move.status().journal();
+			Stream<HoldScope> named = Stream.concat(
+					journal.members()
+						.stream()
+						.flatMap((one) -> Optional.ofNullable(self.client().find(one.id()))
+							.map((found) -> this.scopes.of(self.name(), found))
+							.orElseGet(() -> Stream.of(HoldScope.container("", one.name(), self.name())))),
+					journal.volumes().stream().map((name) -> HoldScope.volume("", name, self.name())));
+			return new Journals.Unfinished(changeOf(journal, named), (hold) -> {
+				if (this.interrupted.remove(move)) {
+					logger.info("The move of {} was interrupted, and this node ends it", journal.subject().name());
+					settle(move, hold, true);
+				}
+			});
+		}).toList();
 	}
 
 	synchronized List<Move> running() {

@@ -53,10 +53,10 @@ final class Move {
 	private volatile boolean isTargetAbandoned;
 
 	/**
-	 * Whether the old container runs until the new one has started. A crash loses this
-	 * flag, so a rollback then restarts the old container.
+	 * Whether the daemon may still execute a stop of an old container. Nobody knows after
+	 * a crash, so a rollback then restarts them.
 	 */
-	private boolean startsFirst;
+	private boolean mayBeStopping = true;
 
 	Move(MoveJournal journal, Parts parts) {
 		this.parts = parts;
@@ -71,6 +71,11 @@ final class Move {
 
 	@Nullable MoveJournal frozen() {
 		return this.frozen;
+	}
+
+	/** Whether the old containers are back, and only the copy at the target is left. */
+	boolean isCleaning() {
+		return this.last != null && this.last.phase().cleansUp();
 	}
 
 	void enter(MoveJournal.Entry entry) {
@@ -105,8 +110,8 @@ final class Move {
 		journal.remove(this.source, MoveJournal.Phase.COPYING);
 		this.parts.hosts().checkUp(this.target.name());
 		enter(new MoveJournal.Entry(journal, MoveJournal.Phase.STOPPING));
-		this.startsFirst = plan.startsFirst();
-		if (this.startsFirst) {
+		this.mayBeStopping = !plan.startsFirst();
+		if (plan.startsFirst()) {
 			journal.members().forEach(new SourceCopy(this.source, journal)::freeName);
 		}
 		else {
@@ -138,7 +143,7 @@ final class Move {
 	private MoveSelection readAgain(MoveSelection before) {
 		MoveSelection now = MoveSelection.of(this.source, before.order());
 		now.checkMovable();
-		now.containers().forEach(this.parts.lifecycle().deploys()::checkNoneChanges);
+
 		if (!identity(now).equals(identity(before))) {
 			throw DataHost.refusal("Somebody has changed the containers, volumes or networks of "
 					+ before.order().name() + " during the copy: move it again");
@@ -231,7 +236,12 @@ final class Move {
 				if (isInterrupted) {
 					OrphanProcesses.kill(this.source, journal);
 				}
-				new SourceCopy(this.source, journal).resume(!this.startsFirst, this.status::warn);
+				SourceCopy copy = new SourceCopy(this.source, journal);
+				if (this.mayBeStopping) {
+					copy.finishStops();
+					this.mayBeStopping = false;
+				}
+				copy.bringBack(this.status::warn);
 				this.status.endDowntime();
 				yield (phase == MoveJournal.Phase.RETURNING) ? MoveJournal.Phase.UNDOING : MoveJournal.Phase.RETIRING;
 			}
@@ -254,7 +264,7 @@ final class Move {
 		TargetCopy copy = new TargetCopy(this.target, journal);
 		if (isInterrupted && (OrphanProcesses.kill(this.target, journal) || copy.isInUse())) {
 			// a rollback would lose what clients have written meanwhile
-			SourceCopy.startAnyway(this.target, journal, MoveJournal.Member::name, this.status::warn);
+			SourceCopy.startAnyway(this.target, journal, this.status::warn);
 			this.status.endDowntime();
 		}
 		else if (!startUnlessCancelled(copy, journal)) {

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.moves;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -108,12 +107,6 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 		return this.members.stream()
 			.anyMatch((member) -> member.name().equals(TemporaryName.original(reference))
 					|| (reference.length() >= DockerFormat.SHORT_ID && member.id().startsWith(reference)));
-	}
-
-	/** Whether two moves would use the same containers or volumes. */
-	boolean overlaps(MoveJournal other) {
-		return !Collections.disjoint(this.volumes, other.volumes) || this.members.stream()
-			.anyMatch((one) -> other.members.stream().anyMatch((member) -> member.name().equals(one.name())));
 	}
 
 	void write(DataHost source, Phase phase) {

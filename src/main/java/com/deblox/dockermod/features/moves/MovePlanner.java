@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +50,16 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 
 	private static final int MEASURE_SECONDS = 15;
 
-	MovePlan plan(MoveOrder order, Caller caller) {
-		RequestContext context = RequestContext.ofNode();
+	/**
+	 * Plans a move.
+	 * @param context has the id of the move
+	 * @param whenSelected refuses what another change holds
+	 */
+	MovePlan plan(MoveOrder order, Caller caller, RequestContext context, Consumer<MoveSelection> whenSelected) {
 		DataHost source = this.hosts.self(context);
 		MoveSelection selection = MoveSelection.of(source, order);
+		whenSelected.accept(selection);
 		selection.checkMovable();
-		selection.containers().forEach(this.deploys::checkNoneChanges);
 		selection.containers().forEach((container) -> checkNetworks(container, source));
 		TargetSelector choice = new TargetSelector(this.placement, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();

@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.moves;
 
 import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
@@ -34,8 +33,8 @@ class MovesConfiguration {
 	}
 
 	@Bean
-	MoveRecovery moveRecovery(DataHosts hosts, LocalMoves moves, DaemonMonitor monitor) {
-		MoveRecovery recovery = new MoveRecovery(() -> moves.resume(hosts.self(RequestContext.ofNode())));
+	MoveRecovery moveRecovery(LocalMoves moves, DaemonMonitor monitor) {
+		MoveRecovery recovery = new MoveRecovery(moves);
 		monitor.addListener(recovery);
 		return recovery;
 	}

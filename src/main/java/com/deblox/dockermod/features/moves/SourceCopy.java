@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -15,14 +17,15 @@ import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Stops, resumes or removes the old copy on this host. The recovery can repeat each
@@ -39,7 +42,7 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 		MoveJournal.levels(this.journal.members())
 			.reversed()
 			.forEach((level) -> Concurrently.forEach(level, (member) -> {
-				halt(this.host, member.id());
+				new Retirement(this.host.client()).retire(member.id());
 				freeName(member);
 			}));
 	}
@@ -55,47 +58,60 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 			.flatMap((member) -> Stream.ofNullable(this.host.client().find(member.id())))
 			.filter(ContainerDetails::isRunningOrRestarting)
 			.toList();
-		traffic.without(running, () -> running.forEach((one) -> halt(this.host, one.id())));
+		traffic.without(running, () -> running.forEach((one) -> new Retirement(this.host.client()).retire(one.id())));
 	}
 
-	/** Stops a container, and clears its restart policy so that it stays stopped. */
-	static void halt(DataHost host, String id) {
-		ContainerDetails container = host.client().find(id);
-		if (container != null) {
-			host.client().stop(container);
-			// Do this after the stop: the daemon can refuse it during a restart.
-			host.client().setRestartPolicy(id, JsonNodeFactory.instance.objectNode().put("Name", "no"));
-		}
+	/** Finishes the stops from before a crash, which could end a restarted process. */
+	void finishStops() {
+		Concurrently.forEach(this.journal.members(),
+				(member) -> new Retirement(this.host.client()).retire(member.id()));
 	}
 
 	/**
 	 * Gives the containers their names and policies back, and starts those that ran.
-	 * @param mayBeStopping whether the move may have asked for their stop
+	 * @throws DaemonError if the daemon refuses one, after the others have started
 	 */
-	void resume(boolean mayBeStopping, Consumer<String> warn) {
+	void bringBack(Consumer<String> warn) {
 		EngineClient client = this.host.client();
-		Concurrently.forEach(this.journal.members(), (member) -> attempt(this.host, member, warn, () -> {
-			ContainerDetails container = client.inspect(member.id());
-			if (mayBeStopping) {
-				// Finish any stop from before the crash, or it could end the new process.
-				client.stop(container);
+		List<String> errors = new CopyOnWriteArrayList<>();
+		start(this.host, this.journal, MoveJournal.Member::id, (member) -> {
+			try {
+				if (new Retirement(client).bringBack(
+						new Retirement.Retiree(member.id(), member.name(), member.runs(), member.policy()),
+						client::start)) {
+					return member.runs();
+				}
+				warn.accept("Somebody has removed " + member.name() + " on " + this.host.name() + " during the move.");
 			}
-			client.setRestartPolicy(member.id(), member.policy());
-			if (!container.name().equals(member.name())) {
-				client.rename(member.id(), member.name());
+			catch (DaemonError ex) {
+				errors.add(member.name() + " does not come back: " + ex.getMessage());
 			}
-		}));
-		startAnyway(this.host, this.journal, MoveJournal.Member::id, warn);
+			return false;
+		}, warn);
+		if (!errors.isEmpty()) {
+			throw new DaemonError(ErrorCode.CONFLICT.status(), errors.getFirst()
+					+ ". Fix that, or remove the container directly at the daemon of " + this.host.name());
+		}
 	}
 
-	/** Starts the containers of the valid copy, and only warns if one of them fails. */
-	static void startAnyway(DataHost host, MoveJournal journal, Function<MoveJournal.Member, String> reference,
-			Consumer<String> warn) {
+	/** Starts the containers of a target that is in use, and only warns if one fails. */
+	static void startAnyway(DataHost host, MoveJournal journal, Consumer<String> warn) {
+		start(host, journal, MoveJournal.Member::name,
+				(member) -> member.runs() && attempt(host, member, warn, () -> host.client().start(member.name())),
+				warn);
+	}
+
+	/**
+	 * Lets a starter go through the members in their order, and checks those that it
+	 * starts.
+	 */
+	private static void start(DataHost host, MoveJournal journal, Function<MoveJournal.Member, String> reference,
+			Predicate<MoveJournal.Member> starter, Consumer<String> warn) {
 		StartupCheck startup = new StartupCheck(host.client());
 		Set<MoveJournal.Member> started = ConcurrentHashMap.newKeySet();
 		for (List<MoveJournal.Member> level : MoveJournal.levels(journal.members())) {
-			Concurrently.forEach(level.stream().filter(MoveJournal.Member::runs).toList(), (member) -> {
-				if (attempt(host, member, warn, () -> host.client().start(reference.apply(member)))) {
+			Concurrently.forEach(level, (member) -> {
+				if (starter.test(member)) {
 					started.add(member);
 				}
 				if (member.awaited() && started.contains(member)) {
@@ -132,7 +148,8 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 	/** Removes the containers and networks, and keeps the data in old volumes. */
 	void remove(Consumer<String> warn) {
 		HelperContainer.removeAll(this.host, this.journal.id());
-		Concurrently.forEach(this.journal.members(), (member) -> this.host.client().remove(member.id(), false));
+		Concurrently.forEach(this.journal.members(),
+				(member) -> new Retirement(this.host.client()).discard(member.id()));
 		List<VolumeDetails> unused = new ArrayList<>();
 		for (String name : Stream.concat(this.journal.volumes().stream(), this.journal.places().oldVolumes().stream())
 			.toList()) {

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -126,7 +127,7 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 
 	/** Stops the containers for good. */
 	void halt() {
-		Concurrently.forEach(containers(), (row) -> SourceCopy.halt(this.host, row.id()));
+		Concurrently.forEach(containers(), (row) -> new Retirement(this.host.client()).retire(row.id()));
 	}
 
 	/** Removes the helpers, and the volumes that held the data during the copy. */

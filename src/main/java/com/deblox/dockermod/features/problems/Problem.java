@@ -61,7 +61,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	/** A change of the things of several owners is a problem of the administrators. */
 	static Problem of(HoldRecord hold) {
 		ProjectChange change = hold.change();
-		HoldScope first = change.scopes().getFirst();
+		HoldScope first = change.scopes().stream().findFirst().orElse(HoldScope.project("", "A project", ""));
 		boolean hasOwner = !first.owner().isEmpty()
 				&& change.scopes().stream().allMatch((scope) -> scope.owner().equals(first.owner()));
 		return new Problem(Kind.CHANGE_UNFINISHED, new NodeName(hold.node()), "", first.name() + " on " + hold.node(),

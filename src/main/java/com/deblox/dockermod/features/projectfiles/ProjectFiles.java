@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.projectfiles;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.files.HostFolders;
@@ -56,10 +58,21 @@ public final class ProjectFiles {
 
 	private final String newFolders;
 
-	ProjectFiles(ProjectStore store, HostFolders folders, String newFolders) {
+	private final NodeName self;
+
+	public ProjectFiles(ProjectStore store, HostFolders folders, String newFolders, NodeName self) {
 		this.store = store;
 		this.folders = folders;
 		this.newFolders = newFolders;
+		this.self = self;
+	}
+
+	/**
+	 * Whether this host has the folder of a project. Any other node knows only the
+	 * cluster's copy.
+	 */
+	public boolean isHome(ProjectId project) {
+		return project.node().equals(this.self.value());
 	}
 
 	/**
@@ -92,7 +105,7 @@ public final class ProjectFiles {
 		more.forEach(ProjectDraft::checkName);
 		StoredProject stored = this.store.find(project);
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
-		if (!layout.hasFilesOnHost()) {
+		if (!layout.hasFilesOnHost() || !isHome(project)) {
 			return OpenedProject.of(project, layout, kept, stored);
 		}
 		Map<String, String> files = new LinkedHashMap<>();
@@ -117,6 +130,9 @@ public final class ProjectFiles {
 		kept.forEach((name, text) -> {
 			if (name.endsWith(REPLACED) || name.equals(DeployOptions.FILE)) {
 				files.putIfAbsent(name, text);
+			}
+			else if (stored != null && stored.inFolder() != null && !files.isEmpty()) {
+				files.merge(name, text, (there, newer) -> stored.supersedes(name, there) ? newer : there);
 			}
 		});
 		return files.keySet().containsAll(layout.composeFiles()) ? OpenedProject.of(project, layout, files, stored)
@@ -170,7 +186,7 @@ public final class ProjectFiles {
 	/** Reads those of some files that a folder of the host has. */
 	public Map<String, String> readOnHost(String path, Collection<String> names, RequestContext context) {
 		Map<String, String> files = new HashMap<>();
-		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+		try (HostFolders.Folder folder = names.isEmpty() ? null : this.folders.open(path, context)) {
 			for (String name : names) {
 				Map<String, String> one = new HashMap<>();
 				files.putAll((folder == null || tryRead(folder, name, one)) ? one : Map.of(name, UNREADABLE));
@@ -194,14 +210,28 @@ public final class ProjectFiles {
 		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), rejected.keySet(), context));
 		texts.entrySet().retainAll(rejected.entrySet());
 		Map<String, String> written = new LinkedHashMap<>();
-		texts.forEach((name, text) -> written.put(REJECTED + name, text));
+		List<String> lines = new ArrayList<>();
+		texts.entrySet().removeIf((file) -> file.getValue().equals(former.getOrDefault(file.getKey(), "")));
+		texts.forEach((name, text) -> {
+			String copy = freeName(layout, REJECTED + name, text, context);
+			written.put(copy, text);
+			lines.add("File " + Path.of(layout.folder(), name) + "  Rolled back. The new text is in " + copy);
+		});
 		texts.keySet().forEach((name) -> written.put(name, former.getOrDefault(name, "")));
 		write(layout, written, context);
-		return texts.keySet()
-			.stream()
-			.map((name) -> "File " + Path.of(layout.folder(), name) + "  Rolled back. The new text is in " + REJECTED
-					+ name)
-			.toList();
+		return lines;
+	}
+
+	/**
+	 * Numbers the name of a copy, so that it replaces no earlier copy with another text.
+	 */
+	private String freeName(ProjectLayout layout, String name, String text, RequestContext context) {
+		String copy = name;
+		for (int number = 2; !readOnHost(layout.folder(), List.of(copy), context).getOrDefault(copy, text)
+			.equals(text); number++) {
+			copy = name + "." + number;
+		}
+		return copy;
 	}
 
 	private void write(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
@@ -213,19 +243,15 @@ public final class ProjectFiles {
 	}
 
 	/**
-	 * Reverts {@link #save}.
-	 * @param before what the cluster had, or {@code null}
-	 * @param replaced the former texts of the files in the folder on the host
+	 * Reverts {@link #save} in the folder on the host, but for the files that somebody
+	 * has changed since.
 	 */
-	public void restore(ProjectId project, ProjectLayout layout, @Nullable StoredProject before,
-			Map<String, String> replaced, RequestContext context) {
-		write(layout, replaced, context);
-		if (before == null) {
-			this.store.put(project, layout, Map.of(), context.caller());
-			return;
-		}
-		this.store.put(project, before.layout(), before.files(), before.previousOf(before.files()), mounted(project),
-				new Caller(before.by()));
+	public void restore(ProjectLayout layout, Map<String, String> saved, Map<String, String> former,
+			RequestContext context) {
+		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), former.keySet(), context));
+		texts.entrySet().retainAll(saved.entrySet());
+		texts.replaceAll(former::getOrDefault);
+		write(layout, texts, context);
 	}
 
 	/** Returns those of some names that are files in the folder on the host. */
@@ -264,14 +290,9 @@ public final class ProjectFiles {
 	 */
 	public List<String> save(ProjectId project, ProjectLayout layout, ProjectDraft draft, List<MountedFile> mounted,
 			Predicate<String> isSecret, Set<String> left, RequestContext context) {
-		if (!layout.hasFilesOnHost()) {
-			StoredProject stored = this.store.find(project);
-			Map<String, String> current = (stored != null) ? stored.files() : Map.of();
-			draft.checkAgainst(current);
-			return this.store.put(project, layout, draft.files(), previous(project, current, current), mounted,
-					context.caller()) ? List.of()
-							: List.of("The files can be lost when all nodes stop, so keep a copy. " + project.node()
-									+ " " + this.store.failure());
+		StoredProject stored = this.store.find(project);
+		if (!layout.hasFilesOnHost() || !isHome(project)) {
+			return saveInCluster(project, layout, draft, mounted, context);
 		}
 		try (HostFolders.Folder folder = this.folders.open(layout.folder(), context)) {
 			if (folder == null) {
@@ -284,7 +305,9 @@ public final class ProjectFiles {
 				.stream()
 				.filter((name) -> !left.contains(name))
 				.forEach((name) -> read(folder, name, current));
-			draft.checkAgainst(current);
+			Map<String, String> seen = new HashMap<>(current);
+			seen.entrySet().removeIf((file) -> stored != null && stored.supersedes(file.getKey(), file.getValue()));
+			draft.checkAgainst(seen);
 			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
 			changed.entrySet().removeAll(current.entrySet());
@@ -301,12 +324,34 @@ public final class ProjectFiles {
 				before.putIfAbsent(".env", "");
 			}
 			this.store.put(project, layout, draft.files(),
-					previous(project, current, changed.isEmpty() ? Map.of() : before), mounted, context.caller());
+					previous(project, current, changed.isEmpty() ? Map.of() : before), mounted, null, context.caller());
 			return changed.keySet()
 				.stream()
 				.map((name) -> "File " + Path.of(layout.folder(), name) + "  Saved")
 				.toList();
 		}
+	}
+
+	private List<String> saveInCluster(ProjectId project, ProjectLayout layout, ProjectDraft draft,
+			List<MountedFile> mounted, RequestContext context) {
+		StoredProject stored = this.store.find(project);
+		Map<String, String> current = (stored != null) ? stored.files() : Map.of();
+		draft.checkAgainst(current);
+		List<String> lines = new ArrayList<>();
+		Map<String, String> inFolder = null;
+		if (layout.hasFilesOnHost()) {
+			inFolder = (stored != null && stored.inFolder() != null) ? stored.inFolder()
+					: ProjectDraft.versionsOf(current);
+			lines.add("The folder " + layout.folder() + " on " + project.node()
+					+ " gets these files with the first deploy after "
+					+ "that host is back. Until then, do not run 'docker compose up' there.");
+		}
+		if (!this.store.put(project, layout, draft.files(), previous(project, current, current), mounted, inFolder,
+				context.caller())) {
+			lines.add("The files can be lost when all nodes stop, so keep a copy. " + this.self + " "
+					+ this.store.failure());
+		}
+		return lines;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.projectfiles;
 
 import java.time.Clock;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.features.files.HostFolders;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -20,8 +21,9 @@ class ProjectFilesConfiguration {
 	}
 
 	@Bean
-	ProjectFiles projectFiles(ProjectStore store, HostFolders folders, ProjectFolderProperties properties) {
-		return new ProjectFiles(store, folders, properties.folder());
+	ProjectFiles projectFiles(ProjectStore store, HostFolders folders, ProjectFolderProperties properties,
+			NodeName self) {
+		return new ProjectFiles(store, folders, properties.folder(), self);
 	}
 
 }

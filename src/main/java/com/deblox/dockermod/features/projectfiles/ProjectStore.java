@@ -77,24 +77,42 @@ public final class ProjectStore {
 	 * @return whether they are on the disk of this node
 	 */
 	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Caller caller) {
-		return put(project, layout, files, Map.of(), List.of(), caller);
+		return put(project, layout, files, Map.of(), List.of(), null, caller);
 	}
 
 	/**
 	 * Also keeps the mounted files, and those to roll back to if there is room for them.
 	 */
 	public boolean put(ProjectId project, ProjectLayout layout, Map<String, String> files, Map<String, String> previous,
-			Collection<MountedFile> mounted, Caller caller) {
+			Collection<MountedFile> mounted, @Nullable Map<String, String> inFolder, Caller caller) {
 		StoredProject before = this.map.copy().get(project.key());
 		long time = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 		if (!files.isEmpty()) {
 			checkRoom(project, layout, files, mounted);
 		}
-		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous, null)
+		StoredProject whole = new StoredProject(project, layout, files, time, caller.name(), previous, null, inFolder)
 			.withMounted(mounted);
 		boolean keepsPrevious = !previous.isEmpty() && !previous.equals(files) && findExceededLimit(whole) == null;
 		return this.map.put(keepsPrevious ? whole
-				: new StoredProject(project, layout, files, time, caller.name(), null, null).withMounted(mounted));
+				: new StoredProject(project, layout, files, time, caller.name(), null, null, inFolder)
+					.withMounted(mounted));
+	}
+
+	/**
+	 * Gives a project its former files back, if it still has those of a failed deploy.
+	 * The record gets the earliest possible time, so that it loses against any later
+	 * deploy.
+	 * @param before what the cluster had, or {@code null}
+	 */
+	public void revert(ProjectId project, Map<String, String> failed, @Nullable StoredProject before) {
+		StoredProject now = find(project);
+		if (now != null && now.files().entrySet().containsAll(failed.entrySet())) {
+			this.map.put((before == null)
+					? new StoredProject(project, now.layout(), Map.of(), now.changed() + 1, now.by(), null, null, null)
+					: new StoredProject(project, before.layout(), before.files(), now.changed() + 1, before.by(),
+							before.previous(), null, before.inFolder())
+						.withMounted(now.mountedFiles()));
+		}
 	}
 
 	public String failure() {
@@ -127,7 +145,7 @@ public final class ProjectStore {
 			// add only a millisecond, because ProjectFiles compares this time with the
 			// age of the containers
 			this.map.put(new StoredProject(stored.project(), stored.layout(), stored.files(), stored.changed() + 1,
-					stored.by(), previous, null)
+					stored.by(), previous, null, stored.inFolder())
 				.withMounted(mounted));
 		}
 	}
@@ -135,7 +153,7 @@ public final class ProjectStore {
 	public void checkRoom(ProjectId project, ProjectLayout layout, Map<String, String> files,
 			Collection<MountedFile> mounted) {
 		String limit = findExceededLimit(
-				new StoredProject(project, layout, files, 0, "", null, null).withMounted(mounted));
+				new StoredProject(project, layout, files, 0, "", null, null, null).withMounted(mounted));
 		if (limit != null) {
 			throw new EngineException(ErrorCode.TOO_LARGE, null,
 					"The cluster keeps at most " + limit + ": delete the files of projects that nobody needs");

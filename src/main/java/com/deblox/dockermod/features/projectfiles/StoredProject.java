@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,21 @@ import tools.jackson.databind.json.JsonMapper;
  * neither read nor write them
  * @param mounted the files that containers mount on any host, also earlier versions.
  * Older nodes neither read nor write them
+ * @param inFolder the versions that the folder on the host still has, as far as they are
+ * known, if these files were deployed while that host was unavailable. Otherwise
+ * {@code null}
  */
 public record StoredProject(ProjectId project, ProjectLayout layout, Map<String, String> files, long changed, String by,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> previous,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Mounted> mounted) implements DurableMap.Value {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Mounted> mounted,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> inFolder) implements DurableMap.Value {
+
+	/**
+	 * Whether a text in the folder on the host is one that these files have superseded.
+	 */
+	public boolean supersedes(String name, String text) {
+		return this.inFolder != null && Sha256.hex(text).equals(this.inFolder.get(name));
+	}
 
 	public List<MountedFile> mountedFiles() {
 		return (this.mounted == null) ? List.of()
@@ -40,7 +52,7 @@ public record StoredProject(ProjectId project, ProjectLayout layout, Map<String,
 					: new Mounted(file, false))
 			.toList();
 		return new StoredProject(this.project, this.layout, this.files, this.changed, this.by, this.previous,
-				all.isEmpty() ? null : all);
+				all.isEmpty() ? null : all, this.inFolder);
 	}
 
 	/**

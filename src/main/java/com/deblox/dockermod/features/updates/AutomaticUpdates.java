@@ -126,11 +126,13 @@ final class AutomaticUpdates implements AutoCloseable {
 					JsonNodeFactory.instance.objectNode(), null, context,
 					new Round(round, context, this.audit, this.lock));
 			List<UpdateStep> failedJobs = new ArrayList<>();
-			for (UpdateStep step : plan.steps()) {
-				boolean isDue = !this.threads.isShutdown() && (step.kind() == UpdateStep.Kind.RESTART
-						|| failedJobs.stream().noneMatch((job) -> plan.isAfter(step, job)));
-				if (isDue && !run(step, context) && step.kind() == UpdateStep.Kind.JOB) {
-					failedJobs.add(step);
+			try (plan) {
+				for (UpdateStep step : plan.steps()) {
+					boolean isDue = !this.threads.isShutdown() && (step.kind() == UpdateStep.Kind.RESTART
+							|| failedJobs.stream().noneMatch((job) -> plan.isAfter(step, job)));
+					if (isDue && !run(step, context) && step.kind() == UpdateStep.Kind.JOB) {
+						failedJobs.add(step);
+					}
 				}
 			}
 			plan.findStopped().forEach((error) -> logger.warn("After an automatic update, {}", error));

@@ -48,10 +48,13 @@ public final class ContainerUpdater {
 
 	private final Lifecycle lifecycle;
 
+	private final UpdateHolds holds;
+
 	private final Supplier<List<FailedUpdate>> failures;
 
 	ContainerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries, RoleRights rights,
-			ImageResolver names, Supplier<List<FailedUpdate>> failures, Lifecycle lifecycle) {
+			ImageResolver names, Supplier<List<FailedUpdate>> failures, Lifecycle lifecycle, UpdateHolds holds) {
+		this.holds = holds;
 		this.lifecycle = lifecycle;
 		this.failures = failures;
 		this.names = names;
@@ -69,7 +72,7 @@ public final class ContainerUpdater {
 				: new ContainerUpdater(this.cluster, this.images,
 						new Registries(this.cluster, this.registries.index(),
 								this.registries.logins().withSent(header)),
-						this.rights, this.names, this.failures, this.lifecycle);
+						this.rights, this.names, this.failures, this.lifecycle, this.holds);
 	}
 
 	/**
@@ -111,8 +114,9 @@ public final class ContainerUpdater {
 			return inspected;
 		}
 		UpdateTarget target = UpdateTarget.of(inspected.node(), new ContainerDetails(json));
-		UpdatePlan plan = plan(List.of(target), change, registryAuth, context, (own, update) -> update.get());
-		return plan.runAll(target);
+		try (UpdatePlan plan = plan(List.of(target), change, registryAuth, context, (own, update) -> update.get())) {
+			return plan.runAll(target);
+		}
 	}
 
 	/**
@@ -121,7 +125,7 @@ public final class ContainerUpdater {
 	 */
 	UpdatePlan plan(List<UpdateTarget> targets, ObjectNode change, @Nullable String registryAuth,
 			RequestContext context, UpdatePlan.Around around) {
-		return new UpdatePlan(targets,
+		return new UpdatePlan(targets, this.holds,
 				new ProjectUpdate.Order(this, this.cluster, this.lifecycle, change, registryAuth, context, around));
 	}
 

@@ -55,4 +55,9 @@ record Followers(List<ContainerDetails> all) {
 		return this.all.stream().map(DockerObject::name).collect(Collectors.toSet());
 	}
 
+	/** Returns a container, and then these followers of it. */
+	List<ContainerDetails> with(ContainerDetails first) {
+		return Stream.concat(Stream.of(first), this.all.stream()).toList();
+	}
+
 }

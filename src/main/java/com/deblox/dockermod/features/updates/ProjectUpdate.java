@@ -112,6 +112,13 @@ final class ProjectUpdate {
 		return this.chosen.contains(container.id());
 	}
 
+	Map<UpdateTarget, ContainerDetails> chosen() {
+		return this.project.containers()
+			.stream()
+			.filter(this::isChosen)
+			.collect(Collectors.toMap(this::target, (one) -> one));
+	}
+
 	private boolean isNeededJob(ContainerDetails container) {
 		return this.project.isJob(container)
 				&& ((isChosen(container) && container.isRunningOrRestarting()) || this.project.after(container)

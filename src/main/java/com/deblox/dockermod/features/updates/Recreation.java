@@ -18,12 +18,11 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Replaces one container and its {@link Followers}: creates the new one, stops the old
@@ -40,10 +39,13 @@ final class Recreation {
 
 	private final Lifecycle lifecycle;
 
+	private final Retirement retirement;
+
 	Recreation(EngineClient client, Lifecycle lifecycle) {
 		// The owner's limits also hold if an administrator orders the update.
 		this.client = client.context().caller().isAdmin() ? client.asNode() : client;
 		this.lifecycle = lifecycle;
+		this.retirement = new Retirement(this.client);
 	}
 
 	/**
@@ -55,9 +57,9 @@ final class Recreation {
 	 */
 	Result run(ContainerDetails old, SpecChange change, Followers followers,
 			BiConsumer<ContainerDetails, String> whenRolledBack) {
-		List<ContainerDetails> group = Stream.concat(Stream.of(old), followers.all().stream()).toList();
+		List<ContainerDetails> group = followers.with(old);
 		group.forEach(Recreation::check);
-		group.forEach(this.lifecycle.deploys()::checkNoneChanges);
+
 		Map<String, Hooks> hooks = new HashMap<>();
 		group.stream()
 			.filter(ContainerDetails::isRunningOrRestarting)
@@ -85,10 +87,9 @@ final class Recreation {
 		catch (DaemonError ex) {
 			String error = rollBack(pairs, followers, this.client::start);
 			whenRolledBack.accept(culprit, ex.getMessage());
-			throw new DaemonError(CONFLICT,
-					failed + ((error == null) ? ", so the old one is back: " : ": ") + ex.getMessage()
-							+ (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts())
-							+ ((error == null) ? "" : ". The rollback has failed, too: " + error));
+			throw new DaemonError(CONFLICT, failed + ((error == null) ? ", so the old one is back: " : ": ")
+					+ ex.getMessage() + (replacement.doubts().isEmpty() ? "" : ". " + replacement.doubts())
+					+ ((error == null) ? "" : ". The rollback has failed, too, and the node tries it again: " + error));
 		}
 		finish(pairs);
 		return new Result(pairs.getFirst().id(), warnings,
@@ -123,14 +124,13 @@ final class Recreation {
 					.with(Sharing.redirect(follower, pairs.stream().collect(Collectors.toMap(Pair::oldId, Pair::id)))));
 		pairs.add(replacement.create(runs, List.of()));
 		warnings.addAll(replacement.warnings());
-		this.client.asNode().stop(follower);
+
 		swap(pairs.getLast(), hooks, change != null || follower.isWell());
 	}
 
-	/** Gives a stopped container's name and restart policy to its replacement. */
+	/** Stops a container, and gives its name and restart policy to its replacement. */
 	private void swap(Pair pair, Hooks hooks, boolean mustBeWell) {
-		// Do this after the stop: the daemon can refuse it while a container restarts.
-		this.client.setRestartPolicy(pair.oldId(), noRestart());
+		new Retirement(this.client.asNode()).retire(pair.oldId());
 		this.client.rename(pair.oldId(), TemporaryName.OLD.of(pair.name()));
 		this.client.rename(pair.id(), pair.name());
 		if (pair.record().runs()) {
@@ -143,14 +143,10 @@ final class Recreation {
 		this.client.setRestartPolicy(pair.id(), pair.record().newPolicy());
 	}
 
-	static ObjectNode noRestart() {
-		return JsonNodeFactory.instance.objectNode().put("Name", "no");
-	}
-
 	/**
 	 * Removes the new containers, and brings the old ones back. It goes on if the daemon
 	 * refuses a step, and the recovery can repeat each step. It removes the new
-	 * containers last, because the recovery needs their labels.
+	 * containers only if all has succeeded, because the recovery needs their labels.
 	 * @param pairs the pair of the updated container, and those of its followers
 	 * @param starter starts an old container
 	 * @return the first error, or {@code null}
@@ -159,19 +155,12 @@ final class Recreation {
 		List<String> errors = new ArrayList<>();
 		// Halt the first pair first, because its names tell the recovery to roll back.
 		List<Pair> halted = pairs.stream().filter((pair) -> attempt(pair.name(), errors, () -> halt(pair))).toList();
-		List<Pair> restored = new ArrayList<>();
 		for (Pair pair : halted) {
-			// Do not start it if another container has its name and perhaps its volumes.
-			if (!attempt(pair.name(), errors, () -> restoreName(pair))) {
-				continue;
-			}
-			if (attempt(pair.name(), errors,
-					() -> this.client.setRestartPolicy(pair.oldId(), pair.record().oldPolicy()))) {
-				restored.add(pair);
-			}
-			if (pair.record().runs()) {
-				attempt(pair.name(), errors, () -> starter.accept(pair.oldId()));
-			}
+			attempt(pair.name(), errors, () -> {
+				if (!this.retirement.bringBack(pair.retiree(), starter)) {
+					throw new DaemonError(CONFLICT, "somebody has removed the old container");
+				}
+			});
 		}
 		followers.all()
 			.stream()
@@ -182,7 +171,11 @@ final class Recreation {
 				this.client.asNode().stop(one);
 				starter.accept(one.id());
 			}));
-		restored.reversed().forEach((pair) -> attempt(pair.name(), errors, () -> this.client.remove(pair.id(), true)));
+		for (Pair pair : pairs.reversed()) {
+			if (errors.isEmpty()) {
+				attempt(pair.name(), errors, () -> this.client.remove(pair.id(), true));
+			}
+		}
 		return errors.isEmpty() ? null : errors.getFirst();
 	}
 
@@ -193,14 +186,7 @@ final class Recreation {
 			if (created.name().equals(pair.name())) {
 				this.client.rename(pair.id(), TemporaryName.NEW.of(pair.name()));
 			}
-			this.client.stop(created);
-			this.client.setRestartPolicy(pair.id(), noRestart());
-		}
-	}
-
-	private void restoreName(Pair pair) {
-		if (!this.client.inspect(pair.oldId()).name().equals(pair.name())) {
-			this.client.rename(pair.oldId(), pair.name());
+			this.retirement.retire(pair.id());
 		}
 	}
 
@@ -225,7 +211,7 @@ final class Recreation {
 		if (old != null && !old.name().equals(TemporaryName.DONE.of(first.name()))) {
 			this.client.rename(first.oldId(), TemporaryName.DONE.of(first.name()));
 		}
-		pairs.reversed().forEach((pair) -> this.client.remove(pair.oldId(), false));
+		pairs.reversed().forEach((pair) -> this.retirement.discard(pair.oldId()));
 	}
 
 	/**
@@ -234,6 +220,10 @@ final class Recreation {
 	 * @param record the label of the new container, which describes the old one
 	 */
 	record Pair(String id, ReplacesLabel record) {
+
+		Retirement.Retiree retiree() {
+			return new Retirement.Retiree(oldId(), name(), this.record.runs(), this.record.oldPolicy());
+		}
 
 		String oldId() {
 			return this.record.id();

@@ -2,12 +2,10 @@ package com.deblox.dockermod.features.updates;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,9 +25,12 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.storage.FullDisk;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +60,9 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 
 	private final NodeName self;
 
-	private final NameLocks locks;
+	private final Holds holds;
+
+	private final HoldScopes scopes;
 
 	private final Supplier<UpdateLock> updateLock;
 
@@ -73,21 +76,14 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 	private final ExecutorService threads = Executors
 		.newThreadPerTaskExecutor(Thread.ofVirtual().name("recreation-", 0).factory());
 
-	private volatile Runnable onInterrupted = () -> {
-	};
-
-	RecreationFilter(NodeName self, NameLocks locks, Supplier<UpdateLock> updateLock, Supplier<UpdateListener> listener,
-			Supplier<Lifecycle> lifecycle) {
+	RecreationFilter(NodeName self, Holds holds, HoldScopes scopes, Supplier<UpdateLock> updateLock,
+			Supplier<UpdateListener> listener, Supplier<Lifecycle> lifecycle) {
 		this.lifecycle = lifecycle;
 		this.self = self;
-		this.locks = locks;
+		this.holds = holds;
+		this.scopes = scopes;
 		this.updateLock = updateLock;
 		this.listener = listener;
-	}
-
-	/** Sets the action that looks for a half-done recreation after an error. */
-	void onInterrupted(Runnable action) {
-		this.onInterrupted = action;
 	}
 
 	@Override
@@ -131,25 +127,25 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			if (!TemporaryName.original(name).equals(name)) {
 				throw new DaemonError(CONFLICT, name + " is part of an update that goes on: wait for its end");
 			}
-			if (isUnfinished(name, client)) {
-				new RecreationRecovery(new EngineClient(next, RequestContext.ofNode()), this.lifecycle.get())
-					.run(this.locks);
-			}
-			return locked(name, Set.of(name), () -> recreate(name, SpecChange.of(request.body()), client));
+			return recreate(name, SpecChange.of(request.body()), client);
 		}
 		catch (DaemonError ex) {
-			// Request a repair, because the daemon may have refused the rollback, too.
-			this.onInterrupted.run();
+
 			return EngineResponse.error(this.self, ex.status(), ex.getMessage());
 		}
-		catch (EngineException ex) {
-			this.onInterrupted.run();
-			throw ex;
-		}
+
 	}
 
-	private static boolean isUnfinished(String name, EngineClient client) {
-		return Stream.of(TemporaryName.values()).anyMatch((temporary) -> client.find(temporary.of(name)) != null);
+	/** Whether a failed update may have left its journal. */
+	private static boolean isUnfinished(RuntimeException failure, String name, EngineClient client) {
+		try {
+			return (failure instanceof EngineException broken && broken.errorCode().mayHaveHappened())
+					|| Stream.of(TemporaryName.values())
+						.anyMatch((temporary) -> client.find(temporary.of(name)) != null);
+		}
+		catch (DaemonError | EngineException ex) {
+			return true;
+		}
 	}
 
 	private EngineResponse recreate(String name, SpecChange change, EngineClient client) {
@@ -162,8 +158,20 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			// Inspect it again, because it may have changed during the wait for the lock.
 			ContainerDetails old = client.inspect(found.id());
 			Followers followers = Followers.of(old, client);
-			return locked("A container that needs " + name, followers.names(),
-					() -> respond(interruptible(() -> replace(client, old, change, followers)), CREATED));
+			Hold hold = this.holds.take(
+					ProjectChange.of(ProjectChange.Kind.UPDATE, client.context(), this.scopes.of(followers.with(old))));
+			try {
+				return respond(interruptible(() -> replace(client, old, change, followers)), CREATED);
+			}
+			catch (RuntimeException ex) {
+				if (isUnfinished(ex, name, client)) {
+					hold.interrupt("");
+				}
+				throw ex;
+			}
+			finally {
+				hold.close();
+			}
 		});
 	}
 
@@ -203,14 +211,6 @@ public final class RecreationFilter implements EngineFilter, AutoCloseable {
 			throw (ex.errorCode().mayHaveHappened() || ex.errorCode().status() < ErrorCode.INTERNAL.status()) ? ex
 					: EngineException.brokeOff(this.self, ex);
 		}
-	}
-
-	private EngineResponse locked(String subject, Set<String> names, Supplier<EngineResponse> action) {
-		AtomicReference<EngineResponse> response = new AtomicReference<>();
-		if (!this.locks.tryRun(names, () -> response.set(action.get()))) {
-			throw new DaemonError(CONFLICT, subject + " is being updated already: wait for the end of that update");
-		}
-		return response.get();
 	}
 
 	private EngineResponse respond(Recreation.Result result, int status) {

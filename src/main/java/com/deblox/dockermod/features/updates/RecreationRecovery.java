@@ -5,11 +5,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,13 +19,17 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
-import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Journals;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
@@ -38,7 +39,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * container and its {@link Followers} together, unless all had passed their checks before
  * the crash.
  */
-final class RecreationRecovery {
+final class RecreationRecovery implements Journals {
 
 	private static final Logger logger = LoggerFactory.getLogger(RecreationRecovery.class);
 
@@ -50,73 +51,66 @@ final class RecreationRecovery {
 
 	private final Hooks.Source hooks;
 
-	RecreationRecovery(EngineClient client, Lifecycle lifecycle) {
+	private final HoldScopes scopes;
+
+	RecreationRecovery(EngineClient client, Lifecycle lifecycle, HoldScopes scopes) {
+		this.scopes = scopes;
 		this.hooks = lifecycle.hooks();
 		this.client = client;
 		this.recreation = new Recreation(client, lifecycle);
 		this.startup = new StartupCheck(client);
 	}
 
-	/**
-	 * Repairs the containers of this host, and goes on after a repair that fails.
-	 * @param locks skips those whose recreation is in progress
-	 * @throws DaemonError if the daemon refused a step
-	 */
-	void run(NameLocks locks) {
-		List<DaemonError> errors = new CopyOnWriteArrayList<>();
-		Set<String> paired = ConcurrentHashMap.newKeySet();
+	@Override
+	public boolean covers(ProjectChange.Kind kind) {
+		return kind == ProjectChange.Kind.UPDATE;
+	}
+
+	@Override
+	public List<Unfinished> read() {
 		List<ContainerSummary> list = this.client.list();
+		List<Unfinished> unfinished = new ArrayList<>();
+		Set<String> seen = new HashSet<>();
+		for (Recreation.Pair pair : findPairs(list)) {
+			ContainerDetails old = seen.add(pair.oldId()) ? this.client.find(pair.oldId()) : null;
+			if (old != null) {
+				List<ContainerDetails> group = Followers.of(old, this.client).with(old);
+				group.forEach((one) -> seen.add(one.id()));
+				unfinished.add(describe(group, () -> repair(pair, findPairs(this.client.list()))));
+			}
+		}
+		list.stream()
+			.filter((row) -> row.name().equals(TemporaryName.OLD.of(TemporaryName.original(row.name())))
+					&& !seen.contains(row.id()))
+			.flatMap((row) -> Stream.ofNullable(this.client.find(row.id())))
+			.forEach((old) -> unfinished
+				.add(describe(List.of(old), () -> bringBack(old.id(), TemporaryName.original(old.name())))));
+		return unfinished;
+	}
+
+	private Unfinished describe(List<ContainerDetails> group, Runnable repair) {
+		return new Unfinished(new ProjectChange(ProjectChange.Kind.UPDATE, group.getFirst().id(), Caller.NODE.name(),
+				this.scopes.of(group), false), (hold) -> repair.run());
+	}
+
+	/** Lists the oldest pair first, because it decides for those of its followers. */
+	private List<Recreation.Pair> findPairs(List<ContainerSummary> list) {
 		// Finished updates leave the label, too, so look for the temporary names.
 		Set<String> interrupted = list.stream()
 			.map(DockerObject::name)
 			.filter((name) -> !TemporaryName.original(name).equals(name))
 			.map(TemporaryName::original)
 			.collect(Collectors.toSet());
-		// Repair the owners in parallel, because a slow health check would delay the
-		// others.
-		Map<String, List<ContainerSummary>> ofOwners = list.stream()
+		return list.stream()
 			.filter((row) -> row.hasLabel(Labels.REPLACES) && interrupted.contains(TemporaryName.original(row.name())))
-			.collect(Collectors.groupingBy((row) -> row.label(Caller.OWNER)));
-		Concurrently.forEach(List.copyOf(ofOwners.values()), (rows) -> repair(rows, paired, locks, errors));
-		for (ContainerSummary row : list) {
-			String name = row.name();
-			String original = TemporaryName.original(name);
-			if (name.equals(TemporaryName.OLD.of(original)) && !paired.contains(row.id())) {
-				attempt(() -> locks.tryRun(Set.of(original), () -> bringBack(row.id(), original)), errors);
-			}
-		}
-		if (!errors.isEmpty()) {
-			throw errors.getFirst();
-		}
-	}
-
-	private static void attempt(Runnable repair, List<DaemonError> errors) {
-		try {
-			repair.run();
-		}
-		catch (DaemonError ex) {
-			errors.add(ex);
-		}
-	}
-
-	/** Repairs the oldest pair first, because it decides for those of its followers. */
-	private void repair(List<ContainerSummary> rows, Set<String> paired, NameLocks locks, List<DaemonError> errors) {
-		List<Recreation.Pair> pairs = rows.stream()
 			.flatMap((row) -> Stream.ofNullable(this.client.find(row.id())))
 			.sorted(Comparator.comparing(ContainerDetails::created))
 			.flatMap((container) -> Stream.ofNullable(ReplacesLabel.of(container, this.client))
 				.map((record) -> new Recreation.Pair(container.id(), record)))
 			.toList();
-		pairs.forEach((pair) -> paired.add(pair.oldId()));
-		Set<String> followers = new HashSet<>();
-		for (Recreation.Pair pair : pairs) {
-			if (!followers.contains(pair.oldId())) {
-				attempt(() -> locks.tryRun(Set.of(pair.name()), () -> repair(pair, pairs, followers)), errors);
-			}
-		}
 	}
 
-	private void repair(Recreation.Pair pair, List<Recreation.Pair> all, Set<String> settled) {
+	private void repair(Recreation.Pair pair, List<Recreation.Pair> all) {
 		ContainerDetails created = this.client.find(pair.id());
 		ContainerDetails old = this.client.find(pair.oldId());
 		if (created == null || old == null) {
@@ -126,7 +120,7 @@ final class RecreationRecovery {
 		List<Recreation.Pair> pairs = new ArrayList<>(List.of(pair));
 		followers.all()
 			.forEach((one) -> all.stream().filter((other) -> other.oldId().equals(one.id())).forEach(pairs::add));
-		pairs.forEach((one) -> settled.add(one.oldId()));
+
 		boolean isDecided = old.name().equals(TemporaryName.DONE.of(pair.name()));
 		boolean goesOn = created.name().equals(pair.name()) && (isDecided || followers.all().isEmpty());
 		logger.info("The update of {} was interrupted, and this node {} it", pair.name(),
@@ -140,7 +134,8 @@ final class RecreationRecovery {
 		}
 		String error = this.recreation.rollBack(pairs, followers, this.startup::runAfterCrash);
 		if (error != null) {
-			throw new DaemonError(ErrorCode.CONFLICT.status(), error);
+			throw new DaemonError(ErrorCode.CONFLICT.status(),
+					error + ". Fix that, or give the rollback up by removing " + TemporaryName.NEW.of(pair.name()));
 		}
 	}
 
@@ -208,9 +203,12 @@ final class RecreationRecovery {
 			return;
 		}
 		logger.info("{} lost its name in an update that was interrupted, and gets it back", name);
-		this.client.rename(id, name);
-		this.startup.runAfterCrash(id);
-		this.client.setRestartPolicy(id, JsonNodeFactory.instance.objectNode().put("Name", "unless-stopped"));
+		JsonNode policy = JsonNodeFactory.instance.objectNode().put("Name", "unless-stopped");
+		// Rename it last, because nothing else shows that it has to start.
+		if (new Retirement(this.client).resume(new Retirement.Retiree(id, name, true, policy), false,
+				this.startup::runAfterCrash)) {
+			this.client.rename(id, name);
+		}
 	}
 
 }

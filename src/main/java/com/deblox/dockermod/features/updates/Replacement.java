@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.ContainerFiles;
@@ -197,7 +198,7 @@ final class Replacement {
 		if (!this.client.context().caller().isAdmin()) {
 			removeDefaults(hostConfig);
 		}
-		hostConfig.set(RESTART_POLICY, Recreation.noRestart());
+		hostConfig.set(RESTART_POLICY, Retirement.noRestart());
 		return record;
 	}
 

@@ -10,12 +10,15 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.core.holds.Hold;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps that update some containers. The plan groups the steps of a compose project
- * at the position of the project's first container.
+ * at the position of the project's first container, and reserves one project at a time,
+ * until it is closed.
  */
-final class UpdatePlan {
+final class UpdatePlan implements AutoCloseable {
 
 	private final List<UpdateStep> steps = new ArrayList<>();
 
@@ -25,12 +28,26 @@ final class UpdatePlan {
 
 	private CompletableFuture<?> running = CompletableFuture.completedFuture(Boolean.TRUE);
 
-	UpdatePlan(List<UpdateTarget> targets, ProjectUpdate.Order order) {
+	private @Nullable ProjectUpdate reserved;
+
+	private @Nullable Hold hold;
+
+	UpdatePlan(List<UpdateTarget> targets, UpdateHolds holds, ProjectUpdate.Order order) {
 		List<UpdateTarget> left = new ArrayList<>(targets);
 		while (!left.isEmpty()) {
 			ProjectUpdate project = ProjectUpdate.take(left, order, targets.size() > 1);
 			this.projects.add(project);
-			this.steps.addAll(project.steps());
+			for (UpdateStep step : project.steps()) {
+				this.steps.add(new UpdateStep(step.target(), step.kind(), () -> {
+					// a restart is due only after a step that has reserved its project
+					if (step.kind() != UpdateStep.Kind.RESTART && !project.equals(this.reserved)) {
+						release();
+						this.hold = holds.reserve(project.chosen(), order.context());
+						this.reserved = project;
+					}
+					return step.work().get();
+				}));
+			}
 		}
 	}
 
@@ -100,6 +117,18 @@ final class UpdatePlan {
 		return (warnings.isEmpty() || !(own instanceof NodeResponse.Answered answered)) ? own
 				: NodeResponse.Answered.of(EngineResponse.of(answered.node(), answered.status(), Map.of(),
 						DockerFormat.withWarnings(answered.body(), warnings)));
+	}
+
+	private void release() {
+		if (this.hold != null) {
+			this.hold.close();
+		}
+	}
+
+	/** Ends the reservation as soon as no step runs. */
+	@Override
+	public void close() {
+		var _ = this.running.whenComplete((_, _) -> release());
 	}
 
 	/** Wraps the replacement of one container, for example to audit it. */

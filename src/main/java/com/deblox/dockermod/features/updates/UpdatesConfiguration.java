@@ -7,10 +7,13 @@ import java.time.ZoneId;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-import com.deblox.dockermod.base.docker.DaemonMonitor;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
@@ -33,7 +36,8 @@ import org.springframework.scheduling.support.CronTrigger;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(UpdateProperties.class)
-@Import({ UpdatesController.class, RegistriesController.class, NameLocks.class, Registries.class, UpdateTargets.class })
+@Import({ UpdatesController.class, RegistriesController.class, UpdateHolds.class, Registries.class,
+		UpdateTargets.class })
 class UpdatesConfiguration {
 
 	/** The longest time that a container waits for the others of its service. */
@@ -41,8 +45,8 @@ class UpdatesConfiguration {
 
 	@Bean
 	ContainerUpdater containerUpdater(Cluster cluster, ImageSupply.Sources images, Registries registries,
-			RoleRights rights, ImageResolver names, FailedUpdates failures, Lifecycle lifecycle) {
-		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad, lifecycle);
+			RoleRights rights, ImageResolver names, FailedUpdates failures, Lifecycle lifecycle, UpdateHolds holds) {
+		return new ContainerUpdater(cluster, images, registries, rights, names, failures::bad, lifecycle, holds);
 	}
 
 	@Bean
@@ -93,18 +97,17 @@ class UpdatesConfiguration {
 
 	/** Resolves its services lazily: they need the cluster, which needs the filter. */
 	@Bean
-	RecreationFilter recreationFilter(NodeName self, NameLocks locks, ObjectProvider<UpdateLock> updateLock,
-			ObjectProvider<UpdateListener> listener, ObjectProvider<Lifecycle> lifecycle) {
-		return new RecreationFilter(self, locks, updateLock::getObject, listener::getObject, lifecycle::getObject);
+	RecreationFilter recreationFilter(NodeName self, Holds holds, HoldScopes scopes,
+			ObjectProvider<UpdateLock> updateLock, ObjectProvider<UpdateListener> listener,
+			ObjectProvider<Lifecycle> lifecycle) {
+		return new RecreationFilter(self, holds, scopes, updateLock::getObject, listener::getObject,
+				lifecycle::getObject);
 	}
 
 	@Bean
-	RecoveryTrigger recoveryTrigger(@Qualifier("hostEngine") Engine engine, NameLocks locks, RecreationFilter filter,
-			DaemonMonitor monitor, Lifecycle lifecycle) {
-		RecoveryTrigger trigger = new RecoveryTrigger(engine, locks, lifecycle);
-		filter.onInterrupted(trigger::repairSoon);
-		monitor.addListener(trigger);
-		return trigger;
+	RecreationRecovery recreationRecovery(@Qualifier("hostEngine") Engine engine, Lifecycle lifecycle,
+			HoldScopes scopes) {
+		return new RecreationRecovery(new EngineClient(engine, RequestContext.ofNode()), lifecycle, scopes);
 	}
 
 }

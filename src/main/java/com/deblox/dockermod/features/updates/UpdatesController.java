@@ -106,7 +106,9 @@ class UpdatesController {
 				updateEach(found, plan, keepsGoing && !change.has("image"), response);
 			}
 			finally {
-				plan.finishRestarts();
+				try (plan) {
+					plan.finishRestarts();
+				}
 			}
 		}
 	}
@@ -163,6 +165,8 @@ class UpdatesController {
 			done += (succeeded && !isRestart) ? 1 : 0;
 			total += (succeeded && isRestart) ? 0 : 1;
 		}
+		// The client may start its next change as soon as it has the last line.
+		plan.close();
 		write(await(() -> end(found, plan), response).put("done", done).put("total", total), response);
 	}
 

@@ -2,9 +2,7 @@ package com.deblox.dockermod.core.traffic;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
-import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 
@@ -14,8 +12,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 public class NoTraffic implements Traffic {
 
 	/** For containers without hooks. */
-	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic(),
-			new NoDeploys());
+	public static final Lifecycle LIFECYCLE = new Lifecycle((container) -> Hooks.NONE, new NoTraffic());
 
 	@Override
 	public void without(List<? extends ContainerView> containers, Runnable stop) {
@@ -25,19 +22,6 @@ public class NoTraffic implements Traffic {
 	@Override
 	public void withoutReplicas(List<? extends ContainerView> containers, Runnable stop) {
 		stop.run();
-	}
-
-	private static final class NoDeploys implements Deploys {
-
-		@Override
-		public void checkNoneChanges(ContainerDetails container) {
-		}
-
-		@Override
-		public boolean startsFirst(ContainerDetails container) {
-			return false;
-		}
-
 	}
 
 }

@@ -13,6 +13,8 @@ import com.deblox.dockermod.server.security.ClusterSecret;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.hazelcast.core.HazelcastInstance;
 
+import static org.mockito.Mockito.mock;
+
 /**
  * Parts of this package for the tests of others.
  */
@@ -22,12 +24,13 @@ public final class ComposeFixtures {
 	}
 
 	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
-		return new Projects(cluster, new RoleRights(), org.mockito.Mockito.mock(ProjectContainers.class),
+		ProjectContainers containers = new ProjectContainers(cluster, mock(), mock(), mock());
+		return new Projects(cluster, new RoleRights(), containers,
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
-				org.mockito.Mockito.mock(DeployHistory.class));
+				mock(), new DeployDispatch(cluster, mock(), containers, mock(), mock()));
 	}
 
 }

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -11,11 +12,11 @@ import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the permits of {@link ComposeRuns}, with runs that wait for health.
@@ -26,7 +27,7 @@ class ComposeRunsTests {
 
 	private final CompletableFuture<String> health = new CompletableFuture<>();
 
-	private final ComposeRuns runs = new ComposeRuns(mock(), mock(), mock());
+	private final ComposeRuns runs = new ComposeRuns();
 
 	@AfterEach
 	void end() {
@@ -52,24 +53,27 @@ class ComposeRunsTests {
 	}
 
 	@Test
-	void startWhenWorkThrowsAnErrorEndsTheRun() throws InterruptedException {
+	void startWhenWorkThrowsAnErrorEndsTheRun() throws Exception {
 		ProjectId project = new ProjectId("a", "ada", "node1");
-		RunOutput run = this.runs.start(project, ADA, (progress) -> {
-		}, (progress) -> {
+		AtomicBoolean isReleased = new AtomicBoolean();
+		RunOutput run = this.runs.start(project, ADA, () -> isReleased.set(true), (progress) -> () -> {
 			throw new StackOverflowError("too deep");
 		});
-		assertThat(run.awaitError(Duration.ofSeconds(30))).endsWith("too deep");
-		assertThat(this.runs.isIdle(project)).isTrue();
+		assertThatExceptionOfType(DeployFailure.class).isThrownBy(() -> run.await(Duration.ofSeconds(30)))
+			.withMessageEndingWith("too deep");
+		assertThat(isReleased).isTrue();
 	}
 
 	@Test
-	void awaitErrorWhenRunGoesOnReturnsAfterTheLimit() throws InterruptedException {
-		assertThat(start("a", "ada", ADA).awaitError(Duration.ofMillis(10))).startsWith("Compose has not ended");
+	void awaitWhenRunGoesOnFailsAfterTheLimit() {
+		assertThatExceptionOfType(DeployFailure.class)
+			.isThrownBy(() -> start("a", "ada", ADA).await(Duration.ofMillis(10)))
+			.withMessageStartingWith("Compose has not ended");
 	}
 
 	private RunOutput start(String name, String owner, RequestContext context) {
-		return this.runs.start(new ProjectId(name, owner, "node1"), context, (progress) -> {
-		}, (progress) -> this.health.join());
+		return ThrowingSupplier.of(() -> this.runs.start(new ProjectId(name, owner, "node1"), context, () -> {
+		}, (progress) -> this.health::join)).get();
 	}
 
 	private void assertIsBusy(String name, String owner, RequestContext context) {

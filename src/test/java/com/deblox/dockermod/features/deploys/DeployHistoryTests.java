@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -64,7 +65,7 @@ class DeployHistoryTests {
 
 	private static Deploy deploy(ProjectId project, long number, String text) {
 		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
-				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), null);
+				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null);
 	}
 
 }

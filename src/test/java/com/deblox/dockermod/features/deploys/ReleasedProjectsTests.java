@@ -34,7 +34,7 @@ class ReleasedProjectsTests {
 	 * The other verbs are in the samples. At a whole node, this one would run compose.
 	 */
 	@Test
-	void downKeepsItsPath() {
+	void downKeepsItsPath() throws Exception {
 		LocalProjects projects = mock(Answers.RETURNS_MOCKS);
 		new ComposeFilter(new NodeName("node1"), mock(), () -> new ComposeFilter.Services(projects, mock(), mock()))
 			.execute(Requests.request("POST", DockerPath.parse("/host/compose/down?project=shop")),

@@ -42,52 +42,51 @@ class ServiceHealthTests {
 	private Duration restarts = Duration.ZERO;
 
 	@Test
-	void awaitWhenContainerExitsHasItsCodeAndLog() throws InterruptedException {
+	void awaitWhenContainerExitsHasItsCodeAndLog() {
 		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: it ended with exit code 3" + LOG);
 	}
 
 	@Test
-	void awaitWhenContainerExitsWithZeroSucceeds() throws InterruptedException {
+	void awaitWhenContainerExitsWithZeroSucceeds() {
 		assertThat(await(0, "'Status': 'exited', 'ExitCode': 0")).isNull();
 		assertThat(await(0, "'Status': 'created', 'ExitCode': 0")).isNotNull();
 	}
 
 	@Test
-	void awaitWhenKeptContainerIsUnhealthyFails() throws InterruptedException {
+	void awaitWhenKeptContainerIsUnhealthyFails() {
 		this.before = Map.of("web", List.of(ROW));
 		assertThat(await(0, "'Running': true, 'Health': {'Status': 'unhealthy', 'Log': [{'Output': 'refused'}]}"))
 			.endsWith("its health check fails: refused" + LOG);
 	}
 
 	@Test
-	void awaitWhenKeptContainerRestartedLongAgoSucceeds() throws InterruptedException {
+	void awaitWhenKeptContainerRestartedLongAgoSucceeds() {
 		this.before = Map.of("web", List.of(ROW));
 		assertThat(await(2, HEALTHY)).isNull();
 	}
 
 	@Test
-	void awaitWhenHealthCheckTakesLongerThanTheLimitFails() throws InterruptedException {
+	void awaitWhenHealthCheckTakesLongerThanTheLimitFails() {
 		assertThat(await(0, "'Running': true, 'Health': {'Status': 'starting'}")).contains("not healthy yet", LOG);
 	}
 
 	@Test
-	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() throws InterruptedException {
+	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() {
 		assertThat(await(1, RESTARTING)).endsWith("exit code 3, and Docker keeps restarting it" + LOG);
 		this.restarts = Duration.ofHours(1);
 		assertThat(await(1, RESTARTING, RESTARTING, HEALTHY)).isNull();
 	}
 
 	@Test
-	void awaitWhenGroupDoesNotOwnTheContainerHidesItsLog() throws InterruptedException {
+	void awaitWhenGroupDoesNotOwnTheContainerHidesItsLog() {
 		this.owner = "@crew";
 		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: read its log");
 	}
 
 	@Test
-	void awaitWhenDaemonIsDownFails() throws InterruptedException {
+	void awaitWhenDaemonIsDownFails() {
 		this.engine.fails(ErrorCode.ENGINE_DOWN);
-		assertThat(health().await(List.of(ROW), new RunOutput(() -> {
-		}))).contains("cannot tell whether the containers run");
+		assertThat(failure()).contains("cannot tell whether the containers run");
 	}
 
 	@Test
@@ -98,10 +97,9 @@ class ServiceHealthTests {
 		assertThat(health().explain("no such image", List.of(ROW))).isEqualTo("no such image");
 	}
 
-	private @Nullable String await(int restartCount, String... states) throws InterruptedException {
+	private @Nullable String await(int restartCount, String... states) {
 		answer(restartCount, states);
-		return health().await(List.of(ROW), new RunOutput(() -> {
-		}));
+		return failure();
 	}
 
 	/** The container has one state after the other, and keeps the last. */
@@ -113,6 +111,17 @@ class ServiceHealthTests {
 						"{'Id': 'a1', 'Name': '/shop-web-1', 'RestartCount': %d, 'State': {%s}}"
 							.formatted(restartCount, (next.size() > 1) ? next.removeFirst() : next.getFirst())
 							.replace('\'', '"')));
+	}
+
+	private @Nullable String failure() {
+		try {
+			health().await(List.of(ROW), new RunOutput(() -> {
+			}));
+			return null;
+		}
+		catch (DeployFailure ex) {
+			return ex.getMessage();
+		}
 	}
 
 	private ServiceHealth health() {

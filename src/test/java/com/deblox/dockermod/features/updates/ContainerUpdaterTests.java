@@ -143,7 +143,7 @@ class ContainerUpdaterTests {
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),
 				new RoleRights(), (name, caller) -> name.equals("own") ? "user.localhost/alice/own:latest" : name,
-				List::of, NoTraffic.LIFECYCLE);
+				List::of, NoTraffic.LIFECYCLE, UpdateBeans.holds());
 	}
 
 	private EngineResponse recreate(EngineRequest request) {

@@ -18,6 +18,9 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.holds.HoldRecord;
+import com.deblox.dockermod.core.holds.TestHolds;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.RecreationDaemon;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.traffic.NoTraffic;
@@ -39,6 +42,8 @@ class RecreationTests {
 
 	/** An update and its repair make fewer changes than this at the daemon. */
 	private static final int MOST_CHANGES = 40;
+
+	private final TestHolds node = new TestHolds("a");
 
 	private RecreationDaemon daemon = new RecreationDaemon();
 
@@ -140,7 +145,7 @@ class RecreationTests {
 	}
 
 	@Test
-	void rollbackWhenTheOldContainerDoesNotStartGoesOnAndNamesBothErrors() {
+	void rollbackWhenTheOldContainerDoesNotStartNamesBothErrorsAndIsTriedAgain() {
 		String old = runWeb();
 		EngineClient client = new EngineClient(
 				(request) -> request.path().segments().equals(List.of("containers", old, "start"))
@@ -152,9 +157,14 @@ class RecreationTests {
 					SpecChange.of(Requests.bytes("{\"env\": {\"A\": \"BAD\"}}")), Followers.of(web, client),
 					(culprit, reason) -> {
 					}))
-			.withMessageMatching(".*health check fails.*The rollback has failed, too: web: port is taken");
-		assertThat(client.list()).map(DockerObject::name).containsExactly("web");
-		assertThat(client.inspect(old).restartPolicy().path("Name").asString()).isEqualTo("always");
+			.withMessageMatching(
+					".*health check fails.*The rollback has failed, too, and the node tries it again: web: port is taken");
+		this.node.recover(new RecreationRecovery(client, NoTraffic.LIFECYCLE, this.node.scopes));
+		assertThat(this.node.holds.troubled()).singleElement()
+			.matches((hold) -> hold.trouble().contains("port is taken"));
+		this.node.recover(new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes));
+		assertThat(this.node.all()).isEmpty();
+		checkOneRuns("OLD");
 	}
 
 	@ParameterizedTest
@@ -224,7 +234,7 @@ class RecreationTests {
 		String stopped = run("big", "{}");
 		containers().stop(containers().inspect(stopped));
 		ObjectNode spec = JsonMapper.shared().createObjectNode();
-		new ReplacesLabel(stopped, "big", true, Recreation.noRestart(), Recreation.noRestart(), List.of()).write(spec);
+		new ReplacesLabel(stopped, "big", true, Retirement.noRestart(), Retirement.noRestart(), List.of()).write(spec);
 		spec.putObject("HostConfig");
 		this.daemon.run("web", spec);
 		run(TemporaryName.NEW.of("web"), "{}");
@@ -251,14 +261,15 @@ class RecreationTests {
 			.of("POST", DockerPath.of("containers", "web", "recreate"), RequestContext.ofNode(),
 					Deadline.untilCallerLeaves())
 			.withBody(Requests.bytes("{\"image\": \"shop:2\"}"));
-		try (RecreationFilter filter = new RecreationFilter(new NodeName("a"), new NameLocks(), () -> atOnce,
-				() -> mock(UpdateListener.class), () -> NoTraffic.LIFECYCLE)) {
+		try (RecreationFilter filter = new RecreationFilter(new NodeName("a"), this.node.holds, this.node.scopes,
+				() -> atOnce, () -> mock(UpdateListener.class), () -> NoTraffic.LIFECYCLE)) {
 			assertThatExceptionOfType(EngineException.class).isThrownBy(() -> filter.execute(request, (step) -> {
 				if (step.path().segments().getLast().equals("start")) {
 					this.daemon.crashAfter(0);
 				}
 				return this.daemon.execute(step);
 			})).matches((failure) -> failure.errorCode().mayHaveHappened());
+			assertThat(this.node.all()).map(HoldRecord::state).containsExactly(HoldRecord.State.INTERRUPTED);
 		}
 	}
 
@@ -298,7 +309,8 @@ class RecreationTests {
 	}
 
 	private void repair() {
-		new RecreationRecovery(containers(), NoTraffic.LIFECYCLE).run(new NameLocks());
+		new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes).read()
+			.forEach((one) -> one.end().accept(mock()));
 	}
 
 	private EngineClient containers() {

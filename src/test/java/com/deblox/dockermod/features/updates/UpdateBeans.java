@@ -11,6 +11,7 @@ import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.images.ImageFixtures;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
@@ -46,7 +47,7 @@ public class UpdateBeans {
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
 						new ImageCopier(node.engines::of, deadlines::pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
-				(name, caller) -> name, List::of, NoTraffic.LIFECYCLE);
+				(name, caller) -> name, List::of, NoTraffic.LIFECYCLE, holds());
 	}
 
 	@Bean
@@ -55,6 +56,11 @@ public class UpdateBeans {
 		return new StoredLogins(new DurableMap<>(node.hazelcast, node.handlers, "registry-logins",
 				new SealedFile(new DurableFile(folder.resolve("registry-logins")), TestMembers.SECRET),
 				StoredLogins.Login.class), node.nodes.self(), Clock.systemUTC());
+	}
+
+	static UpdateHolds holds() {
+		TestHolds node = new TestHolds("a");
+		return new UpdateHolds(node.holds, node.scopes);
 	}
 
 }

@@ -1,0 +1,89 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.time.Duration;
+import java.util.Set;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a request for a project to the node that does the work: to its home, or for a
+ * deploy to a substitute while the home is unavailable.
+ */
+record DeployDispatch(Cluster cluster, Nodes nodes, ProjectContainers containers, DeployHolds holds,
+		DeployTurns turns) {
+
+	static final String NO_DEPLOYS = "cannot deploy a project";
+
+	static final String NO_COMPOSE = "cannot run compose";
+
+	private static final Duration SILENCE = Duration.ofMinutes(3);
+
+	private static final Set<String> CHANGES = Set.of("up", "deploy", "rollback", "down");
+
+	boolean isHomeGone(ProjectId project) {
+		return this.nodes.isGone(new NodeName(project.node()));
+	}
+
+	EngineResponse awaitTurn(ProjectId project, ProjectChange.Kind kind, Duration patience, RequestContext context) {
+		return this.turns.open(this.cluster.self(), project, kind, patience, context);
+	}
+
+	EngineResponse toHome(ProjectId project, DockerPath path, RequestContext context, String lack) {
+		return NodeCalls.send(this.cluster, this.cluster.node(project.node()).name(), request(project, path, context),
+				lack);
+	}
+
+	/**
+	 * Sends a verb of the {@link ComposeFilter}.
+	 * @param turn the id of the client's turn, or {@code null}
+	 */
+	EngineResponse send(ProjectId project, String verb, @Nullable Long to, @Nullable String turn,
+			byte @Nullable [] body, RequestContext context) {
+		Node home = this.cluster.node(project.node());
+		NodeName runner = verb.equals("down") ? home.name() : this.containers.runnerOf(project);
+		if (!runner.equals(home.name()) && this.nodes.lackedLast(home.name(), Capability.HOLDS)) {
+			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
+					+ " is unavailable, and has an older version of DockerMod, which "
+					+ "would undo the deploy of another node: bring it back, or use 'docker compose up -d' through a node");
+		}
+		boolean takesHold = !home.lacks(Capability.HOLDS);
+		if (!takesHold && CHANGES.contains(verb)) {
+			this.holds.checkFree(project, ProjectChange.Kind.DEPLOY, turn, context);
+		}
+		DockerPath path = DockerPath.of("host", "compose", verb)
+			.with("to", to)
+			.with("turn", turn)
+			.with("home", runner.equals(home.name()) ? null : project.node());
+		try {
+			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body),
+					verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : NO_COMPOSE);
+		}
+		finally {
+			if (turn != null && takesHold) {
+				this.turns.end(turn);
+			}
+		}
+	}
+
+	private static EngineRequest request(ProjectId project, DockerPath path, RequestContext context) {
+		return EngineRequest.of("POST", path.with("project", project.name()), context, Deadline.whileActive(SILENCE))
+			.withStreaming(StreamOptions.ANSWER);
+	}
+
+}

@@ -1,0 +1,65 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Locale;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of one service, as a plan shows it.
+ *
+ * @param containers the number of its replicas afterwards
+ * @param order how running replicas are replaced, or {@code null} if none is
+ * @param reason why its clients can lose requests or why it waits, and what would avoid
+ * that
+ */
+record DeployStep(String service, Action action, String image, long containers,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Order order,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason) {
+
+	DeployStep with(Action action, @Nullable Order order, @Nullable String reason) {
+		return new DeployStep(this.service, action, this.image, this.containers, order, reason);
+	}
+
+	boolean is(Action... actions) {
+		return List.of(actions).contains(this.action);
+	}
+
+	boolean startsFirst() {
+		return this.order == Order.START_FIRST;
+	}
+
+	/** What happens to a service. */
+	enum Action {
+
+		CREATE, RECREATE, SCALE, START, RESTART, REMOVE, KEEP,
+
+		/** A job runs again. */
+		RUN,
+
+		/** It stays as it is, because it needs a host that is unavailable. */
+		WAIT;
+
+		@JsonValue
+		String word() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+	/** Whether the new replicas start before the old ones stop. */
+	enum Order {
+
+		START_FIRST, STOP_FIRST;
+
+		/** Returns the word of {@code update_config}. */
+		@JsonValue
+		String word() {
+			return name().toLowerCase(Locale.ROOT).replace('_', '-');
+		}
+
+	}
+
+}

@@ -1,0 +1,21 @@
+package com.deblox.dockermod.features.deploys;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.Deploys;
+
+/**
+ * Answers from the history of deploys, which all nodes have.
+ */
+record LastDeploys(ProjectContainers containers, DeployHistory history) implements Deploys {
+
+	@Override
+	public boolean startsFirst(ContainerDetails container) {
+		return this.history.of(this.containers.projectOf(container))
+			.stream()
+			.limit(1)
+			.anyMatch((deploy) -> container.label(Labels.CONFIG_HASH)
+				.equals(deploy.overlapping().get(container.label(Labels.SERVICE))));
+	}
+
+}

@@ -1,0 +1,127 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeFailure;
+
+/**
+ * One {@code compose up} for a whole project that has no containers yet, or whose network
+ * changes. It has no rollback, so the node repeats it after a crash. Containers that fail
+ * stay, so that the user can read their logs.
+ */
+final class WholeStart {
+
+	private final DeployRun run;
+
+	private final Deploy.Journal journal;
+
+	private final ComposeCalls compose;
+
+	private final ProjectContainers containers;
+
+	private volatile boolean isRefused;
+
+	private volatile boolean isCutOff;
+
+	WholeStart(DeployRun run, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers) {
+		this.run = run;
+		this.journal = journal;
+		this.compose = compose;
+		this.containers = containers;
+	}
+
+	/**
+	 * Starts the project, and waits until it runs.
+	 * @throws DeployFailure if it does not
+	 */
+	void run() {
+		Map<String, List<ContainerSummary>> existing = list();
+		List<ContainerSummary> rows = existing.values().stream().flatMap(List::stream).toList();
+		EngineClient client = this.containers.client(this.run.context());
+		Concurrently.forEach(rows.stream().filter((row) -> isInTheWay(row, rows)).toList(), (row) -> {
+			client.stop(client.inspect(row.id()));
+			client.remove(row.id(), false);
+			this.run.progress().print(row.name(), "Removed");
+		});
+		boolean recreates = this.run.current(existing)
+			.stream()
+			.anyMatch((row) -> !this.journal.hasCreated(row)
+					|| !TemporaryName.withoutComposePrefix(row.name()).equals(row.name()));
+		ServiceHealth health = this.containers.health(this.run.project(), existing, this.run.context());
+		try {
+			this.compose.call(
+					this.run.model()
+						.command("up", "--detach", "--no-build", "--pull=never", "--remove-orphans",
+								"--force-recreate=" + recreates),
+					this.run.context().caller(), (next) -> (request) -> pass(request, next),
+					this.run.progress()::print);
+		}
+		catch (ComposeFailure ex) {
+			throw new DeployFailure(health.explain(ex.getMessage(), this.run.current(list())));
+		}
+		this.isRefused = false;
+		this.isCutOff = false;
+		health.await(this.run.current(list()), this.run.progress());
+	}
+
+	private Map<String, List<ContainerSummary>> list() {
+		return this.containers.list(this.run.project(), this.run.context());
+	}
+
+	/**
+	 * Compose removes a dropped service last, which would keep a changed network in use.
+	 * And it needs the temporary name that an interrupted recreate has left.
+	 */
+	private boolean isInTheWay(ContainerSummary row, List<ContainerSummary> all) {
+		String service = row.label(Labels.SERVICE);
+		return (this.run.model().entry("services", service).isMissingNode() && !this.run.model()
+			.keeps(service)) || (this.journal.hasCreated(row) && all.stream()
+				.anyMatch((old) -> row.name().equals(old.id().substring(0, DockerFormat.SHORT_ID) + "_" + old.name())));
+	}
+
+	/**
+	 * Labels the new containers with the id of the journal, and notes why compose can
+	 * fail.
+	 */
+	private EngineResponse pass(EngineRequest request, Engine next) {
+		try {
+			EngineResponse response = next.execute(request.operation().name().equals("POST /containers/create")
+					? request.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id())))
+					: request);
+			if (response.status() >= ErrorCode.INTERNAL.status()) {
+				this.isRefused = true;
+			}
+			return response;
+		}
+		catch (EngineException ex) {
+			if (ex.errorCode().isHostUnavailable() || ex.errorCode().mayHaveHappened()) {
+				this.isCutOff = true;
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Whether a failure can pass by itself.
+	 * @param isAfterCrash whether a daemon may refuse only because it has just started
+	 */
+	boolean isWorthRepeating(boolean isAfterCrash) {
+		return this.isCutOff || (isAfterCrash && this.isRefused) || !this.containers.isUp(this.containers.self());
+	}
+
+}
