@@ -93,7 +93,7 @@ public final class HelperCommand extends ProducedStream {
 		arguments.forEach(
 				spec.putArray("Cmd").add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy")::add);
 		this.host = host;
-		this.writesFolders = List.of("receive", "unpack").contains(arguments.getFirst());
+		this.writesFolders = List.of("receive", "unpack", "fill").contains(arguments.getFirst());
 		this.id = host.client().post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
 		this.response = host.stream(DockerPath.of("exec", this.id, "start"), JsonNodeFactory.instance.objectNode(),
 				StreamOptions.upgradeTo("tcp"));
