@@ -49,6 +49,7 @@
 		<!-- the tags of the tests that need more than a JDK; script/test runs them -->
 		<excludedGroups>lab,package,release-image,release-site,release-service,release-bytes,release-faults,release-life,release-upgrade,release-variants,release-outages,release-load,release-tour</excludedGroups>
 		<surefire.runOrder>alphabetical</surefire.runOrder>
+		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<test.reports>${project.build.directory}/surefire-reports</test.reports>
 		<deb.maintainer>DockerMod maintainers &lt;maintainers@dockermod.invalid&gt;</deb.maintainer>
 		<!-- packed files get the time of the commit, because Java identifies a jar by its time and size -->
@@ -435,7 +436,6 @@
 					<argLine>--enable-native-access=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED -XX:TieredStopAtLevel=1
 						-XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms600m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
 						-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
-					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<reportsDirectory>${test.reports}</reportsDirectory>
 					<trimStackTrace>true</trimStackTrace>
 				</configuration>

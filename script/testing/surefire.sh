@@ -9,6 +9,8 @@ FAST_PROCESSES=3
 surefire() {
   local name=$1
   shift
+  # The life test is one long method, and Surefire would hold its output back until the end.
+  [[ $* != *-Dgroups=release-life* && $* != *[=,]LifeLabTests* ]] || set -- -Dmaven.test.redirectTestOutputToFile=false "$@"
   maven -Dtest.reports="$RESULTS/$name" -DtempDir="surefire-$name" -DfailIfNoTests "$@" surefire:test 2>&1 |
     tee "$RESULTS/$name.log" | print_progress "$name" || { print_failures "$name"; return 1; }
   print_skipped "$name"
@@ -22,7 +24,7 @@ need_reports() {
   done
 }
 
-# A line for each class that fails or runs in a lab, for every 50 other classes, and for the totals.
+# A line for each class that fails or runs in a lab, for every 50 other classes, for each step of the life test, and for the totals.
 print_progress() {
   local line classes=0 class='Time elapsed: ([0-9]+).* -- in .*\.(.*)'
   while IFS= read -r line; do
@@ -35,6 +37,8 @@ print_progress() {
       elif ((classes % 50 == 0)); then
         progress "$1: $classes classes"
       fi
+    elif [[ $line == *' WARN '*.life.Life*' : '* ]]; then
+      progress "$1: ${line#* : }"
     elif [[ $line == *'] Tests run: '* ]]; then
       say "$line"
     fi

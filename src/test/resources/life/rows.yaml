@@ -178,7 +178,7 @@ storage_opt: {why-not: It needs a file system with project quotas below the daem
 sysctls: {app: {sysctls: {net.core.somaxconn: 777, kernel.msgmax: 9999}}}
 tmpfs: {app: {tmpfs: ['/mnt/scratch:size=2m,mode=1777']}}
 tty: {app: {tty: true}}
-ulimits: {app: {ulimits: {nofile: {soft: 700, hard: 900}}}}
+ulimits: {app: {ulimits: {nofile: {soft: 700, hard: 900}, locks: {soft: 70, hard: 90}}}}
 use_api_socket: {why-not: 'It mounts /var/run/docker.sock, which belongs to this machine and not to a host of the lab.'}
 user: {app: {user: '1000:1001'}}
 userns_mode: {app: {userns_mode: host}, inspect: /HostConfig/UsernsMode}
