@@ -35,7 +35,7 @@ test('a project moves with its data, a reload finds the move, and a drain moves 
   const dialog = page.getByRole('dialog');
   await page.getByRole('button', { name: 'Move paged_data', exact: true }).click();
   await dialog.getByRole('button', { name: 'Check again' }).waitFor();
-  assert.match(await dialog.getByRole('status').innerText(), /paged-web-1/);
+  assert.match(await dialog.getByRole('status').innerText(), /compose project paged.*name the project instead/);
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: 'Containers', exact: true }).click();
