@@ -5,7 +5,7 @@ import { freedBy, withUsers } from '../src/objects/use';
 
 test('a container uses only the volume of its own node, and a helper uses none', () => {
   const rows = KINDS.volumes.read({ Volumes: ['a', 'b'].map((on) => ({ Name: `${on}/data`, Nodes: [on] })) });
-  const db = { Id: '1', Names: ['/db'], Nodes: ['a'], State: 'exited', ImageID: 'sha256:1', Mounts: [{ Type: 'volume', Name: 'data' }] };
+  const db = { Id: '1', Names: ['/db'], Nodes: ['a'], State: 'exited', Image: 'db', ImageID: 'sha256:1', Mounts: [{ Type: 'volume', Name: 'data' }] };
   const helper = { ...db, Nodes: ['b'], ImageID: '', Labels: { 'dockermod.files': 'data' } };
   expect(withUsers('volumes', rows, [db, helper]).map(({ users }) => users)).toEqual([[db], []]);
 });

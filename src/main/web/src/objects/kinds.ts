@@ -32,6 +32,7 @@ export interface Listed {
   Names: string[];
   Nodes: string[];
   State: string;
+  Image: string;
   ImageID: string;
   Labels?: Record<string, string> | null;
   Mounts?: { Type: string; Name?: string }[] | null;
@@ -106,7 +107,7 @@ export const KINDS: Record<Kind, Description> = {
     columns: ['Created'],
     command: 'docker rmi',
     loss: 'An image that no registry has must be built again.',
-    usedBy: (container) => [container.ImageID, ...mounted(container, 'image').flatMap((name) => [name, `${name}:latest`])],
+    usedBy: (container) => [container.ImageID, ...[container.Image, ...mounted(container, 'image')].flatMap((name) => [name, `${name}:latest`])],
     read: (answer) =>
       (answer as Image[]).flatMap((image) => {
         const tags = (image.RepoTags ?? []).filter((tag) => tag !== NO_TAG);

@@ -32,6 +32,19 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 		return this.json.path("RepoDigests").valueStream().map((name) -> name.asString(""));
 	}
 
+	/** Whether it is the image of an id, which in the containerd store is a digest. */
+	public boolean hasId(String id) {
+		return id().equals(id) || digests().anyMatch((name) -> name.endsWith("@" + id));
+	}
+
+	/**
+	 * Whether its daemon can run it, but neither read nor save it. The containerd store
+	 * pulls no layer that it has unpacked before.
+	 */
+	public boolean isPartial() {
+		return this.json.has("Descriptor") && platform() == null && layers().isEmpty();
+	}
+
 	/** Returns {@code os/architecture}, or {@code null} if the image does not tell. */
 	public @Nullable String platform() {
 		String architecture = this.json.path("Architecture").asString("");

@@ -62,6 +62,16 @@ public record ImageReference(String name, String tag) {
 		return name + ":" + reference.tag();
 	}
 
+	/** Writes a name as daemons list it: with a tag, or with a digest. An id stays. */
+	public static String asListed(String reference) {
+		int digest = reference.indexOf('@');
+		String tag = toTag((digest < 0) ? reference : reference.substring(0, digest));
+		if (tag == null) {
+			return reference;
+		}
+		return (digest < 0) ? tag : parse(tag).name() + reference.substring(digest);
+	}
+
 	/**
 	 * Whether a name belongs to a user or a group. Daemons also find such an image after
 	 * {@code docker.io/}.

@@ -23,8 +23,6 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.IdField;
-import com.deblox.dockermod.base.formats.ImageReference;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -41,15 +39,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ImageIdFilter implements EngineFilter {
 
-	private static final String ALGORITHM = "sha256:";
+	private static final IdField ID = new IdField("Id", ImageIds.ALGORITHM);
 
-	private static final IdField ID = new IdField("Id", ALGORITHM);
-
-	private static final List<IdField> FIELDS = List.of(ID, new IdField("ID", ALGORITHM),
-			new IdField("Image", ALGORITHM), new IdField("ImageID", ALGORITHM),
-			new IdField(Labels.COMPOSE_IMAGE, ALGORITHM));
-
-	private static final Pattern REFERENCE = Pattern.compile("(?:sha256:)?[0-9a-f]{4,64}");
+	private static final List<IdField> OTHER_IDS = List.of(new IdField("ID", ImageIds.ALGORITHM),
+			new IdField("Image", ImageIds.ALGORITHM));
 
 	/** An id in the JSON of a filter such as {@code ancestor}. */
 	private static final Pattern QUOTED = Pattern.compile("\"((?:sha256:)?[0-9a-f]{12,64})\"");
@@ -70,7 +63,7 @@ public final class ImageIdFilter implements EngineFilter {
 	/** The images of the daemon: their {@link ImageTag#image()}s by their ids. */
 	private volatile Map<String, Set<String>> images = Map.of();
 
-	private volatile Translation translation = new Translation(0, Map.of(), Map.of());
+	private volatile ImageIds translation = new ImageIds(0, Map.of(), Map.of());
 
 	/**
 	 * Follows the index of tags.
@@ -129,23 +122,23 @@ public final class ImageIdFilter implements EngineFilter {
 		this.translation = translate();
 	}
 
-	private Translation inCluster() {
-		Translation translation = this.translation;
+	ImageIds inCluster() {
+		ImageIds translation = this.translation;
 		return (translation.changes() == this.changes.get()) ? translation : refresh();
 	}
 
 	/** Without the lock, a translation of the former images could replace a newer one. */
-	private synchronized Translation refresh() {
+	private synchronized ImageIds refresh() {
 		if (this.translation.changes() != this.changes.get()) {
 			this.translation = translate();
 		}
 		return this.translation;
 	}
 
-	private Translation translate() {
+	private ImageIds translate() {
 		long changes = this.changes.get();
 		Map<String, String> ids = new HashMap<>();
-		Map<String, String> tags = new HashMap<>();
+		Map<String, ImageIds.Tag> tags = new HashMap<>();
 		this.images.forEach((own, images) -> {
 			String id = idOf(images, own);
 			if (!id.equals(own)) {
@@ -154,11 +147,11 @@ public final class ImageIdFilter implements EngineFilter {
 			for (String image : images) {
 				String idOfTag = idOf(List.of(image), id);
 				if (!idOfTag.equals(id)) {
-					tags.put(image.substring(0, image.indexOf(' ')), idOfTag);
+					tags.put(image.substring(0, image.indexOf(' ')), new ImageIds.Tag(own, idOfTag));
 				}
 			}
 		});
-		return new Translation(changes, ids, tags);
+		return new ImageIds(changes, ids, tags);
 	}
 
 	@Override
@@ -168,12 +161,6 @@ public final class ImageIdFilter implements EngineFilter {
 
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
-		if (request.operation().isContainerList() && this.isMixed.getAsBoolean()) {
-			return translate(request, (own) -> {
-				EngineResponse list = next.execute(own);
-				return list.isError() ? list : IdField.replaceIn(list, own, new ManifestLabels());
-			});
-		}
 		return translate(
 				isInspect(request) && request.path().parameter(MANIFESTS) != null && this.isMixed.getAsBoolean()
 						? request.withPath(request.path().without(MANIFESTS)) : request,
@@ -186,24 +173,39 @@ public final class ImageIdFilter implements EngineFilter {
 	}
 
 	private EngineResponse translate(EngineRequest request, Engine next) {
-		Translation ids = inCluster();
+		ImageIds ids = inCluster();
 		List<String> segments = request.path().segments();
-		if (ids.isEmpty() || segments.size() < 2) {
+		boolean isList = request.operation().isContainerList();
+		boolean isMixedList = isList && this.isMixed.getAsBoolean();
+		if ((ids.isEmpty() && !isMixedList) || segments.size() < 2) {
 			return next.execute(request);
 		}
-		EngineRequest own = inQuery(segments.getFirst().equals("images") ? inPath(request, ids) : inBody(request, ids),
-				ids);
+		boolean isImage = segments.getFirst().equals("images");
+		EngineRequest own = inQuery(isImage ? inPath(request, ids) : inBody(request, ids), ids);
 		EngineResponse response = next.execute(own);
-		return segments.getLast().equals("json") ? replace(response, request, ids, ids.ofTag(segments)) : response;
+		if (response.isError() || !segments.getLast().equals("json")) {
+			return response;
+		}
+		if (!isImage) {
+			ComposeImage shown = new ComposeImage(ids, isMixedList);
+			return IdField.replaceIn(response, request, isList ? shown::inList : shown::inInspect);
+		}
+		String name = String.join("/", own.path().segments().subList(1, segments.size() - 1));
+		return IdField.replaceIn(response, request, (body) -> {
+			ID.replace(body, 0, body.length, (id) -> ids.inCluster(id, name));
+			OTHER_IDS.forEach((field) -> field.replace(body, 0, body.length, ids::inCluster));
+		});
 	}
 
-	private static EngineRequest inPath(EngineRequest request, Translation ids) {
+	private static EngineRequest inPath(EngineRequest request, ImageIds ids) {
 		List<String> segments = new ArrayList<>(request.path().segments());
-		segments.set(1, ids.ofDaemon(segments.get(1)));
+		// an archive that is saved by a tag would also set that tag when it is loaded
+		segments.set(1,
+				segments.getLast().equals("get") ? ids.idOfDaemon(segments.get(1)) : ids.ofDaemon(segments.get(1)));
 		return request.withPath(new DockerPath(request.path().version(), segments, request.path().query()));
 	}
 
-	private static EngineRequest inQuery(EngineRequest request, Translation ids) {
+	private static EngineRequest inQuery(EngineRequest request, ImageIds ids) {
 		List<DockerPath.Parameter> query = request.path()
 			.query()
 			.stream()
@@ -217,7 +219,7 @@ public final class ImageIdFilter implements EngineFilter {
 		return request.withPath(new DockerPath(request.path().version(), request.path().segments(), query));
 	}
 
-	private static EngineRequest inBody(EngineRequest request, Translation ids) {
+	private static EngineRequest inBody(EngineRequest request, ImageIds ids) {
 		byte[] body = request.body();
 		if (body == null || !request.path().segments().getLast().equals("create")) {
 			return request;
@@ -231,71 +233,6 @@ public final class ImageIdFilter implements EngineFilter {
 			// the daemon reports the error
 			return request;
 		}
-	}
-
-	private static EngineResponse replace(EngineResponse response, EngineRequest request, Translation ids,
-			@Nullable String idOfTag) {
-		if (response.isError()) {
-			return response;
-		}
-		return IdField.replaceIn(response, request, (body) -> {
-			FIELDS.forEach((field) -> field.replace(body, 0, body.length, ids::inCluster));
-			if (idOfTag != null) {
-				ID.replace(body, 0, body.length, (id) -> idOfTag.substring(ALGORITHM.length()));
-			}
-		});
-	}
-
-	/**
-	 * A snapshot of the id mapping.
-	 *
-	 * @param changes the number of changes of the tags until then
-	 * @param ids the ids in the cluster by those of the daemon, where they differ
-	 * @param tags the ids in the cluster by tags, where the tags of one image have
-	 * different ids
-	 */
-	private record Translation(long changes, Map<String, String> ids, Map<String, String> tags) {
-
-		boolean isEmpty() {
-			return this.ids.isEmpty() && this.tags.isEmpty();
-		}
-
-		/** Returns the id in the cluster for an id of the daemon, both as digits. */
-		String inCluster(String digits) {
-			String id = this.ids.get(ALGORITHM + digits);
-			return (id != null) ? id.substring(ALGORITHM.length()) : digits;
-		}
-
-		/** The id for the path of an inspected image, if its tag has one of its own. */
-		@Nullable String ofTag(List<String> segments) {
-			return (segments.size() > 2 && segments.getFirst().equals("images"))
-					? this.tags.get(asListed(String.join("/", segments.subList(1, segments.size() - 1)))) : null;
-		}
-
-		/** Writes a name as daemons list it: with a tag, or with a digest. */
-		private static String asListed(String reference) {
-			int digest = reference.indexOf('@');
-			String tag = ImageReference.toTag((digest < 0) ? reference : reference.substring(0, digest));
-			return (tag == null || digest < 0) ? String.valueOf(tag)
-					: ImageReference.parse(tag).name() + reference.substring(digest);
-		}
-
-		/**
-		 * Returns the daemon's id or tag for an id in the cluster, or for a prefix of
-		 * one; any other reference stays.
-		 */
-		String ofDaemon(String reference) {
-			if (!REFERENCE.matcher(reference).matches()) {
-				return reference;
-			}
-			String beginning = reference.startsWith(ALGORITHM) ? reference : ALGORITHM + reference;
-			return Stream.concat(this.ids.entrySet().stream(), this.tags.entrySet().stream())
-				.filter((id) -> id.getValue().startsWith(beginning))
-				.map(Map.Entry::getKey)
-				.findFirst()
-				.orElse(reference);
-		}
-
 	}
 
 }

@@ -138,7 +138,9 @@ public final class SpecDiff {
 		boolean isGenerated = setting.field().equals(CreateSpec.HOSTNAME)
 				&& ClientJson.isZero(this.spec.path(CreateSpec.HOSTNAME));
 		return isGenerated || (REWRITTEN.contains(setting.field()) && setting.key().isEmpty())
-				|| setting.isLabel("dockermod.") || (hasPolicy && setting.field().equals("CgroupParent"));
+				|| setting.isLabel("dockermod.")
+				|| setting.equals(new SpecValue(SpecValue.LABELS, Labels.COMPOSE_IMAGE))
+				|| (hasPolicy && setting.field().equals("CgroupParent"));
 	}
 
 	/** Hosts and the rights of users can add to a value, and take nothing away. */

@@ -2,7 +2,6 @@ package com.deblox.dockermod.core.rights;
 
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -111,11 +110,10 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		if (response.status() != CONFLICT) {
 			return response;
 		}
-		Set<String> ids = new HashSet<>();
-		list("images", request).filter((row) -> VisibleImages.names(row, VisibleImages.TAGS).contains(tag))
-			.forEach((row) -> ids.add(new ImageSummary(row).id()));
-		if (list("containers", request).anyMatch((row) -> ids.contains(new ContainerSummary(row).imageId())
-				&& !this.objects.ownsContainer(row, request.caller()))) {
+		Set<String> used = usedBy(
+				list("containers", request).filter((row) -> !this.objects.ownsContainer(row, request.caller())));
+		if (list("images", request).map(ImageSummary::new)
+			.anyMatch((image) -> image.tags().contains(tag) && isAmong(image, used))) {
 			response.close();
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"A container of somebody else uses the image " + tag + ": ask an administrator to remove it");
@@ -144,13 +142,12 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		boolean isAll = !Collections.disjoint(filters.remove("dangling"), List.of("false", "0"));
 		PruneFilter filter = PruneFilter.of(filters.write(), Instant.now());
 		String owner = UserObjects.pruned(request);
-		Set<String> used = list("containers", request).map((row) -> new ContainerSummary(row).imageId())
-			.collect(Collectors.toSet());
+		Set<String> used = usedBy(list("containers", request));
 		ObjectNode report = JsonNodeFactory.instance.objectNode();
 		ArrayNode removed = report.putArray("ImagesDeleted");
 		long space = 0;
 		for (ImageSummary image : list("images", request).map(ImageSummary::new)
-			.filter((row) -> !used.contains(row.id()))
+			.filter((row) -> !isAmong(row, used))
 			// a label that is not shown could protect the image
 			.filter((row) -> !row.hasLabel(Labels.OMITTED))
 			.filter((row) -> filter.accepts(row.labels(), Instant.ofEpochSecond(row.created())))
@@ -174,6 +171,21 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 			entries.forEach(removed::add);
 			return entries.findValue("Deleted") != null;
 		}
+	}
+
+	/**
+	 * Returns the ids and names of their images, since a tag can have an id of its own.
+	 */
+	private static Set<String> usedBy(Stream<JsonNode> containers) {
+		return containers.map(ContainerSummary::new)
+			.flatMap((row) -> Stream.of(row.imageId(), ImageReference.asListed(row.imageName())))
+			.collect(Collectors.toSet());
+	}
+
+	private static boolean isAmong(ImageSummary image, Set<String> used) {
+		return Stream.of(List.of(image.id()), image.tags(), image.digests())
+			.flatMap(List::stream)
+			.anyMatch(used::contains);
 	}
 
 	/** Lists the containers or the images of all owners. */

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.images.ComposeImage;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.Overlay;
 import com.deblox.dockermod.core.provisioning.VolumeSupply;
@@ -53,6 +54,7 @@ record PortableSpec(ObjectNode spec, List<String> digests, @Nullable String plat
 		CreateRecord record = new ContainerBuilder(client).describe(container);
 		ObjectNode spec = record.spec();
 		spec.withObjectProperty("Labels").remove(Labels.REPLACES);
+		ComposeImage.follow(container, spec, image, client);
 		List<JsonNode> networks = new CreateRequest(spec).endpoints()
 			.propertyNames()
 			.stream()

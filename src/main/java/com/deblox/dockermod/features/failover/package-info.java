@@ -31,9 +31,10 @@
  * {@code leftovers} are stored formats, which every later version must read.
  */
 @ApplicationModule(id = "failover",
-		allowedDependencies = { "projects", "leases", "events", "index", "networks", "placement", "provisioning",
-				"recreation", "routing", "membership", "peer", "replication", "observability", "rest", "security",
-				"bytes", "client", "docker", "engine", "findings", "formats", "labels", "shutdown", "tasks" })
+		allowedDependencies = { "projects", "leases", "events", "images", "index", "networks", "placement",
+				"provisioning", "recreation", "routing", "membership", "peer", "replication", "observability", "rest",
+				"security", "bytes", "client", "docker", "engine", "findings", "formats", "labels", "shutdown",
+				"tasks" })
 @NullMarked
 package com.deblox.dockermod.features.failover;
 

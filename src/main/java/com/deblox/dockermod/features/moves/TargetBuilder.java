@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.images.ComposeImage;
 import com.deblox.dockermod.core.images.SpecImages;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
@@ -71,6 +72,8 @@ final class TargetBuilder {
 		String own = spec.path("Image").asString("");
 		SpecImages.replace(spec, (name) -> this.names.computeIfAbsent(List.of(name, name.equals(own) ? id : name),
 				(image) -> supply(image.getFirst(), image.getLast())));
+		ComposeImage.follow(container, spec, this.target.client().image(spec.path("Image").asString("")),
+				this.target.client());
 		// Some servers name their files after the host name, so the copy keeps it. A copy
 		// that starts first does not: the name can be the id of the old container, and
 		// the copy would then leave the traffic together with it.
@@ -118,7 +121,7 @@ final class TargetBuilder {
 	}
 
 	private static boolean has(DataHost host, String name, String id) {
-		return host.client().findImage(name).id().equals(id);
+		return host.client().findImage(name).hasId(id);
 	}
 
 	/** Creates the volumes and the containers, and gives the volumes their data. */

@@ -12,14 +12,13 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestId;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.images.ComposeImage;
 import com.deblox.dockermod.core.recreation.ChangedFiles;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
 import com.deblox.dockermod.core.recreation.ContainerFiles;
@@ -89,7 +88,7 @@ final class Replacement {
 		this.change.apply(spec);
 		ReschedulePolicy.followChange(this.old.config(), spec);
 		if (imageName.equals(before.image())) {
-			followImageOfCompose(spec, image);
+			ComposeImage.follow(this.old, spec, image, this.client);
 		}
 		this.doubts = settled.describe(this.name, spec);
 		ReplacesLabel record = prepare(spec.put(IMAGE, reference), runs, followers);
@@ -152,33 +151,6 @@ final class Replacement {
 				}
 				return isLost;
 			});
-		}
-	}
-
-	/**
-	 * Updates compose's image label, because compose would otherwise recreate the
-	 * container. The label has the image's id, or with the containerd store the digest of
-	 * the platform's manifest.
-	 */
-	private void followImageOfCompose(ObjectNode spec, ImageDetails image) {
-		JsonNode label = spec.path(SpecValue.LABELS).path(Labels.COMPOSE_IMAGE);
-		JsonNode manifest = this.old.imageManifest();
-		if (label.isString() && label.equals(this.old.json().path(IMAGE))) {
-			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
-		}
-		else if (label.isString() && label.equals(manifest.path("digest"))) {
-			// Compose expects the id if the node lists no manifests.
-			spec.withObjectProperty(SpecValue.LABELS).put(Labels.COMPOSE_IMAGE, image.id());
-			DockerPath path = DockerPath.of("images", image.id(), "json").with("manifests", 1);
-			this.client.privileged()
-				.get(path)
-				.path("Manifests")
-				.valueStream()
-				.filter((other) -> other.path("Available").asBoolean(false)
-						&& other.path("ImageData").path("Platform").equals(manifest.path("platform")))
-				.findFirst()
-				.ifPresent((other) -> spec.withObjectProperty(SpecValue.LABELS)
-					.set(Labels.COMPOSE_IMAGE, other.path("ID")));
 		}
 	}
 

@@ -1,8 +1,10 @@
 package com.deblox.dockermod.core.images;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -97,11 +99,18 @@ class ImageIdFilterTests {
 	}
 
 	@Test
-	void labelOfComposeWhenItsRowIsCutIntoPiecesHasTheId() {
-		ManifestLabels labels = new ManifestLabels();
-		List<byte[]> pieces = Stream.of(row(OWN, MANIFEST, MANIFEST).split("(?<=,)", -1)).map(Requests::bytes).toList();
-		pieces.forEach(labels);
-		assertThat(pieces.getLast()).asString().contains(OWN);
+	void labelOfComposeWhenItsRowIsCutIntoPiecesHasTheIdOfItsTag() {
+		onAnotherNode("x:1", FIRST);
+		onAnotherNode("x:latest", SECOND);
+		own("x:1", "x:latest");
+		String row = "{\"Image\":\"%s\",\"ImageID\":\"%2$s\",\"Labels\":{\"com.docker.compose.image\":\"%2$s\"}},";
+		List<byte[]> pieces = Stream.of((row.formatted("x", OWN) + row.formatted("x:1", OWN)).split("(?<=,)", -1))
+			.map(Requests::bytes)
+			.toList();
+		pieces.forEach(new ComposeImage(this.ids.inCluster(), true)::inList);
+		assertThat(
+				pieces.stream().map((piece) -> new String(piece, StandardCharsets.UTF_8)).collect(Collectors.joining()))
+			.isEqualTo(row.formatted("x", SECOND) + row.formatted("x:1", FIRST));
 	}
 
 	@Test
@@ -111,6 +120,8 @@ class ImageIdFilterTests {
 		own("x:1", "x:2");
 		assertThat(inspect("x:1")).contains(FIRST);
 		assertThat(inspect("x:2")).contains(SECOND);
+		assertThat(inspect(SECOND)).contains(SECOND);
+		assertThat(asked("GET", "/images/" + SECOND + "/get")).contains("3".repeat(64));
 		assertThat(asked("DELETE", "/images/" + SECOND)).as("the other tag stays").isEqualTo("/images/x%3A2");
 	}
 
