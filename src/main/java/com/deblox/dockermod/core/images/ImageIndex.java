@@ -268,7 +268,8 @@ public final class ImageIndex {
 		return this.map.values()
 			.stream()
 			.filter((entry) -> entry.isBuiltInCluster() && this.map.get(ImageTag.prefix(entry.tag()) + node) == null)
-			.filter((entry) -> !ImageReference.isPrivate(entry.tag()))
+			// a daemon lists a partial image under its bare digest, which no copy can get
+			.filter((entry) -> !ImageReference.isPrivate(entry.tag()) && !entry.tag().equals(entry.content()))
 			.filter((entry) -> !isNew
 					|| entry.changed() > this.removed.getOrDefault(ImageTag.prefix(entry.tag()) + node, -1L))
 			.sorted(Comparator.comparingLong(ImageTag::changed).reversed())

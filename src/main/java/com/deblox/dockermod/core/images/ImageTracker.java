@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -99,15 +101,16 @@ final class ImageTracker {
 	/**
 	 * Gives a tag to an image that was copied from another node. The tag stays with its
 	 * image if a client has changed it since the copy began.
-	 * @param copy the id of the image
+	 * @param id the id of the image
 	 * @param tagging gives the tag to the image
 	 * @return the response of the daemon, or {@code null} if the tag stays
 	 */
-	synchronized @Nullable EngineResponse tagCopy(String tag, String copy, Supplier<EngineResponse> tagging) {
+	synchronized @Nullable EngineResponse tagCopy(String tag, String id, Supplier<EngineResponse> tagging) {
 		reconcile();
 		if (this.mine.containsKey(tag) && !this.index.isOutdated(tag, this.self)) {
 			return null;
 		}
+		String copy = this.ids.inCluster().idOfDaemon(id);
 		String content = this.images.content(copy);
 		if (content != null) {
 			this.ids.add(copy, ImageTag.image(tag, content));
@@ -183,7 +186,12 @@ final class ImageTracker {
 		ImageOrigin origin = (event == null) ? this.images.origin(image)
 				: event.isPull() ? ImageOrigin.REGISTRY : ImageOrigin.CLUSTER;
 		if (isCopy || (before == null && !this.isStarted)) {
-			ImageTag original = this.index.find(tag, content);
+			// the index knows a partial original only by its digest
+			ImageTag original = Stream.concat(Stream.of(content), image.digests().stream())
+				.map((known) -> this.index.find(tag, known))
+				.filter(Objects::nonNull)
+				.findFirst()
+				.orElse(null);
 			return (original != null)
 					? new ImageTag(tag, this.self, content, id, original.isLocal(), original.changed(),
 							original.isPushed(), original.isAssumed())

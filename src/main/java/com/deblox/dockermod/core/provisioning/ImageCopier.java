@@ -12,11 +12,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -43,6 +45,8 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 
 	private final Supplier<Deadline> deadlines;
 
+	private final UnaryOperator<EngineRequest> login;
+
 	private final PermitPool permits = new PermitPool(null, "This node copies too many images", 4, 1);
 
 	private final SingleFlight<Target, Copy> inFlight = new SingleFlight<>();
@@ -63,8 +67,11 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 	 * Creates a copier.
 	 * @param deadlines creates the deadline of a copy, which limits the time without a
 	 * byte
+	 * @param login adds the login of its registry to a pull
 	 */
-	public ImageCopier(Function<NodeName, Engine> engines, Supplier<Deadline> deadlines) {
+	public ImageCopier(Function<NodeName, Engine> engines, Supplier<Deadline> deadlines,
+			UnaryOperator<EngineRequest> login) {
+		this.login = login;
 		this.engines = engines;
 		this.deadlines = deadlines;
 	}
@@ -121,7 +128,7 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 		String failed = "The image " + image + " could not be copied from " + source + " to " + target + ": ";
 		try {
 			ImageTransfer transfer = new ImageTransfer(image, this.engines.apply(source), this.engines.apply(target),
-					context.privileged(), this.deadlines.get(), this.copied);
+					context.privileged(), this.deadlines.get(), this.copied, this.login);
 			String refusal = await(transfer, this.threads.submit(transfer));
 			return (refusal == null) ? new Copy(null, transfer.id())
 					: new Copy(new EngineException(ErrorCode.NOT_COPIED, target, failed + refusal), null);

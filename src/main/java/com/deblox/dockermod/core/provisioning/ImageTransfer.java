@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,8 @@ final class ImageTransfer implements Callable<@Nullable String> {
 
 	private final LongAdder copied;
 
+	private final UnaryOperator<EngineRequest> login;
+
 	private volatile @Nullable String id;
 
 	private volatile long lastByte = System.nanoTime();
@@ -73,13 +76,14 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	 * @param copied counts the bytes
 	 */
 	ImageTransfer(String image, Engine source, Engine target, RequestContext context, Deadline deadline,
-			LongAdder copied) {
+			LongAdder copied, UnaryOperator<EngineRequest> login) {
 		this.image = image;
 		this.source = source;
 		this.target = target;
 		this.context = context;
 		this.deadline = deadline;
 		this.copied = copied;
+		this.login = login;
 	}
 
 	boolean isStalled() {
@@ -109,9 +113,12 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			original = new ImageDetails(JsonMapper.shared().readTree(inspected.readBody()));
 		}
 		String id = original.id();
-		if (tagOf(id) == null && isOnTarget(id)) {
+		if (tagOf(id) == null && idOnTarget(id) != null) {
 			this.id = id;
 			return null;
+		}
+		if (original.isPartial()) {
+			return pull(original);
 		}
 		List<String> present = present(original.layers());
 		String failure = transfer(id, present);
@@ -126,10 +133,31 @@ final class ImageTransfer implements Callable<@Nullable String> {
 		return isId ? null : ImageReference.toTag(this.image);
 	}
 
-	private boolean isOnTarget(String id) {
-		try (EngineResponse inspected = this.target.execute(request("GET", DockerPath.of("images", id, "json")))) {
-			return !inspected.isError();
+	private @Nullable String idOnTarget(String reference) {
+		try (EngineResponse inspected = this.target
+			.execute(request("GET", DockerPath.of("images", reference, "json")))) {
+			return inspected.isError() ? null
+					: new ImageDetails(JsonMapper.shared().readTree(inspected.readBody())).id();
 		}
+	}
+
+	/** Pulls what the source cannot send. A digest means exactly the same image. */
+	private @Nullable String pull(ImageDetails original) {
+		String error = "it has no name in a registry";
+		for (String digest : original.digests().filter((name) -> !ImageReference.isPrivate(name)).toList()) {
+			EngineRequest pull = request("POST", DockerPath.of("images", "create").with("fromImage", digest));
+			try (EngineResponse pulled = this.target
+				.execute(this.login.apply(pull.withStreaming(StreamOptions.ANSWER)))) {
+				error = pulled.isError() ? message(pulled)
+						: PullResponse.read(new MonitoredStream(pulled.body(), false)).error();
+			}
+			String copy = idOnTarget(digest);
+			if (copy != null) {
+				return tag(original.id(), copy);
+			}
+		}
+		return "the containerd image store has not kept all its layers, and a pull failed (" + error
+				+ "): pull the image on all nodes";
 	}
 
 	private @Nullable String transfer(String id, List<String> present) {
@@ -171,7 +199,11 @@ final class ImageTransfer implements Callable<@Nullable String> {
 				return message(loaded);
 			}
 			PullResponse.Progress progress = PullResponse.read(new MonitoredStream(loaded.body(), false));
-			return (progress.error() != null) ? progress.error() : tag(original, progress.text());
+			if (progress.error() != null) {
+				return progress.error();
+			}
+			Matcher copy = LOADED.matcher(progress.text());
+			return copy.find() ? tag(original, copy.group(1)) : "the daemon did not name the loaded image";
 		}
 		catch (EngineException ex) {
 			String reason = this.sourceFailure;
@@ -183,21 +215,15 @@ final class ImageTransfer implements Callable<@Nullable String> {
 		}
 	}
 
-	private @Nullable String tag(String original, String progress) {
-		Matcher loaded = LOADED.matcher(progress);
-		if (!loaded.find()) {
-			return "the daemon did not name the loaded image";
-		}
+	private @Nullable String tag(String original, String copy) {
 		String tag = tagOf(original);
 		if (tag == null) {
-			this.id = loaded.group(1);
+			this.id = copy;
 			return null;
 		}
 		ImageReference reference = ImageReference.parse(tag);
 		try (EngineResponse tagged = this.target.execute(request("POST",
-				DockerPath.of("images", loaded.group(1), "tag")
-					.with("repo", reference.name())
-					.with("tag", reference.tag()))
+				DockerPath.of("images", copy, "tag").with("repo", reference.name()).with("tag", reference.tag()))
 			.withHeader(ImageTagFilter.COPY, "1"))) {
 			return tagged.isError() ? message(tagged) : null;
 		}

@@ -26,8 +26,8 @@ import tools.jackson.databind.node.MissingNode;
 class ProvisioningConfiguration {
 
 	@Bean
-	ImageCopier imageCopies(Engines engines, OperationDeadlines deadlines) {
-		return new ImageCopier(engines::of, deadlines::pull);
+	ImageCopier imageCopies(Engines engines, OperationDeadlines deadlines, RegistryLogins logins) {
+		return new ImageCopier(engines::of, deadlines::pull, logins::addTo);
 	}
 
 	@Bean(initMethod = "start")

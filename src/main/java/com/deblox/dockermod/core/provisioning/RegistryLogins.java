@@ -103,6 +103,20 @@ public record RegistryLogins(@Nullable Path file, NodeName self, JsonNode sent, 
 		return Base64.getUrlEncoder().encodeToString(JsonMapper.shared().writeValueAsBytes(login));
 	}
 
+	/**
+	 * Adds the login to a pull with which a node fetches an image that the cluster runs.
+	 */
+	public EngineRequest addTo(EngineRequest pull) {
+		try {
+			String login = find(String.valueOf(pull.path().parameter("fromImage")));
+			return (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull;
+		}
+		catch (EngineException ex) {
+			// a mistake in the file of logins must not stop the pull of a public image
+			return pull;
+		}
+	}
+
 	private @Nullable String findInFile(String registry) {
 		if (this.file == null) {
 			return null;

@@ -36,7 +36,7 @@ record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 		List<NodeName> holders = new ArrayList<>();
 		for (NodeResponse response : this.sources.fanOut().find(nodes, inspect, null)) {
 			JsonNode image = response.json();
-			if (image != null && new ImageDetails(image).id().equals(copy.summary().imageId())) {
+			if (image != null && new ImageDetails(image).hasId(copy.summary().imageId())) {
 				holders.add(Objects.requireNonNull(response.node()));
 			}
 		}
@@ -75,28 +75,16 @@ record FailoverImages(ImageSupply.Sources sources, RegistryLogins logins) {
 		for (String digest : PortableSpec.of(copy).digests()) {
 			this.sources.fanOut()
 				.askOne(target,
-						withLogin(digest,
-								EngineRequest.of("POST", DockerPath.of("images", "create").with("fromImage", digest),
-										RequestContext.ofNode(), this.sources.deadlines().pull())));
-			if (!holders(copy, List.of(target)).isEmpty()) {
+						this.logins
+							.addTo(EngineRequest.of("POST", DockerPath.of("images", "create").with("fromImage", digest),
+									RequestContext.ofNode(), this.sources.deadlines().pull())));
+			if (!holders(digest, copy, List.of(target)).isEmpty()) {
 				return digest;
 			}
 		}
 		throw new EngineException(ErrorCode.NOT_FOUND, target,
 				"No host that answers has its image " + copy.summary().image()
 						+ ", and no registry gives it: pull or load this image, or use 'dockermod registry login'");
-	}
-
-	private EngineRequest withLogin(String image, EngineRequest pull) {
-		try {
-			String login = this.logins.find(image);
-			return (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull;
-		}
-		catch (EngineException ex) {
-			// a mistake in the file of logins must not stop the failover of a public
-			// image
-			return pull;
-		}
 	}
 
 }

@@ -235,7 +235,7 @@ class ImageCopierTests {
 		this.cluster.dockerC.images.add("shop:1");
 		try (ImageCopier copies = new ImageCopier(
 				(node) -> (node.equals(RoutingCluster.C) ? this.cluster.dockerC : this.cluster.dockerB).engine(),
-				() -> Deadline.whileActive(Duration.ofMillis(50)))) {
+				() -> Deadline.whileActive(Duration.ofMillis(50)), (pull) -> pull)) {
 			EngineException failure = copies.copy("shop:1", RoutingCluster.C, RoutingCluster.B, Requests.ORIGIN)
 				.failure();
 			assertThat(failure)

@@ -128,7 +128,7 @@ public final class RoutingCluster {
 			.filter((docker) -> docker.node().equals(node))
 			.findFirst()
 			.orElseThrow()
-			.engine(), this.deadlines::pull);
+			.engine(), this.deadlines::pull, (pull) -> pull);
 	}
 
 	public Placement placement(Nodes nodes) {

@@ -44,7 +44,7 @@ public class UpdateBeans {
 		ImageIndex index = ImageFixtures.index();
 		return new ContainerUpdater(cluster,
 				new ImageSupply.Sources(index, node.nodes, RoutingFixtures.fanOut(node), deadlines,
-						new ImageCopier(node.engines::of, deadlines::pull)),
+						new ImageCopier(node.engines::of, deadlines::pull, (pull) -> pull)),
 				new Registries(cluster, index, new RegistryLogins(null, cluster.self())), new RoleRights(),
 				(name, caller) -> name, List::of, NoTraffic.LIFECYCLE);
 	}
