@@ -35,10 +35,6 @@ record OlderDaemon(NodeName node, Engine daemon, ApiVersion newest, ApiVersion r
 	/** The first version whose prune keeps named volumes. */
 	private static final ApiVersion VOLUME_PRUNE = new ApiVersion(1, 42);
 
-	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
-
-	private static final ApiVersion IMAGE_MOUNTS = new ApiVersion(1, 48);
-
 	private static final ApiVersion RESERVED_SPACE = new ApiVersion(1, 48);
 
 	private static final ApiVersion PLATFORMS = new ApiVersion(1, 50);
@@ -79,25 +75,14 @@ record OlderDaemon(NodeName node, Engine daemon, ApiVersion newest, ApiVersion r
 				+ ": this needs API version " + since + ", and it has " + this.newest);
 	}
 
-	private @Nullable EngineResponse checkMount(JsonNode mount) {
-		if (mount.path("Type").asString("").equals("image") && lacks(IMAGE_MOUNTS)) {
-			return refuse("cannot mount images", IMAGE_MOUNTS);
-		}
-		if (!mount.path("VolumeOptions").path("Subpath").asString("").isEmpty() && lacks(SUBPATHS)) {
-			return refuse("cannot mount a part of a volume", SUBPATHS);
-		}
-		return (mount.path("BindOptions").path("ReadOnlyForceRecursive").asBoolean(false) && lacks(ApiVersion.NETWORKS))
-				? refuse("cannot make the mounts below a mount read-only", ApiVersion.NETWORKS) : null;
-	}
-
 	private EngineResponse create(EngineRequest request) {
 		if (!(read(request) instanceof ObjectNode spec)) {
 			return this.daemon.execute(request);
 		}
 		for (JsonNode mount : spec.path("HostConfig").path("Mounts")) {
-			EngineResponse refusal = checkMount(mount);
-			if (refusal != null) {
-				return refusal;
+			MountFeature needed = MountFeature.of(mount);
+			if (needed != null && lacks(needed.since())) {
+				return refuse(needed.lack(), needed.since());
 			}
 		}
 		if (!lacks(ApiVersion.NETWORKS)

@@ -2,8 +2,7 @@ package com.deblox.dockermod.features.compose;
 
 import java.util.List;
 
-import com.deblox.dockermod.base.docker.DaemonInfo;
-import com.deblox.dockermod.base.engine.ApiVersion;
+import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -22,8 +21,6 @@ import tools.jackson.databind.JsonNode;
  * @param spreadsAll whether a setting lets each new project span hosts
  */
 public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spreadsAll) {
-
-	private static final ApiVersion SUBPATHS = new ApiVersion(1, 45);
 
 	/** Whether a project has a network that spans hosts. */
 	public boolean spans(ComposeModel model) {
@@ -52,7 +49,7 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 			.filter((node) -> mayLeave || node.name().equals(self))
 			.toList();
 		for (Node node : nodes) {
-			if (lacksSubpaths(node.engine())) {
+			if (MountFeature.SUBPATH.isMissingIn(node.engine())) {
 				return node.name() + " has a Docker before version 26";
 			}
 		}
@@ -61,11 +58,6 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 			.map((node) -> node.name() + " has an older version of DockerMod")
 			.findFirst()
 			.orElse(null);
-	}
-
-	private static boolean lacksSubpaths(@Nullable DaemonInfo engine) {
-		ApiVersion version = (engine != null) ? ApiVersion.parse(engine.apiVersion()) : null;
-		return version != null && version.compareTo(SUBPATHS) < 0;
 	}
 
 }

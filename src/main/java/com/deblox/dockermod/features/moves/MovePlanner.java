@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.client.NetworkDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -36,6 +38,7 @@ import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.helpers.RemapCheck;
+
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -69,6 +72,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		List<ContainerSummary> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
 		checkProjectFiles(selection, node);
+		selection.containers().forEach((container) -> checkMounts(container, node));
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		checkPorts(selection, residents, node);
 		PortAddresses.check(selection.containers(), target, this.hosts.nodes().get(source.name().value()).address());
@@ -140,6 +144,17 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target))) {
 			Moves.require(this.hosts.nodes().get(target), Capability.VOLUME_HOMES,
 					"cannot take a volume of a project that spans hosts");
+		}
+	}
+
+	/** Checks what {@link TrialCreate} cannot, because it leaves out the mounts. */
+	private void checkMounts(ContainerDetails container, NodeName target) {
+		for (MountRequest mount : container.settings().mounts()) {
+			MountFeature needed = MountFeature.of(mount.json());
+			if (needed != null && needed.isMissingIn(this.hosts.nodes().get(target).engine())) {
+				throw DataHost.refusal("The Docker engine of " + target + " " + needed.lack() + ", as "
+						+ container.name() + " needs at " + mount.target() + ": upgrade it, or choose another node");
+			}
 		}
 	}
 

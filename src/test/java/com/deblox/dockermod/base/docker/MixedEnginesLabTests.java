@@ -161,6 +161,19 @@ class MixedEnginesLabTests extends LabTests {
 	}
 
 	@Test
+	void moveWhenTheEngineLacksAKindOfMountIsRefusedAtOnce() {
+		try {
+			OverlayLab.docker(
+					"create --name web -e constraint:node==~node1 --mount src=files,dst=/data,volume-subpath=part,volume-nocopy busybox");
+			assertThat(MoveLab.ask(node2, MoveLab.order("container", "web", "node3")).text())
+				.contains("node3 cannot mount a part of a volume, as web needs at /data");
+		}
+		finally {
+			MoveLab.clear();
+		}
+	}
+
+	@Test
 	void failoverThatLosesASettingNamesIt() {
 		try {
 			OverlayLab.docker("run -d --name job -e " + FailoverLab.SIMPLE
