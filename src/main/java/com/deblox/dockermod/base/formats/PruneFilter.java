@@ -12,9 +12,6 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -31,12 +28,6 @@ import tools.jackson.databind.JsonNode;
  * @param until only older networks are removed; {@code null} for no limit
  */
 public record PruneFilter(List<String> labels, List<String> excluded, @Nullable Instant until) {
-
-	private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
-
-	private static final Map<String, BigDecimal> NANOS = Map.of("ns", BigDecimal.ONE, "us", new BigDecimal("1e3"), "µs",
-			new BigDecimal("1e3"), "ms", new BigDecimal("1e6"), "s", new BigDecimal("1e9"), "m", new BigDecimal("6e10"),
-			"h", new BigDecimal("3.6e12"));
 
 	private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
 		.appendPattern("uuuu-MM-dd['T'HH[:mm[:ss]]]")
@@ -68,16 +59,10 @@ public record PruneFilter(List<String> labels, List<String> excluded, @Nullable 
 
 	/** A duration before now, seconds since 1970, or a date with an optional time. */
 	static Instant time(String text, Instant now) {
-		Matcher matcher = DURATION.matcher(text);
-		BigDecimal nanos = BigDecimal.ZERO;
-		int end = 0;
-		while (matcher.region(end, text.length()).lookingAt()) {
-			nanos = nanos.add(new BigDecimal(matcher.group(1)).multiply(NANOS.get(matcher.group(2))));
-			end = matcher.end();
-		}
 		try {
-			if (end > 0 && end == text.length()) {
-				return now.minus(Duration.ofNanos(nanos.toBigInteger().longValueExact()));
+			Duration ago = GoDuration.parse(text);
+			if (ago != null) {
+				return now.minus(ago);
 			}
 			if (text.matches("[0-9]+(\\.[0-9]+)?")) {
 				BigDecimal seconds = new BigDecimal(text);

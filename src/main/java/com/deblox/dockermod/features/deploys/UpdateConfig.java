@@ -1,9 +1,9 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Objects;
 
+import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
 
@@ -22,10 +22,6 @@ record UpdateConfig(String order, int parallelism, Duration delay, Duration moni
 
 	static final String STOP_FIRST = "stop-first";
 
-	private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(h|ms|m|s)");
-
-	private static final Map<String, Integer> MILLIS = Map.of("h", 3_600_000, "m", 60_000, "s", 1000, "ms", 1);
-
 	/** Reads a service of a model, in which compose has written each time as Go does. */
 	static UpdateConfig of(JsonNode service) {
 		JsonNode config = service.path("deploy").path("update_config");
@@ -34,10 +30,7 @@ record UpdateConfig(String order, int parallelism, Duration delay, Duration moni
 	}
 
 	private static Duration time(JsonNode config, String field) {
-		Duration time = Duration.ofMillis((long) PART.matcher(config.path(field).asString(""))
-			.results()
-			.mapToDouble((part) -> Double.parseDouble(part.group(1)) * MILLIS.getOrDefault(part.group(2), 0))
-			.sum());
+		Duration time = Objects.requireNonNullElse(GoDuration.parse(config.path(field).asString("")), Duration.ZERO);
 		if (time.compareTo(ServiceHealth.LIMIT) > 0) {
 			throw BadRequests.badRequest("The " + field + " in an update_config is " + config.path(field).asString("")
 					+ ": use at most " + ServiceHealth.LIMIT.toMinutes() + "m");
