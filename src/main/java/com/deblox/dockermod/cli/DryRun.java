@@ -5,11 +5,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.cli.containers.MoveCommand;
 import com.deblox.dockermod.core.tokens.TokenNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -25,11 +25,14 @@ public record DryRun(DockerModCommand command) {
 
 	public static final String HELP = "Change nothing, and show what would happen";
 
+	/** A node measures the data before it answers, for up to two minutes. */
+	public static final Duration TIME = Duration.ofMinutes(3);
+
 	private static final String LACK = "lacks this dry run: upgrade it first";
 
 	/** Asks the node for a preview, which makes the checks of the real request. */
 	public JsonNode preview(DockerPath path, @Nullable JsonNode body) {
-		return this.command.node().exchangeIfKnown("POST", path, body, MoveCommand.PLANNING_TIME, LACK);
+		return this.command.node().exchangeIfKnown("POST", path, body, TIME, LACK);
 	}
 
 	public static CommandException older(String node, @Nullable Exception cause) {

@@ -42,8 +42,8 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 				"", ProjectNames.RULE })
 public final class MoveCommand implements Callable<Integer> {
 
-	/** A node measures the data before it answers, for up to two minutes. */
-	public static final Duration PLANNING_TIME = Duration.ofMinutes(3);
+	/** A request makes the checks of its preview before the node answers. */
+	public static final Duration PLANNING_TIME = DryRun.TIME;
 
 	public static final DockerPath MOVES = DockerPath.of("cluster", "moves");
 
