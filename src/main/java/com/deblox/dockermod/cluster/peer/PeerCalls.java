@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -210,6 +211,13 @@ public final class PeerCalls implements MeterBinder {
 		});
 	}
 
+	/** Hazelcast's executor has no exception of its own for a task that it cannot run. */
+	private static boolean isUnknownTask(IllegalArgumentException ex) {
+		return Stream.of(ex.getStackTrace())
+			.limit(1)
+			.anyMatch((frame) -> frame.getClassName().startsWith("com.hazelcast.executor."));
+	}
+
 	static EngineException toEngineException(Node node, Throwable cause) {
 		NodeName name = node.name();
 		return switch (cause) {
@@ -223,8 +231,8 @@ public final class PeerCalls implements MeterBinder {
 					"A node is stopping: send the request again, to another node", ex);
 			case RejectedExecutionException ex ->
 				new EngineException(ErrorCode.BUSY, name, name + " has too many requests waiting: try again later", ex);
-			// our tasks throw nothing, so the peer's Hazelcast does not know the task
-			case IllegalArgumentException _ -> new EngineException(ErrorCode.NOT_SUPPORTED, name,
+			case IllegalArgumentException ex when isUnknownTask(ex) -> new EngineException(ErrorCode.NOT_SUPPORTED,
+					name,
 					name + " runs DockerMod " + node.version() + ", which does not support this request: upgrade it");
 			default -> new EngineException(ErrorCode.INTERNAL, name,
 					"The call to " + name + " failed: " + cause.getClass().getSimpleName(), cause);

@@ -53,6 +53,12 @@ class NewerPeerTests {
 		assertThat(unknown).hasMessage("older runs DockerMod 1.2.3, which does not support this request: upgrade it");
 	}
 
+	@Test
+	void toEngineExceptionWhenAKnownTaskFailsAsksForNoUpgrade() {
+		assertThat(PeerCalls.toEngineException(newer.nodes.get("older"), new IllegalArgumentException()).errorCode())
+			.isEqualTo(ErrorCode.INTERNAL);
+	}
+
 	/** A task of a newer version. */
 	private static final class Census implements Callable<Integer> {
 
