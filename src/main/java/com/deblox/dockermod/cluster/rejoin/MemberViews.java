@@ -12,7 +12,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
@@ -47,13 +46,6 @@ public final class MemberViews implements EngineFilter {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-	private static final int FIRST = 2;
-
-	/** The first members can hang, so the others wait only this long for their turn. */
-	private static final Duration FIRST_TIME = Duration.ofSeconds(2);
-
-	private static final Duration STEP = Duration.ofMillis(250);
-
 	private final Supplier<MemberView> own;
 
 	private final PeerStreams streams;
@@ -83,9 +75,7 @@ public final class MemberViews implements EngineFilter {
 	}
 
 	/**
-	 * Asks the known members, and those that have joined them meanwhile. Each question
-	 * costs a handshake while the node is busy, so it first tries to reach a majority
-	 * with a few.
+	 * Asks some members, and then those that have joined them meanwhile.
 	 * @param isEnough ends the wait for further answers
 	 * @return the own view, and those of the members with which this one can merge
 	 */
@@ -94,18 +84,16 @@ public final class MemberViews implements EngineFilter {
 		Map<String, MemberView> views = new ConcurrentHashMap<>(Map.of(own.self().address(), own));
 		Set<Peer> asked = new HashSet<>();
 		Semaphore ended = new Semaphore(0);
-		long start = System.nanoTime();
+		long end = System.nanoTime() + TIMEOUT.toNanos();
 		int running = 0;
-		boolean asksAll = false;
 		while (true) {
 			List<MemberView> answers = List.copyOf(views.values());
-			Duration spent = Duration.ofNanos(System.nanoTime() - start);
-			if (isEnough.test(answers) || spent.compareTo(TIMEOUT) >= 0) {
+			if (isEnough.test(answers)) {
 				return answers;
 			}
-			asksAll |= spent.compareTo(FIRST_TIME) >= 0 && majority(own, known, answers).isEmpty();
 			List<Peer> answered = answers.stream().map(MemberView::self).toList();
-			for (Peer peer : asksAll ? all(known, answers) : few(own, known, answers)) {
+			for (Peer peer : Stream.concat(known.stream(), answers.stream().flatMap((view) -> view.members().stream()))
+				.toList()) {
 				if (!peer.address().equals(own.self().address()) && !answered.contains(peer) && asked.add(peer)) {
 					running++;
 					// after a pause, Hazelcast's busy threads would starve virtual ones
@@ -115,40 +103,10 @@ public final class MemberViews implements EngineFilter {
 					});
 				}
 			}
-			if (running == 0 && asksAll) {
+			if (running-- == 0 || !ended.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
 				return answers;
 			}
-			asksAll |= running == 0;
-			if (running > 0 && ended.tryAcquire(STEP.toMillis(), TimeUnit.MILLISECONDS)) {
-				running--;
-			}
 		}
-	}
-
-	/** Returns a majority, or else a few others and the oldest members that they name. */
-	private static List<Peer> few(MemberView own, List<Peer> known, List<MemberView> answers) {
-		List<Peer> majority = majority(own, known, answers);
-		if (!majority.isEmpty()) {
-			return majority;
-		}
-		Set<String> masters = answers.stream().map(MemberView::master).collect(Collectors.toSet());
-		return Stream
-			.concat(known.stream().filter((peer) -> !peer.address().equals(own.self().address())).limit(FIRST),
-					known.stream().filter((peer) -> masters.contains(peer.address())))
-			.toList();
-	}
-
-	/** Returns the members of a part that has most nodes and lacks this one, if any. */
-	private static List<Peer> majority(MemberView own, List<Peer> known, List<MemberView> answers) {
-		return answers.stream()
-			.map(MemberView::members)
-			.filter((members) -> 2 * members.size() > known.size() && !members.contains(own.self()))
-			.flatMap(List::stream)
-			.toList();
-	}
-
-	private static List<Peer> all(List<Peer> known, List<MemberView> answers) {
-		return Stream.concat(known.stream(), answers.stream().flatMap((view) -> view.members().stream())).toList();
 	}
 
 	private void ask(MemberView own, Peer peer, Map<String, MemberView> views) {
