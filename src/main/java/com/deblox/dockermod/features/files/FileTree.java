@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.IdMapping;
 import com.deblox.dockermod.base.docker.TarReader;
@@ -165,7 +166,8 @@ record FileTree(Engine engine, RequestContext context, String container, String 
 
 	static EngineException refusal(NodeResponse.Answered answer) {
 		return new EngineException((answer.status() == NOT_FOUND) ? ErrorCode.NOT_FOUND : ErrorCode.CONFLICT,
-				answer.node(), "The Docker engine of " + answer.node() + " refuses this: " + answer.errorMessage());
+				answer.node(), "The Docker engine of " + answer.node() + " refuses this: " + answer.errorMessage(),
+				new DaemonError(answer));
 	}
 
 	/**

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.function.ToLongFunction;
 
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -43,7 +44,7 @@ public final class HostFolders {
 	/**
 	 * Opens a folder.
 	 * @param path its absolute path
-	 * @return the folder, or {@code null} if the host does not have it
+	 * @return the folder, or {@code null} if the daemon does not find it
 	 */
 	public @Nullable Folder open(String path, RequestContext context) {
 		if (!context.caller().isAdmin()) {
@@ -54,7 +55,8 @@ public final class HostFolders {
 			return new Folder(this.helpers.openFolder(path, context));
 		}
 		catch (EngineException ex) {
-			if (String.valueOf(ex.getMessage()).contains("does not exist")) {
+			// the path is the only part of the request that a daemon can find invalid
+			if (ex.getCause() instanceof DaemonError refusal && refusal.status() == ErrorCode.BAD_REQUEST.status()) {
 				return null;
 			}
 			throw ex;
@@ -123,10 +125,11 @@ public final class HostFolders {
 			try {
 				texts.forEach((name, text) -> {
 					byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-					HostFolders.this.uploads.addFolders(this.tree, FileTree.clean(name));
-					files.add(HostFolders.this.uploads.stage(this.tree, FileTree.clean(name), true,
+					files.add(HostFolders.this.uploads.stage(this.tree, FileTree.clean(name), true, true,
 							() -> new ByteArrayInputStream(bytes), bytes.length, modes.applyAsLong(name)));
 				});
+				// the folders come last, because a daemon cannot remove them again
+				texts.keySet().forEach((name) -> HostFolders.this.uploads.addFolders(this.tree, FileTree.clean(name)));
 				files.forEach(StagedFile::commit);
 			}
 			finally {

@@ -44,7 +44,7 @@ final class StagedFile implements AutoCloseable {
 
 	/**
 	 * Writes the content under the temporary name.
-	 * @param file the name in the folder, the size, the owner and the mode
+	 * @param file the path below the folder, the size, the owner and the mode
 	 * @param content returns the content from its start
 	 */
 	StagedFile(FileTree tree, String folder, TarArchiveEntry file, Supplier<InputStream> content) {

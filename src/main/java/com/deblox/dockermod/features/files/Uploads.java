@@ -58,7 +58,8 @@ final class Uploads {
 				StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
 			receive(request, size, Channels.newOutputStream(spool));
 			try (FileTree tree = opener.get();
-					StagedFile file = stage(tree, path, request.flag("replace"), () -> rewind(spool), size, NEW_MODE)) {
+					StagedFile file = stage(tree, path, request.flag("replace"), false, () -> rewind(spool), size,
+							NEW_MODE)) {
 				file.commit();
 			}
 		}
@@ -95,9 +96,13 @@ final class Uploads {
 		}
 	}
 
-	/** A replaced file keeps its owner and mode. A new one gets the folder's owner. */
-	StagedFile stage(FileTree tree, String path, boolean mayReplace, Supplier<InputStream> content, long size,
-			long newMode) {
+	/**
+	 * A replaced file keeps its owner and mode. A new one gets the folder's owner.
+	 * @param mayLackFolder whether it can wait in a folder above, until
+	 * {@link #addFolders}
+	 */
+	StagedFile stage(FileTree tree, String path, boolean mayReplace, boolean mayLackFolder,
+			Supplier<InputStream> content, long size, long newMode) {
 		FileTree.Stat old = tree.find(path);
 		if (old != null && !(old.isFile() && mayReplace)) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -105,9 +110,13 @@ final class Uploads {
 							: " exists, and is no ordinary file: choose another name"));
 		}
 		String real = (old != null) ? old.path() : path;
-		String folder = tree.get(FileTree.clean(real + "/..")).path();
+		int slash = real.lastIndexOf('/');
+		while (mayLackFolder && slash > 0 && tree.find(real.substring(0, slash)) == null) {
+			slash = real.lastIndexOf('/', slash - 1);
+		}
+		String folder = tree.get(FileTree.clean(real.substring(0, slash))).path();
 		TarArchiveEntry model = readModel(tree, (old != null) ? real : folder, path);
-		TarArchiveEntry file = TarHeaders.file(real.substring(real.lastIndexOf('/') + 1), size,
+		TarArchiveEntry file = TarHeaders.file(real.substring(slash + 1), size,
 				(old != null) ? model.getMode() : newMode, model.getLongUserId(), model.getLongGroupId(),
 				this.clock.instant().getEpochSecond());
 		return new StagedFile(tree, folder, file, content);
