@@ -58,6 +58,14 @@ absent() {
   done
 }
 
+# empty FOLDER... prints those that are empty, or do not exist.
+empty() {
+  local path
+  for path; do
+    if [[ -e $path ]]; then find "$path" -maxdepth 0 -empty; else echo "$path"; fi
+  done
+}
+
 # Runs find with an action in one tree, without the paths that are left out.
 walk() {
   find "$1" -ignore_readdir_race \( "${PRUNED[@]}" \) -prune -o "${@:2}"
@@ -315,14 +323,45 @@ contents() {
 # fill TREE... writes what "lacking" has noted, with an archive for each tree as "send" does.
 fill() {
   local names
+  # "unfill" needs the lists, also after a power cut.
+  : >"$LISTS/filling"
+  sync "$LISTS"/lacking.* "$LISTS/filling" "$LISTS"
   for names in "$LISTS"/lacking.*; do
     "${CREATE[@]}" --directory=backup --acls --no-recursion --null --verbatim-files-from --files-from="$names"
   done | receive final "$@"
 }
 
-# unfill removes what "fill" has written. A folder that is a mount stays.
+# unfill removes what "fill" has written. A folder that is a mount stays. If somebody has changed a file or added one among them, it
+# removes nothing, and prints that path. It writes no list, because the disk can be full.
 unfill() {
-  sort -zr "$LISTS"/lacking.* | xargs -0r rm -df -- 2>/dev/null || true
+  local foreign
+  [[ -e $LISTS/filling ]] || return 0
+  foreign=$({ added && altered; } | sed -zn '1s/^\(folders\)\?//p' | tr -d '\0')
+  printf %s "$foreign"
+  [[ -n $foreign ]] || filled | sort -zr | xargs -0r rm -df -- 2>/dev/null || true
+}
+
+filled() {
+  local path
+  sort -z "$LISTS"/lacking.* | while IFS= read -rd '' path; do [[ ! -e $path && ! -L $path ]] || printf '%s\0' "$path"; done
+}
+
+added() {
+  # shellcheck disable=SC2016 # the inner shell expands it
+  filled | xargs -0r bash -c 'find "$@" -mindepth 1 -maxdepth 1 ! -name lost+found -print0' - | sort -z | comm -z -23 - <(filled)
+}
+
+altered() {
+  local record
+  filled | contents | comm -z -23 - <(filled | (cd backup && contents)) | while IFS= read -rd '' record; do
+    [[ $record == 'd  '* ]] || { [[ $record != l* ]] && is_beginning "${record#*  }"; } || printf '%s\0' "${record#*  }"
+  done
+}
+
+# Whether a file has only the first bytes of the backup's. tar also creates an empty file in the place of a link that comes later.
+is_beginning() {
+  [[ -f $1 ]] && [[ ! -s $1 || (-f backup/$1 && ! -L backup/$1 &&
+    $(sha256sum <"$1") == "$(head -c "$(stat -c %s -- "$1")" "backup/$1" | sha256sum)") ]]
 }
 
 # restore [folders] unpacks a backup, and prints its manifest.

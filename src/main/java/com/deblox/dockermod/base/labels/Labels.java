@@ -75,6 +75,12 @@ public final class Labels {
 	 */
 	public static final String HELPER = "dockermod.helper";
 
+	/** The journal of a backup: the containers that it stops, in their start order. */
+	public static final String STOPPED = "dockermod.helper.stopped";
+
+	/** The journal of a restore. */
+	public static final String RESTORE = "dockermod.helper.restore";
+
 	/** The name of the project, container or volume whose move has left this volume. */
 	public static final String MOVED = "dockermod.moved";
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
@@ -16,6 +17,10 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.tasks.RunOnce;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.HoldScopes;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.features.deploys.ProjectBackups;
@@ -73,19 +78,20 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	private BackupPlan.Summary planBackup(EngineRequest request) {
-		DataHost host = this.services.get().self();
-		BackupPlan plan = BackupPlan.of(host, orderOf(request), this.services.get().projects(),
-				this.services.get().projectBackups());
-		return plan.summary(host, this.services.get().placement()::isShared, this.services.get().images(),
-				this.services.get().projectBackups(), plan.writers(host).toStop(modeOf(request)));
+		Services services = this.services.get();
+		DataHost host = services.self();
+		BackupPlan plan = services.plan(orderOf(request));
+		List<ContainerDetails> toStop = plan.writers(host).toStop(modeOf(request));
+		List<HoldScope> held = (modeOf(request) == BackupMode.STOP) ? plan.scopes(services.scopes(), toStop)
+				: List.of();
+		services.holds().checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(), held));
+		return plan.summary(host, services.placement()::isShared, services.images(), services.projectBackups(), toStop,
+				held);
 	}
 
 	private EngineResponse backup(EngineRequest request) {
-		DataHost host = this.services.get().self();
-		HostBackup archive = HostBackup.begin(
-				host, this.services.get().toolContainers(), BackupPlan.of(host, orderOf(request),
-						this.services.get().projects(), this.services.get().projectBackups()),
-				modeOf(request), request.path().parameter("output"));
+		HostBackup archive = HostBackup.begin(this.services.get(), this.services.get().plan(orderOf(request)),
+				modeOf(request), request.path().parameter("output"), request.context());
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}
@@ -108,7 +114,12 @@ public final class BackupFilter implements EngineFilter {
 
 	/** The services that the filter needs. */
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
-			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images) {
+			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images,
+			Holds holds, HoldScopes scopes, BackupJournals journals) {
+
+		BackupPlan plan(MoveOrder order) {
+			return BackupPlan.of(self(), order, this.projects, this.projectBackups);
+		}
 
 		DataHost self() {
 			return this.hosts.self(RequestContext.ofNode());

@@ -15,6 +15,8 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.deploys.Projects;
@@ -118,6 +120,16 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return new DataWriters(self, volumes, paths, this.choice.left());
 	}
 
+	/** Returns what a backup holds: the subject's project, and what it stops. */
+	List<HoldScope> scopes(HoldScopes scopes, List<ContainerDetails> toStop) {
+		Stream<HoldScope> subject = this.selection.containers().isEmpty()
+				? volumes().flatMap((volume) -> scopes.of(scopes.nodes().self(), volume))
+				: scopes.of(this.selection.containers()).stream();
+		return Stream.concat(subject.filter((one) -> one.type() == HoldScope.Type.PROJECT), scopes.of(toStop).stream())
+			.distinct()
+			.toList();
+	}
+
 	ObjectNode manifest(NodeName node) {
 		ObjectNode manifest = JsonNodeFactory.instance.objectNode()
 			.put("format", FORMAT)
@@ -146,7 +158,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	}
 
 	Summary summary(DataHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
-			List<ContainerDetails> toStop) {
+			List<ContainerDetails> toStop, List<HoldScope> holds) {
 		SavedProject project = this.selection.isProject()
 				? projects.save(this.selection.order().name(), this.selection.owner()) : null;
 		Map<String, String> sources = new TreeMap<>();
@@ -159,7 +171,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
 				this.choice.unmatched(self, this.selection), images.describe(this.selection.containers()),
-				(project != null) ? project.without(this.selection.order().leave()) : null);
+				(project != null) ? project.without(this.selection.order().leave()) : null, holds);
 	}
 
 	/**
@@ -179,11 +191,12 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 * {@code null} from an older node
 	 * @param containers its containers, or {@code null} from an older node
 	 * @param project its compose files, if this node knows any
+	 * @param holds what the backup holds on this host, or {@code null} from an older node
 	 */
 	record Summary(Map<String, String> sources, boolean hasContainers, boolean stops, List<String> errors,
 			@Nullable List<String> stopped, @Nullable List<MountReport> mounts, @Nullable Map<String, String> staying,
-			@Nullable List<String> unmatched, @Nullable List<SavedContainer> containers,
-			@Nullable SavedProject project) {
+			@Nullable List<String> unmatched, @Nullable List<SavedContainer> containers, @Nullable SavedProject project,
+			@Nullable List<HoldScope> holds) {
 
 		/**
 		 * The key of a folder that the containers only read, so any host's copy will do.

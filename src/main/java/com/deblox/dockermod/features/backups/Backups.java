@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -22,6 +23,10 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.Holds;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -53,10 +58,13 @@ public final class Backups {
 
 	private final SourceFinder sources;
 
-	Backups(Cluster cluster, RoleRights rights, SourceFinder sources) {
+	private final Holds holds;
+
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds) {
 		this.cluster = cluster;
 		this.rights = rights;
 		this.sources = sources;
+		this.holds = holds;
 	}
 
 	/**
@@ -80,18 +88,31 @@ public final class Backups {
 				: summaries(askForPlans(found, mode, context), errors);
 		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(first.name(), subject)
 				: divide(subject, summaries, errors);
-		MergedBackup archive = new MergedBackup(orders.entrySet()
-			.stream()
-			.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
-					request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
-							context)
-						.withStreaming(StreamOptions.ANSWER)))
-			.toList(), accounts(found, summaries).setAll(definition(summaries)), errors, onFailure);
+		MergedBackup archive = new MergedBackup(
+				orders.entrySet()
+					.stream()
+					.<Supplier<EngineResponse>>map((part) -> () -> Moves.execute(this.cluster, part.getKey(),
+							request(mode.addTo(DockerPath.of("host", "backup")).with("output", output), part.getValue(),
+									context)
+								.withStreaming(StreamOptions.ANSWER)))
+					.toList(),
+				accounts(found, summaries).setAll(definition(summaries)), errors, onFailure,
+				(mode == BackupMode.STOP && found.size() > 1) ? reserve(summaries, context) : null);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
 		}
 		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
+	}
+
+	/** Keeps other changes from falling between the parts of two hosts. */
+	private Hold reserve(Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
+		List<HoldScope> scopes = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.holds()))
+			.flatMap(List::stream)
+			.toList();
+		return this.holds.take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, scopes).asReservation());
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.helpers.RemapCheck;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the folders of an unpacked backup to their paths on this host. It writes only
@@ -28,6 +30,8 @@ import com.deblox.dockermod.server.web.BadRequests;
  */
 record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work, List<MovedFolder> folders,
 		List<MovedFolder> existing) {
+
+	private static final String FILLER = "folders";
 
 	/**
 	 * Checks the paths, and changes nothing.
@@ -103,25 +107,28 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 		}
 	}
 
+	/** Writes the folders without some paths. */
+	void write(List<String> leave) {
+		if (!this.folders.isEmpty()) {
+			compare(FILLER, this.folders, leave).open(trees(this.folders), "fill").text();
+		}
+	}
+
 	/**
-	 * Writes the folders without some paths, and returns an action that removes them
-	 * again.
+	 * Ends a {@link #write}, whose command goes on without its node. It spares an idle
+	 * helper the restart, which can fail on a full disk.
+	 * @return its running helper, or {@code null} if that has never run
 	 */
-	Runnable write(List<String> leave) {
-		if (this.folders.isEmpty()) {
-			return () -> {
-			};
+	static @Nullable HelperContainer interrupt(DataHost host, String work) {
+		HelperContainer helper = HelperContainer.of(host, work, FILLER);
+		ContainerDetails found = host.client().find(helper.name());
+		if (found == null || found.status().equals("created")) {
+			return null;
 		}
-		HelperContainer target = compare("folders", this.folders, leave);
-		Runnable erase = () -> target.open(List.of(), "unfill").text();
-		try {
-			target.open(trees(this.folders), "fill").text();
-			return erase;
+		if (!found.isRunning() || !found.json().path("ExecIDs").isEmpty()) {
+			host.client().restart(found.id());
 		}
-		catch (RuntimeException ex) {
-			erase.run();
-			throw ex;
-		}
+		return helper;
 	}
 
 	/**

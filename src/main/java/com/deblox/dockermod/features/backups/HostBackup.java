@@ -17,12 +17,17 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HelperContainer;
-import com.deblox.dockermod.features.helpers.ToolContainers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,26 +67,37 @@ final class HostBackup extends ProducedStream {
 	 * Starts a backup, or refuses it. The caller closes it.
 	 * @param output the identity of the file into which the client writes the archive
 	 */
-	static HostBackup begin(DataHost self, ToolContainers toolContainers, BackupPlan plan, BackupMode mode,
-			@Nullable String output) {
+	static HostBackup begin(BackupFilter.Services services, BackupPlan plan, BackupMode mode, @Nullable String output,
+			RequestContext context) {
 		String subject = plan.selection().order().name();
 		if (plan.mounts().isEmpty()) {
 			throw isEmpty(subject, plan.errors());
 		}
+		DataHost self = services.self();
 		DataWriters writers = plan.writers(self);
-		List<ContainerDetails> running = writers.toStop(mode);
-		Project project = new Project(Stream
-			.concat(running.stream(),
-					plan.selection()
-						.containers()
-						.stream()
-						.filter((one) -> running.stream().noneMatch((same) -> same.id().equals(one.id()))))
-			.toList());
-		running.forEach((one) -> project.checkRestartable(one, ", or let it run (--live)"));
-		String work = toolContainers.begin();
+		List<HoldScope> held = plan.scopes(services.scopes(), writers.toStop(mode));
+		String work = services.toolContainers().begin();
+		Hold taken = null;
 		try {
-			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(),
-					running.isEmpty() ? Map.of() : Map.of(StoppedContainers.LABEL, StoppedContainers.label(running)));
+			Hold hold = (mode == BackupMode.STOP)
+					? services.holds().take(ProjectChange.of(ProjectChange.Kind.BACKUP, context, held)) : null;
+			taken = hold;
+			// read them again, because another change can have ended just before the hold
+			List<ContainerDetails> running = (hold != null) ? writers.toStop(mode) : List.of();
+			if (!held.containsAll(services.scopes().of(running))) {
+				throw DataHost.refusal("The containers of " + subject + " have just changed: repeat the backup");
+			}
+			Project project = new Project(Stream
+				.concat(running.stream(),
+						plan.selection()
+							.containers()
+							.stream()
+							.filter((one) -> running.stream().noneMatch((same) -> same.id().equals(one.id()))))
+				.toList());
+			running.forEach((one) -> project.checkRestartable(one, ", or let it run (--live)"));
+			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(), running.isEmpty()
+					? Map.of()
+					: Map.of(Labels.STOPPED, StoppedContainers.label(running), RequestId.LABEL, context.id().value()));
 			return new HostBackup(subject, () -> {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();
@@ -93,16 +109,25 @@ final class HostBackup extends ProducedStream {
 							}
 							return helper.open(List.of(), "faults").text().lines().toList();
 						});
-			}, () -> end(toolContainers.end(work), () -> StoppedContainers.check(self, running, project)));
+			}, () -> end(services, work, hold, () -> StoppedContainers.check(self, running, project)));
 		}
 		catch (RuntimeException ex) {
-			toolContainers.end(work);
+			end(services, work, taken, List::of);
 			throw ex;
 		}
 	}
 
-	private static List<String> end(List<String> errors, Supplier<List<String>> check) {
-		try {
+	/**
+	 * Keeps the hold during the check, which would take a waiting deploy for a failure.
+	 */
+	private static List<String> end(BackupFilter.Services services, String work, @Nullable Hold hold,
+			Supplier<List<String>> check) {
+		if (hold == null) {
+			services.toolContainers().end(work);
+			return List.of();
+		}
+		try (hold) {
+			List<String> errors = services.journals().end(work, hold, false);
 			return errors.isEmpty() ? check.get() : errors;
 		}
 		catch (DaemonError | EngineException | CancellationException ex) {
@@ -137,9 +162,11 @@ final class HostBackup extends ProducedStream {
 			return errors.isEmpty() ? null : BackupTrailer.note(String.join(" ", errors));
 		}
 		catch (IOException | EngineException | DaemonError ex) {
+			release();
 			return fail(ex);
 		}
 		catch (ExecutionException ex) {
+			release();
 			return fail((ex.getCause() != null) ? ex.getCause() : ex);
 		}
 		catch (InterruptedException ex) {
@@ -159,16 +186,14 @@ final class HostBackup extends ProducedStream {
 	/** Ends the backup on another thread, so that the caller does not block. */
 	@Override
 	public void close() {
-		Thread.ofVirtual().name("backup-end").start(() -> {
-			Copy copy = this.copy.exceptionally((failure) -> null).join();
-			if (copy != null) {
-				copy.tar().close();
-			}
-			release();
-		});
+		Thread.ofVirtual().name("backup-end").start(this::release);
 	}
 
 	private void release() {
+		Copy copy = this.copy.exceptionally((failure) -> null).join();
+		if (copy != null) {
+			copy.tar().close();
+		}
 		logger.debug("The backup of {} has ended. The errors of its containers: {}", this.subject, this.end.get());
 	}
 

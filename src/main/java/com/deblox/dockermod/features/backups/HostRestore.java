@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
@@ -20,6 +21,8 @@ import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -44,43 +47,81 @@ record HostRestore(BackupFilter.Services services) {
 	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
 	JsonNode run(InputStream tar, RestoreSelection choice, RequestContext context) {
 		DataHost self = this.services.self();
-		List<String> warnings = new ArrayList<>();
-		List<String> errors = new ArrayList<>();
-		ProjectRestore project;
-		Data data;
 		String work = this.services.toolContainers().begin();
 		try {
 			HelperContainer helper = HelperContainer.start(self, work, "restore",
 					List.of(new HelperContainer.Mount("", "", true)));
 			JsonNode manifest = unpack(helper, tar, choice.folders());
-			project = ProjectRestore.of(manifest, this.services);
+			ProjectRestore project = ProjectRestore.of(manifest, self, this.services);
+			ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, context,
+					project.scopes(manifest, volumes(manifest, choice)));
+			List<String> warnings = new ArrayList<>();
+			List<String> errors = new ArrayList<>();
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
-			data = restoreData(helper, work, manifest, choice, project, warnings, errors);
+			try (Hold _ = this.services.holds().take(change.asReservation())) {
+				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
+				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
+						data.volumes().stream().map(DockerObject::name).toList(),
+						data.folders().folders().stream().map(MovedFolder::path).toList());
+				boolean isStarted = write(journal, new HostVolumes(self, work), data,
+						() -> project.prepare(choice.starts(), journal.volumes(), context, warnings::add, errors::add))
+					.getAsBoolean();
+				// Repeat the errors as warnings, because released clients read only
+				// those.
+				warnings.addAll(0, errors);
+				return JsonMapper.shared()
+					.valueToTree(new Result(self.name().value(), journal.volumes(), journal.folders(), warnings,
+							errors.isEmpty(), isStarted));
+			}
 		}
 		finally {
 			this.services.toolContainers().end(work);
 		}
-		boolean isStarted = project.finish(choice.starts(), data.volumes(), context, warnings::add, errors::add);
-		// Repeat the errors as warnings, because released clients read only those.
-		warnings.addAll(0, errors);
-		return JsonMapper.shared()
-			.valueToTree(new Result(self.name().value(), data.volumes(), data.folders(), warnings, errors.isEmpty(),
-					isStarted));
 	}
 
-	private Data restoreData(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
-			ProjectRestore project, List<String> warnings, List<String> errors) {
-		DataHost self = helper.host();
-		MoveOrder.checkMatched(
-				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
-				"the archive");
-		List<VolumeDetails> volumes = manifest.path("volumes")
+	/** Writes the data and prepares the project under a journal, or rolls back. */
+	private BooleanSupplier write(RestoreJournal journal, HostVolumes volumes, Data data,
+			Supplier<BooleanSupplier> prepare) {
+		Hold hold = this.services.holds().take(journal.change());
+		boolean isWritten = false;
+		try {
+			HelperContainer helper = journal.write(volumes.host(), volumes.work());
+			data.write(volumes);
+			isWritten = true;
+			BooleanSupplier start = prepare.get();
+			helper.close();
+			this.services.toolContainers().end(volumes.work());
+			return start;
+		}
+		catch (RuntimeException ex) {
+			List<String> notes = this.services.journals().end(volumes.work(), hold, isWritten);
+			throw notes.isEmpty() ? ex : new EngineException(
+					(ex instanceof EngineException known) ? known.errorCode() : ErrorCode.CONFLICT,
+					volumes.host().name(), ex.getMessage() + ". The rollback reports: " + String.join(" ", notes), ex);
+		}
+		finally {
+			hold.close();
+		}
+	}
+
+	private static List<VolumeDetails> volumes(JsonNode manifest, RestoreSelection choice) {
+		return manifest.path("volumes")
 			.valueStream()
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
 			// Skip the volume of the project's files, because the start fills it.
 			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.copyOf())))
 			.toList();
+	}
+
+	/** Refuses what the restore could not do, and changes nothing. */
+	private Data plan(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
+			ProjectRestore project, List<String> warnings, List<String> errors) {
+		DataHost self = helper.host();
+		MoveOrder.checkMatched(
+				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
+				"the archive");
+		List<VolumeDetails> volumes = volumes(manifest, choice);
 		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
 		if (choice.starts()) {
 			project.checkStart();
@@ -108,16 +149,7 @@ record HostRestore(BackupFilter.Services services) {
 								+ (isData ? " If you do not need it, add --leave " + path + "." : ""));
 				});
 		folders.check(choice.leave());
-		Runnable erase = folders.write(choice.leave());
-		try {
-			create(specs, new HostVolumes(self, work), unpacked);
-		}
-		catch (EngineException | DaemonError ex) {
-			erase.run();
-			throw ex;
-		}
-		return new Data(volumes.stream().map(DockerObject::name).toList(),
-				folders.folders().stream().map(MovedFolder::path).toList());
+		return new Data(specs, folders, choice.leave());
 	}
 
 	static JsonNode unpack(HelperContainer helper, InputStream tar, boolean withFolders) {
@@ -168,22 +200,6 @@ record HostRestore(BackupFilter.Services services) {
 		return new VolumeDetails(plain.set("Labels", volume.labels()));
 	}
 
-	private static void create(List<VolumeDetails> specs, HostVolumes volumes, VolumeDetails unpacked) {
-		List<String> created = new ArrayList<>();
-		try {
-			volumes.openFolders(unpacked);
-			for (VolumeDetails spec : specs) {
-				volumes.createLike(spec, "");
-				created.add(spec.name());
-			}
-			volumes.moveDataInto(created, (name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));
-		}
-		catch (EngineException | DaemonError ex) {
-			created.forEach((name) -> volumes.host().delete("volumes", name));
-			throw ex;
-		}
-	}
-
 	private static List<String> warnings(JsonNode manifest, List<VolumeDetails> volumes, List<String> unwritten,
 			boolean starts) {
 		List<String> warnings = new ArrayList<>();
@@ -214,7 +230,18 @@ record HostRestore(BackupFilter.Services services) {
 			.collect(Collectors.joining());
 	}
 
-	private record Data(List<String> volumes, List<String> folders) {
+	/** What a restore writes. */
+	private record Data(List<VolumeDetails> volumes, FolderRestore folders, List<String> leave) {
+
+		void write(HostVolumes target) {
+			VolumeDetails unpacked = this.folders.volume();
+			this.folders.write(this.leave);
+			target.openFolders(unpacked);
+			this.volumes.forEach((spec) -> target.createLike(spec, ""));
+			target.moveDataInto(this.volumes.stream().map(DockerObject::name).toList(),
+					(name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));
+		}
+
 	}
 
 	/**

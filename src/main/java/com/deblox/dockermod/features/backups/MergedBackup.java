@@ -17,6 +17,9 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,11 @@ final class MergedBackup extends ProducedStream {
 
 	private final Consumer<EngineException> onFailure;
 
+	private final @Nullable Hold reservation;
+
+	/** Ends the reservation if the client stops reading, as the hosts end their holds. */
+	private final BackgroundTask idle = BackgroundTask.of("backup-idle", this::release).startIdle();
+
 	private volatile EngineResponse part;
 
 	private volatile boolean isClosed;
@@ -59,14 +67,29 @@ final class MergedBackup extends ProducedStream {
 	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
 	 * @param onFailure gets a failure that occurs after the stream has started
+	 * @param reservation is closed before the last bytes, or after a failure
 	 */
 	MergedBackup(List<Supplier<EngineResponse>> hosts, ObjectNode accounts, List<String> errors,
-			Consumer<EngineException> onFailure) {
+			Consumer<EngineException> onFailure, @Nullable Hold reservation) {
 		this.hosts = hosts.iterator();
 		this.accounts = accounts;
 		this.errors = new ArrayList<>(errors);
 		this.onFailure = onFailure;
-		this.part = this.hosts.next().get();
+		this.reservation = reservation;
+		try {
+			this.part = this.hosts.next().get();
+		}
+		catch (RuntimeException ex) {
+			release();
+			throw ex;
+		}
+	}
+
+	private void release() {
+		if (this.reservation != null) {
+			this.reservation.close();
+		}
+		this.idle.closeWithoutInterrupt();
 	}
 
 	@Override
@@ -79,12 +102,14 @@ final class MergedBackup extends ProducedStream {
 		}
 		catch (EngineException ex) {
 			this.failure = ex;
+			release();
 			report(ex);
 			return BackupTrailer.note(String.valueOf(ex.getMessage()));
 		}
 	}
 
 	private byte[] nextPiece() {
+		this.idle.postpone(HelperCommand.SILENCE);
 		if (this.end.readFrom(this.part.body()).length > 0) {
 			return pass(this.end.takeOlder());
 		}
@@ -140,6 +165,7 @@ final class MergedBackup extends ProducedStream {
 		}
 		else {
 			this.isOver = true;
+			release();
 			write(merged, rest);
 		}
 	}
@@ -188,6 +214,7 @@ final class MergedBackup extends ProducedStream {
 	@Override
 	public void close() {
 		this.isClosed = true;
+		this.idle.wake();
 		if (!this.isOver) {
 			report(new EngineException(ErrorCode.ENGINE_BROKE_OFF, null,
 					"The connection to the client ended before the archive did"));

@@ -4,15 +4,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +37,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param project the compose files, or {@code null} if the archive has none
  * @param containers the containers of the services
  */
-record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> containers, BackupFilter.Services services) {
+record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> containers, DataHost self,
+		BackupFilter.Services services) {
 
 	static final String PROJECT = "project";
 
 	static final String CONTAINERS = "containers";
 
-	static ProjectRestore of(JsonNode manifest, BackupFilter.Services services) {
+	static ProjectRestore of(JsonNode manifest, DataHost self, BackupFilter.Services services) {
 		JsonMapper mapper = JsonMapper.shared()
 			.rebuild()
 			.enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -51,13 +57,31 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 						.map((container) -> mapper.treeToValue(container, SavedContainer.class))
 						.filter((container) -> !container.service().isEmpty())
 						.toList(),
-					services);
+					self, services);
 		}
 		catch (JacksonException ex) {
 			// Hide the parser's message, because it could quote secrets.
 			throw BadRequests
 				.badRequest("The manifest.json describes its project in an unknown form: send a backup of DockerMod");
 		}
+	}
+
+	/** Returns what a restore of some volumes holds, which is at least its subject. */
+	List<HoldScope> scopes(JsonNode manifest, List<VolumeDetails> volumes) {
+		List<HoldScope> scopes = new ArrayList<>();
+		if (this.project != null) {
+			scopes.add(HoldScope.project(this.project.owner(), this.project.name(), HoldScope.ANYWHERE));
+		}
+		volumes.stream()
+			.flatMap((volume) -> this.services.scopes().of(this.self.name(), volume))
+			.forEach((one) -> scopes.add(new HoldScope(one.type(), one.owner(), one.name(), HoldScope.ANYWHERE)));
+		if (scopes.isEmpty()) {
+			String name = manifest.path("name").asString("");
+			scopes.add(manifest.path("kind").asString("").equals(MoveOrder.PROJECT)
+					? HoldScope.project("", name, HoldScope.ANYWHERE)
+					: HoldScope.container("", name, this.self.name()));
+		}
+		return scopes;
 	}
 
 	/** Whether a folder of the archive has the compose files. */
@@ -77,44 +101,45 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	}
 
 	/**
-	 * Gives the project its new home, and starts it if the client has asked for that.
+	 * Gives the project its new home, and what its start needs. A failure is only
+	 * reported, because the data is whole.
 	 * @param volumes the restored volumes
-	 * @return whether it runs
+	 * @return what starts it if the client has asked for that, and tells whether it runs
 	 */
-	boolean finish(boolean starts, List<String> volumes, RequestContext context, Consumer<String> warn,
+	BooleanSupplier prepare(boolean starts, List<String> volumes, RequestContext context, Consumer<String> warn,
 			Consumer<String> fail) {
 		SavedProject project = this.project;
-		if (project == null) {
-			return false;
+		if (project != null) {
+			try {
+				this.services.projectBackups().adopt(project, starts, warn);
+				if (starts) {
+					return prepareStart(project, volumes, context, warn, fail);
+				}
+			}
+			catch (EngineException | DaemonError ex) {
+				fail.accept(notRunning(project, ex.getMessage()));
+			}
 		}
-		String error;
-		try {
-			this.services.projectBackups().adopt(project, starts, warn);
-			error = starts ? start(project, volumes, context, warn, fail) : null;
-		}
-		catch (EngineException | DaemonError ex) {
-			error = String.valueOf(ex.getMessage());
-		}
-		if (error != null) {
-			fail.accept("The data is restored, but the project " + project.name() + " does not run. Fix this, and run "
-					+ "'dockermod projects apply " + project.name() + "': " + error);
-		}
-		return starts && error == null;
+		return () -> false;
 	}
 
-	private @Nullable String start(SavedProject project, List<String> volumes, RequestContext context,
+	private static String notRunning(SavedProject project, @Nullable String error) {
+		return "The data is restored, but the project " + project.name() + " does not run. Fix this, and run "
+				+ "'dockermod projects apply " + project.name() + "': " + error;
+	}
+
+	private BooleanSupplier prepareStart(SavedProject project, List<String> volumes, RequestContext context,
 			Consumer<String> warn, Consumer<String> fail) {
-		DataHost self = this.services.self();
 		List<String> placeholders = new ArrayList<>();
 		for (SavedContainer container : this.containers) {
 			if (container.anonymousVolumes().values().stream().anyMatch(volumes::contains)) {
-				placeholders.add(self.client().create(container.name(), placeholder(project, container, volumes)));
+				placeholders.add(this.self.client().create(container.name(), placeholder(project, container, volumes)));
 			}
 		}
 		Map<String, String> images = new HashMap<>();
 		for (SavedContainer container : this.containers) {
 			if (!images.containsKey(container.service())) {
-				String image = this.services.images().provide(container, self, fail);
+				String image = this.services.images().provide(container, this.self, fail);
 				images.put(container.service(), image);
 				if (!image.equals(container.image())) {
 					warn.accept(container.image() + " is another image now than in the backup, so the service "
@@ -122,14 +147,23 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				}
 			}
 		}
-		String error = this.services.projectBackups().start(project, images, context, warn);
-		if (error == null) {
-			checkResult(project, volumes, placeholders, fail);
-		}
-		return error;
+		return () -> {
+			try {
+				String error = this.services.projectBackups().start(project, images, context, warn);
+				if (error != null) {
+					throw DataHost.refusal(error);
+				}
+				checkResult(project, volumes, placeholders, fail);
+				return true;
+			}
+			catch (EngineException | DaemonError ex) {
+				fail.accept(notRunning(project, ex.getMessage()));
+				return false;
+			}
+		};
 	}
 
-	private static ObjectNode placeholder(SavedProject project, SavedContainer container, List<String> volumes) {
+	private ObjectNode placeholder(SavedProject project, SavedContainer container, List<String> volumes) {
 		List<Map<String, Object>> mounts = new ArrayList<>();
 		container.anonymousVolumes().forEach((path, volume) -> {
 			if (volumes.contains(volume)) {
@@ -141,7 +175,8 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			.valueToTree(Map.of("Cmd", List.of("never-runs"), "HostConfig",
 					Map.of("NetworkMode", "none", "Mounts", mounts), "Labels",
 					Map.of(Labels.PROJECT, project.name(), Labels.SERVICE, container.service(), Labels.ONE_OFF, "False",
-							Labels.NUMBER, container.number(), Labels.CONFIG_HASH, "restored")));
+							Labels.NUMBER, container.number(), Labels.CONFIG_HASH, "restored", RequestId.LABEL,
+							this.self.client().context().id().value())));
 	}
 
 	/**

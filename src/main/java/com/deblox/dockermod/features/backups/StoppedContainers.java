@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -13,7 +14,9 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
 
@@ -22,9 +25,6 @@ import com.deblox.dockermod.features.helpers.DataHost;
  * label of its helper, so that the node also starts them after a crash.
  */
 final class StoppedContainers {
-
-	/** Lists the container ids in their start order. Other versions read it. */
-	static final String LABEL = "dockermod.helper.stopped";
 
 	/** Follows the id of a container that must be healthy before the next one starts. */
 	private static final String AWAITED = ":healthy";
@@ -78,33 +78,43 @@ final class StoppedContainers {
 		new Project(containers).inStartOrder().reversed().forEach(host.client()::stop);
 	}
 
+	static List<String> ids(ContainerSummary helper) {
+		return List.of(helper.label(Labels.STOPPED).replace(AWAITED, "").split(",", -1));
+	}
+
 	/**
 	 * Starts the containers that a listed helper names.
-	 * @return the errors of those that do not start
+	 * @param started those that an earlier attempt has started, and that somebody may
+	 * have stopped on purpose since. This attempt adds its own
+	 * @param errors gets the errors that no further attempt would fix
+	 * @throws EngineException if a start was refused, after it has tried the others
 	 */
-	static List<String> start(DataHost host, ContainerSummary helper) {
-		List<String> errors = new ArrayList<>();
-		for (String entry : helper.label(LABEL).split(",", -1)) {
-			String id = entry.replace(AWAITED, "");
-			ContainerDetails container = id.isEmpty() ? null : host.client().find(id);
+	static void start(DataHost host, ContainerSummary helper, Set<String> started, Consumer<String> errors) {
+		List<String> refusals = new ArrayList<>();
+		for (String id : ids(helper).stream().filter((one) -> !started.contains(one)).toList()) {
+			ContainerDetails container = host.client().find(id);
+			String name = (container != null) ? container.name() : id;
 			try {
-				if (container != null) {
-					host.client().start(id);
-					if (entry.endsWith(AWAITED)) {
-						new StartupCheck(host.client()).await(id);
-					}
-				}
-				else if (!id.isEmpty()) {
-					errors.add("Somebody removed or replaced a container on " + host.name()
+				boolean exists = new Retirement(host.client()).resume(new Retirement.Retiree(id, name, true, null),
+						false, host.client()::start);
+				started.add(id);
+				if (!exists) {
+					errors.accept("Somebody removed or replaced a container on " + host.name()
 							+ " while the backup had stopped it: check that its service runs.");
+				}
+				else if (helper.label(Labels.STOPPED).contains(id + AWAITED)) {
+					new StartupCheck(host.client()).await(id);
 				}
 			}
 			catch (DaemonError ex) {
-				errors.add(((container != null) ? container.name() : id) + " does not run again after the backup: "
-						+ ex.getMessage());
+				Consumer<String> report = started.contains(id) ? errors : refusals::add;
+				report.accept(name + " does not run again after the backup: " + ex.getMessage());
 			}
 		}
-		return errors;
+		if (!refusals.isEmpty()) {
+			throw DataHost.refusal(String.join(". ", refusals) + ". Fix that, or leave it stopped with 'docker rm -f "
+					+ helper.name() + "'");
+		}
 	}
 
 }

@@ -4,14 +4,16 @@
  * {@code Backups} divides the data among the hosts. On each one, {@code BackupPlan} finds
  * it and {@code HostBackup} packs it, and {@code MergedBackup} joins the parts.
  * {@code HostRestore} unpacks into a volume of its helper, so a broken archive creates
- * nothing. The archive with its {@code manifest.json} and the label
- * {@code dockermod.helper.stopped} are stored formats, which every later version must
- * read.
+ * nothing. {@code BackupJournals} ends a backup or a restore that has failed or crashed.
+ * The archive with its {@code manifest.json} and the labels
+ * {@code dockermod.helper.stopped} and {@code dockermod.helper.restore} are stored
+ * formats, which every later version must read.
  */
 @ApplicationModule(id = "backups",
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
-				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation" })
+				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation",
+				"holds" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -44,7 +44,7 @@ public final class HelperCommand extends ProducedStream {
 	 * A command is aborted after this time without input or output. The time is long,
 	 * because a command can list millions of files, or wait for a disk.
 	 */
-	static final Duration SILENCE = Duration.ofMinutes(30);
+	public static final Duration SILENCE = Duration.ofMinutes(30);
 
 	private static final String SCRIPT = readScript();
 

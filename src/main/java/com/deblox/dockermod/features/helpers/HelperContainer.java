@@ -102,10 +102,13 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 	}
 
 	public static void removeAll(DataHost host, String work) {
-		Concurrently.forEach(host.listContainers("label", Labels.HELPER + "=" + work)
-			.stream()
-			.filter(HelperContainer::isOfNode)
-			.toList(), (row) -> new HelperContainer(host, row.name()).close());
+		Concurrently.forEach(list(host, Labels.HELPER + "=" + work),
+				(row) -> new HelperContainer(host, row.name()).close());
+	}
+
+	/** Lists the helpers with a label, given as a key or as {@code key=value}. */
+	public static List<ContainerSummary> list(DataHost host, String label) {
+		return host.listContainers("label", label).stream().filter(HelperContainer::isOfNode).toList();
 	}
 
 	/** Whether a node has created a listed container for its own work. */

@@ -6,7 +6,6 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.peer.Engines;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.DependsOn;
 
 @Configuration(proxyBeanMethods = false)
 class HelpersConfiguration {
@@ -16,14 +15,9 @@ class HelpersConfiguration {
 		return new DataHosts(nodes, engines::of);
 	}
 
-	/**
-	 * Creates this bean after the recovery, because it starts containers, and each start
-	 * waits for the recovery.
-	 */
 	@Bean
-	@DependsOn("moveRecovery")
-	ToolContainers toolContainers(DataHosts hosts, DaemonMonitor monitor, ToolContainers.Ending ending) {
-		ToolContainers toolContainers = new ToolContainers(() -> hosts.self(RequestContext.ofNode()), ending);
+	ToolContainers toolContainers(DataHosts hosts, DaemonMonitor monitor) {
+		ToolContainers toolContainers = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
 		monitor.addListener(toolContainers);
 		return toolContainers;
 	}

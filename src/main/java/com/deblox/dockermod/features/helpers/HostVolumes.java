@@ -137,9 +137,25 @@ public record HostVolumes(DataHost host, String work) {
 			throw DataHost.refusal(this.host.name() + " keeps the volume " + volume.name() + " in " + path
 					+ ", and Docker keeps it in …" + end + ": copy it by hand");
 		}
-		HelperContainer.of(this.host, this.work, "volumes").close();
+		closeFolders();
 		return HelperContainer.startAsHostRoot(this.host, this.work, "volumes",
 				List.of(new HelperContainer.Mount(path.substring(0, path.length() - end.length()), "", true)));
+	}
+
+	/** Removes that helper, which also ends a command that still runs in it. */
+	public void closeFolders() {
+		HelperContainer.of(this.host, this.work, "volumes").close();
+	}
+
+	/** Returns the volumes that are not empty. */
+	public List<VolumeDetails> withData(List<VolumeDetails> volumes) {
+		try (HelperContainer helper = openFolders(volumes.getFirst())) {
+			List<String> empty = helper.open(volumes.stream().map((one) -> folder(one.name())).toList(), "empty")
+				.text()
+				.lines()
+				.toList();
+			return volumes.stream().filter((one) -> !empty.contains(folder(one.name()))).toList();
+		}
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.helpers;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,15 +13,16 @@ import com.deblox.dockermod.base.docker.DaemonListener;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestId;
-import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.base.tasks.Concurrently;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Manages the helper containers of this host that belong to no move, and the image of all
- * helpers. It removes them after their use, and after a crash. Thread-safe.
+ * helpers. It removes them after their use, and after a crash, unless their work still
+ * has a journal. Thread-safe.
  */
 public final class ToolContainers implements DaemonListener, AutoCloseable {
 
@@ -43,8 +43,6 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 
 	private final Supplier<DataHost> self;
 
-	private final Ending ending;
-
 	private final ToolImage tools = new ToolImage();
 
 	private final Set<String> inUse = new HashSet<>();
@@ -56,8 +54,9 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 	/** Keeps the two tasks from removing the same helper. */
 	private final Object removal = new Object();
 
-	ToolContainers(Supplier<DataHost> self, Ending ending) {
-		this.ending = ending;
+	private volatile boolean hasLeftJournal;
+
+	public ToolContainers(Supplier<DataHost> self) {
 		this.self = self;
 	}
 
@@ -80,41 +79,46 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 		return work;
 	}
 
-	/**
-	 * Removes the helpers of an operation, and starts the containers that it has stopped.
-	 * @return the errors of these containers
-	 */
-	public List<String> end(String work) {
-		List<String> errors = new ArrayList<>();
-		DataHost self = this.self.get();
-		boolean isStarted = false;
+	/** Ends an operation, and removes its helpers unless one of them is a journal. */
+	public void end(String work) {
 		try {
-			self.listContainers("label", Labels.HELPER + "=" + work)
-				.stream()
-				.filter(HelperContainer::isOfNode)
-				.forEach((row) -> errors.addAll(restart(self, row)));
-			isStarted = true;
-			HelperContainer.removeAll(self, work);
+			removeHelpers(this.self.get(), work);
 		}
 		catch (EngineException | DaemonError ex) {
 			logger.debug("A helper stays until the next sweep: {}", ex.getMessage());
-			if (!isStarted) {
-				errors
-					.add(self.name() + " starts the stopped containers, if any, when its Docker engine answers again: "
-							+ ex.getMessage());
+		}
+		finally {
+			synchronized (this) {
+				this.inUse.remove(work);
 			}
+			this.sweeper.postpone(IDLE);
 		}
-		synchronized (this) {
-			this.inUse.remove(work);
-		}
-		this.sweeper.postpone(IDLE);
-		return errors;
 	}
 
-	private List<String> restart(DataHost self, ContainerSummary helper) {
-		List<String> errors = this.ending.run(self, helper);
-		errors.forEach((error) -> logger.warn("{}", DockerFormat.oneLine(error)));
-		return errors;
+	private static void removeHelpers(DataHost self, String work) {
+		List<ContainerSummary> helpers = HelperContainer.list(self, Labels.HELPER + "=" + work);
+		if (helpers.stream().noneMatch(ToolContainers::isJournal)) {
+			Concurrently.forEach(helpers, (row) -> new HelperContainer(self, row.name()).close());
+		}
+	}
+
+	public static boolean isJournal(ContainerSummary helper) {
+		return helper.hasLabel(Labels.STOPPED) || helper.hasLabel(Labels.RESTORE);
+	}
+
+	/** Lists the helpers of the operations that no longer run. */
+	public List<ContainerSummary> listLeft() {
+		List<ContainerSummary> left = HelperContainer.list(this.self.get(), Labels.HELPER)
+			.stream()
+			.filter((row) -> row.label(Labels.HELPER).startsWith(LOCAL) && !isInUse(row.label(Labels.HELPER)))
+			.toList();
+		this.hasLeftJournal = left.stream().anyMatch(ToolContainers::isJournal);
+		return left;
+	}
+
+	/** Whether the last {@link #listLeft} has found a journal. */
+	public boolean hasLeftJournal() {
+		return this.hasLeftJournal;
 	}
 
 	public DiskSurvey survey(DiskSurvey.Question question) {
@@ -150,13 +154,10 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 
 	private void removeLeftHelpers(DataHost self) {
 		synchronized (this.removal) {
-			for (ContainerSummary row : self.listContainers("label", Labels.HELPER)) {
-				String work = row.label(Labels.HELPER);
-				if (HelperContainer.isOfNode(row) && work.startsWith(LOCAL) && !isInUse(work)) {
-					restart(self, row);
-					new HelperContainer(self, row.name()).close();
-				}
-			}
+			listLeft().stream()
+				.map((row) -> row.label(Labels.HELPER))
+				.distinct()
+				.forEach((work) -> removeHelpers(self, work));
 		}
 	}
 
@@ -177,14 +178,6 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 	public void close() {
 		this.recovery.close();
 		this.sweeper.close();
-	}
-
-	/** Ends the work that the labels of a helper describe, and returns its errors. */
-	@FunctionalInterface
-	public interface Ending {
-
-		List<String> run(DataHost host, ContainerSummary helper);
-
 	}
 
 }

@@ -213,6 +213,8 @@ class BackupLabTests extends LabTests {
 	void failureInTheMiddleHasItsReasonInTheArchiveAndTheAudit() throws Exception {
 		startShop();
 		try (InputStream archive = beginWithStop()) {
+			assertThat(Dockermod.run(node3, "backup", "shop", "--stop", "--dry-run").err())
+				.contains("The backup of shop");
 			OverlayLab.docker("start shop-db-1");
 			BackupTrailer end = new BackupTrailer();
 			while (end.readFrom(archive).length > 0) {

@@ -22,6 +22,8 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,8 @@ class BackupsTests {
 	private static final NodeName B = new NodeName("b");
 
 	private static final MoveOrder SHOP = new MoveOrder("project", "shop", null, null, null, List.of(), false);
+
+	private final TestHolds node = new TestHolds("a");
 
 	private final long seed = new Random().nextLong();
 
@@ -90,14 +94,14 @@ class BackupsTests {
 
 	private static BackupPlan.Summary lacking(String volume, @Nullable List<String> unmatched) {
 		return new BackupPlan.Summary(Map.of(volume, volume), true, false, List.of(), null, null, null, unmatched, null,
-				null);
+				null, null);
 	}
 
 	private static Map<NodeName, MoveOrder> divide(Map<String, String> first, Map<String, String> second,
 			boolean stops) {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
-		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null, null, null));
-		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null, null, null));
+		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null, null, null, null));
+		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null, null, null, null));
 		return Backups.divide(SHOP, plans, new ArrayList<>());
 	}
 
@@ -108,12 +112,14 @@ class BackupsTests {
 			byte[] second = content();
 			byte[] noted = join(archive("two", second), BackupTrailer.note("db does not run"));
 			try (InputStream merged = merge(archive("one", first), noted)) {
+				assertThat(this.node.all()).hasSize(1);
 				TarReader tar = new TarReader(merged);
 				assertThat(next(tar, "volumes/one")).as("seed %d", this.seed).isEqualTo(first);
 				assertThat(next(tar, "volumes/two")).as("seed %d", this.seed).isEqualTo(second);
 				assertThat(next(tar, "checksums/1")).asString().contains(" volumes/one\0", " volumes/two\0");
 				assertThat(JsonMapper.shared().readTree(next(tar, "manifest.json")).toString())
 					.contains("[{\"Name\":\"one\"},{\"Name\":\"two\"}]", "\"complete\":false", "[\"db does not run\"]");
+				assertThat(this.node.all()).isEmpty();
 				assertThat(tar.next()).isNull();
 			}
 		}
@@ -129,6 +135,7 @@ class BackupsTests {
 			ByteArrayOutputStream sent = new ByteArrayOutputStream();
 			try (InputStream tar = merge(archive("one", content()), cut)) {
 				assertThatIOException().as("seed %d", this.seed).isThrownBy(() -> tar.transferTo(sent));
+				assertThat(this.node.all()).isEmpty();
 			}
 			assertThat(sent.toByteArray()).endsWith(BackupTrailer.note("The disk failed"));
 		}
@@ -172,7 +179,9 @@ class BackupsTests {
 			.<Supplier<EngineResponse>>map(
 					(bytes) -> () -> new EngineResponse(A, 200, Map.of(), new ByteArrayInputStream(bytes), () -> {
 					}))
-			.toList(), this.accounts, List.of(), this.failures::add);
+			.toList(), this.accounts, List.of(), this.failures::add,
+				this.node.holds
+					.take(ProjectChange.of(ProjectChange.Kind.BACKUP, Requests.ORIGIN, List.of()).asReservation()));
 	}
 
 	private static byte[] archive(String volume, byte[] content) {

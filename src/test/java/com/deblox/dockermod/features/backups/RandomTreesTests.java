@@ -60,7 +60,7 @@ class RandomTreesTests {
 				InputStream merged = new MergedBackup(
 						List.of(() -> new EngineResponse(new NodeName("a"), 200, Map.of(), part, () -> {
 						})), JsonNodeFactory.instance.objectNode(), List.of(), (failure) -> {
-						})) {
+						}, null)) {
 			CheckedBackup checked = new CheckedBackup(merged);
 			Files.copy(checked, this.folder.resolve("backup.tar"));
 			assertThat(Objects.requireNonNull(checked.readManifest()).at("/checksums/files").asInt())

@@ -68,6 +68,11 @@ class ReleasedBackupsTests {
 	}
 
 	@Test
+	void journalOfARestoreKeepsItsFormat() throws IOException {
+		Released.assertRecord("restore-journal", RestoreJournal.class);
+	}
+
+	@Test
 	void backupPassesTheCheckOfARestore() throws IOException {
 		for (Path backup : Released.files("backup.tar.gz")) {
 			try (InputStream archive = new GZIPInputStream(Files.newInputStream(backup))) {

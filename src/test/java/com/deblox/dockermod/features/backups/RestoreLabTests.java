@@ -3,8 +3,10 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
@@ -88,6 +90,39 @@ class RestoreLabTests extends LabTests {
 			lab.run("start-host", "node3");
 			await(60).until(() -> node1.send("POST", "/cluster/nodes/node3/register").status() < 300);
 		}
+	}
+
+	@Test
+	@Tag("release-outages")
+	void restoreWhoseNodeDiesIsRolledBackAndCanBeRepeated() throws IOException {
+		Path blog = MoveLab.project(this.folder, "blog",
+				"services: {db: {image: busybox, %s, volumes: ['data:/data', './files:/files']}}\nvolumes: {data: {}}"
+					.formatted(SERVICE));
+		done(lab.compose("node3", blog, "up", "-d"));
+		MoveLab.onDaemon("node3", "exec blog-db-1 sh -c", "echo rows >/data/file; cd /files; seq 20000 | xargs touch");
+		String tar = this.folder.resolve("blog.tar").toString();
+		dockermod(0, "backup", "blog", "--stop", "-o", tar);
+		removeBlog();
+		FileSystemUtils.deleteRecursively(blog);
+
+		CompletableFuture<Dockermod> restore = CompletableFuture
+			.supplyAsync(() -> Dockermod.run(node1, "restore", tar, "node2", "--start"), Thread::startVirtualThread);
+		await(120).pollInterval(Duration.ofMillis(10)).until(() -> Files.exists(blog.resolve("files")));
+		// the paused helper keeps the restore from ending before the kill
+		String filler = MoveLab.onDaemon("node2", "ps -q -f name=dockermod-helper-.*-folders");
+		MoveLab.onDaemon("node2", "pause " + filler);
+		breaks("kill", "node2");
+		MoveLab.onDaemon("node2", "unpause " + filler);
+		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() != 0);
+		assertThat(MoveLab.containers("node2")).anyMatch((name) -> name.endsWith("-journal"));
+
+		repair();
+		await(120).until(() -> MoveLab.containers("node2").isEmpty());
+		assertThat(MoveLab.volumes("node2")).doesNotContain("blog_data");
+		assertThat(blog).doesNotExist();
+		dockermod(0, "restore", tar, "node2", "--start");
+		assertThat(MoveLab.onDaemon("node2", "exec blog-db-1 sh -c", "echo $(cat /data/file; ls /files | wc -l)"))
+			.isEqualTo("rows 20000");
 	}
 
 	@Test

@@ -63,6 +63,9 @@ class CopyScriptTests {
 			mkdir -m 700 backup/folders/shop/db; echo rows >backup/folders/shop/db/rows; echo site >backup/folders/shop/site.conf
 			""";
 
+	private static final String FILLED = RESTORE
+			+ "ln -s ../site.conf backup/folders/shop/db/up; copy lacking folders/shop; copy fill folders/shop\n";
+
 	private static final List<String> SHOP = List.of("folders/shop/.dockermod-1.part", "folders/shop/bank.gpg",
 			"folders/shop/cache1/file", "folders/shop/new.tar.gz", "manifest.json", "volumes/one/large");
 
@@ -284,6 +287,36 @@ class CopyScriptTests {
 					"ln -s /tmp db | /shop/db", "mkdir -p site.conf/inner | /shop/site.conf" })
 	void restoreNamesAFileThatDiffers(String change, String path) throws Exception {
 		assertThat(run(RESTORE + "(cd folders/shop; " + change + "); copy lacking folders/shop")).startsWith(path);
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "printf ro >db/rows", "rm -r db", "rm db/up; touch db/up", "rm site.conf; mkdir site.conf" })
+	void unfillRemovesWhatAnInterruptedFillHasLeft(String state) throws Exception {
+		assertThat(run(FILLED + "(cd folders/shop; " + state + "); copy unfill; copy unfill; ls folders/shop").lines())
+			.containsExactly("compose.yaml", "link");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "echo more >>db/rows | /shop/db/rows", "printf rx >db/rows | /shop/db/rows",
+					"touch db/log | /shop/db/log", "ln -sfn other db/up | /shop/db/up",
+					"rm db/up; echo site >db/up | /shop/db/up", "mv db moved; ln -s moved db | /shop/db" })
+	void unfillRemovesNothingIfSomebodyHasWritten(String change, String path) throws Exception {
+		assertThat(run(FILLED + "(cd folders/shop; " + change
+				+ "); find folders >../before; copy unfill; find folders | diff ../before -"))
+			.startsWith(path);
+	}
+
+	@Test
+	void unfillBeforeAFillRemovesNothing() throws Exception {
+		run(RESTORE
+				+ "copy unfill; copy lacking folders/shop; cp {backup/,}folders/shop/site.conf; copy unfill; ls folders/shop/site.conf");
+	}
+
+	@Test
+	void emptyNamesOnlyFoldersWithoutAnyEntry() throws Exception {
+		assertThat(run("mkdir -p a b/lost+found; bash \"$SCRIPT\" empty a b c").lines()).containsExactly("a", "c");
 	}
 
 	@Test
