@@ -10,8 +10,8 @@
 
   let { steps, below }: Props = $props();
 
-  const WORDS = { create: 'Create', recreate: 'Recreate', scale: 'Scale', start: 'Start', restart: 'Restart', run: 'Run again', remove: 'Remove', keep: 'No change' };
-  const TONES = { create: 'good', recreate: 'warn', scale: 'warn', start: 'good', restart: 'warn', run: 'good', remove: 'bad', keep: 'soft' };
+  const WORDS = { create: 'Create', recreate: 'Recreate', scale: 'Scale', start: 'Start', restart: 'Restart', run: 'Run again', remove: 'Remove', keep: 'No change', wait: 'Waits' };
+  const TONES = { create: 'good', recreate: 'warn', scale: 'warn', start: 'good', restart: 'warn', run: 'good', remove: 'bad', keep: 'soft', wait: 'bad' };
 </script>
 
 <ul aria-label="Plan">

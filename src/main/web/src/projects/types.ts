@@ -2,7 +2,7 @@
 
 export interface Step {
   service: string;
-  action: 'create' | 'recreate' | 'scale' | 'start' | 'restart' | 'run' | 'remove' | 'keep';
+  action: 'create' | 'recreate' | 'scale' | 'start' | 'restart' | 'run' | 'remove' | 'keep' | 'wait';
   image: string;
   containers: number;
   order?: 'start-first' | 'stop-first';

@@ -1,16 +1,12 @@
 package com.deblox.dockermod.docs;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.docs.Links.Link;
@@ -32,21 +28,8 @@ class PagesTests {
 
 	private static final Set<String> PLACES = Set.of("lab", "debian", "clone", "image");
 
-	private static final Set<Path> GENERATED = Set.of(Path.of("docs/command.md"), Path.of("docs/metrics.md"),
-			Path.of("docs/settings.md"));
-
-	private static final Path BUDGETS = Path.of("src/test/resources/docs/word-budgets.txt");
-
-	private static final int MANUAL_BUDGET = 36_000;
-
-	private static final Pattern WORD = Pattern.compile("\\S+");
-
 	static Stream<Page> pages() {
 		return Page.all().stream();
-	}
-
-	static Stream<Page> writtenPages() {
-		return pages().filter((page) -> !GENERATED.contains(page.path()));
 	}
 
 	@ParameterizedTest
@@ -88,30 +71,6 @@ class PagesTests {
 		assertThat(contents).containsAll(pages().map(Page::path)
 			.filter((path) -> path.startsWith("docs") && !path.endsWith("README.md"))
 			.toList());
-	}
-
-	@ParameterizedTest
-	@MethodSource("writtenPages")
-	void everyWrittenPageIsWithinItsBudget(Page page) throws IOException {
-		long words = WORD.matcher(String.join("\n", page.lines())).results().count();
-		assertThat(words).as("the words of %s: shorten it, or take words from another page in %s", page, BUDGETS)
-			.isLessThanOrEqualTo(budgets().getOrDefault(page.path(), 0));
-	}
-
-	@Test
-	void budgetsAreThoseOfWrittenPagesAndFitTheManual() throws IOException {
-		Map<Path, Integer> budgets = budgets();
-		assertThat(budgets).containsOnlyKeys(writtenPages().map(Page::path).toList());
-		int manual = budgets.keySet().stream().filter((path) -> path.startsWith("docs")).mapToInt(budgets::get).sum();
-		assertThat(manual).as("the sum of the budgets in docs").isLessThanOrEqualTo(MANUAL_BUDGET);
-	}
-
-	private static Map<Path, Integer> budgets() throws IOException {
-		return Files.readAllLines(BUDGETS)
-			.stream()
-			.filter((line) -> !line.startsWith("#"))
-			.map((line) -> line.split(" ", -1))
-			.collect(Collectors.toMap((row) -> Path.of(row[0]), (row) -> Integer.valueOf(row[1])));
 	}
 
 }

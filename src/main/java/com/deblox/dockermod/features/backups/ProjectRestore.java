@@ -149,10 +149,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		}
 		return () -> {
 			try {
-				String error = this.services.projectBackups().start(project, images, context, warn);
-				if (error != null) {
-					throw DataHost.refusal(error);
-				}
+				this.services.projectBackups().start(project, images, context, warn);
 				checkResult(project, volumes, placeholders, fail);
 				return true;
 			}

@@ -210,7 +210,7 @@ public final class ComposeProgram {
 	 * @param text the standard output
 	 * @param messages the warnings, and the error
 	 */
-	record Output(boolean succeeded, String text, String messages) {
+	public record Output(boolean succeeded, String text, String messages) {
 	}
 
 }

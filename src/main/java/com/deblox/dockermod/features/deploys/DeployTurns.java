@@ -38,8 +38,8 @@ final class DeployTurns {
 
 	private final PermitPool permits = new PermitPool(null, "Too many deploys build or wait at this node", 64, 8);
 
-	/** Ends each turn, by its id. */
-	private final Map<String, Runnable> turns = new ConcurrentHashMap<>();
+	/** The current turns, by their ids. */
+	private final Map<String, Turn> turns = new ConcurrentHashMap<>();
 
 	DeployTurns(Holds holds, DeployHolds deploys) {
 		this.holds = holds;
@@ -75,10 +75,7 @@ final class DeployTurns {
 				progress.print(reason + ", so this one waits for up to " + patience.toSeconds() + " s.");
 			}
 		})) {
-			this.turns.put(id, () -> {
-				hold.close();
-				over.countDown();
-			});
+			this.turns.put(id, new Turn(hold, over));
 			progress.add(Map.of("turn", id));
 			return over.await(LONGEST_TURN.toSeconds(), TimeUnit.SECONDS) ? null
 					: new DeployFailure("The turn has expired");
@@ -96,7 +93,16 @@ final class DeployTurns {
 
 	/** Ends a turn, if this node has given it. */
 	void end(String id) {
-		Optional.ofNullable(this.turns.get(id)).ifPresent(Runnable::run);
+		Optional.ofNullable(this.turns.get(id)).ifPresent(Turn::end);
+	}
+
+	private record Turn(Hold hold, CountDownLatch over) {
+
+		void end() {
+			this.hold.close();
+			this.over.countDown();
+		}
+
 	}
 
 }

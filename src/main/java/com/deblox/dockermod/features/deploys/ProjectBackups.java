@@ -195,10 +195,9 @@ public final class ProjectBackups {
 	 * Runs {@code compose up} for an adopted project, and waits until its services run.
 	 * @param images the images of the services in this run, whatever the files say
 	 * @param warn gets the warnings of the check, such as of a variable without a value
-	 * @return the error, or {@code null}
+	 * @throws EngineException if they do not
 	 */
-	public @Nullable String start(SavedProject saved, Map<String, String> images, RequestContext context,
-			Consumer<String> warn) {
+	public void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
 		ProjectId project = here(saved);
 		OpenedProject opened = this.local.projects().open(project, List.of(), context);
 		ProjectDraft draft = new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false);
@@ -208,10 +207,9 @@ public final class ProjectBackups {
 			this.local.deployer()
 				.start(project, ProjectChange.Kind.DEPLOY, null, () -> order, context)
 				.await(ComposeRuns.LONGEST_WAIT);
-			return null;
 		}
 		catch (IOException ex) {
-			return "Compose could not run: " + ex.getMessage();
+			throw new DeployFailure("Compose could not run: " + ex.getMessage());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -123,7 +123,7 @@ public final class ProjectStore {
 	 * Forgets the files to roll back to, because a run of these files has succeeded.
 	 * @param mounted the files that containers still mount
 	 */
-	void confirm(ProjectId project, Map<String, String> files, Collection<MountedFile> mounted) {
+	public void confirm(ProjectId project, Map<String, String> files, Collection<MountedFile> mounted) {
 		StoredProject stored = find(project);
 		if (stored != null && stored.files().equals(files)) {
 			replace(stored, null, mounted);

@@ -50,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -248,11 +249,11 @@ class BackupJournalsTests {
 					}));
 			BackupImages images = mock(BackupImages.class, (call) -> "db");
 			ProjectBackups projects = mock();
-			given(projects.start(any(), any(), any(), any())).willAnswer((call) -> {
+			willAnswer((call) -> {
 				assertHeld("restore");
 				this.node.holds.take(ProjectChange.of(DEPLOY.kind(), call.getArgument(2), DEPLOY.scopes())).close();
 				return null;
-			});
+			}).given(projects).start(any(), any(), any(), any());
 			ToolContainers tools = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
 					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes));

@@ -269,9 +269,9 @@ class DeployLabTests extends LabTests {
 		shop.write("compose.yaml", file.replace("'1'", "'2'"));
 		Process client = Dockermod.start(node2, this.folder.resolve("out"), this.folder.resolve("err"), shop.words());
 		await(60).until(() -> Files.readString(this.folder.resolve("out")).contains("shop-web-3  Healthy"));
-		assertThat(shop.tryDeploy().err()).contains("is already changing shop");
-		assertThat(Dockermod.run(node2, "update", "shop-db-1", "--env", "V=3").err())
-			.contains("A deploy of shop has not ended");
+		assertThat(shop.tryDeploy("--max-wait=0").err()).contains("The deploy of shop", "has not ended");
+		assertThat(Dockermod.run(node2, "update", "shop-db-1", "--env", "V=3").err()).contains("The deploy of shop",
+				"has not ended");
 		client.destroyForcibly();
 		breaks(crash, victim);
 		lab.repair();

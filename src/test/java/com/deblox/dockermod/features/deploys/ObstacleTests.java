@@ -49,7 +49,7 @@ class ObstacleTests {
 	void updateConfigReadsTheTimesOfGoAndRefusesEndlessOnes() {
 		assertThat(UpdateConfig
 			.of(json("{'deploy':{'update_config':{'parallelism':2,'delay':'1m1.5s','monitor':'500ms'}}}")))
-			.isEqualTo(new UpdateConfig("", 2, Duration.ofMillis(61_500), Duration.ofMillis(500)));
+			.isEqualTo(new UpdateConfig(null, 2, Duration.ofMillis(61_500), Duration.ofMillis(500)));
 		assertThatThrownBy(() -> UpdateConfig.of(json("{'deploy':{'update_config':{'delay':'1h0m0s'}}}")))
 			.hasMessageContaining("at most 10m");
 	}

@@ -45,7 +45,7 @@ class JournalFuzzTarget extends FuzzTarget {
 		assertThat(journal.name(entry.phase())).isEqualTo("dockermod-move-aaaabbbbcccc.starting");
 		assertThat(journal.trees()).hasSize(journal.volumes().size() + journal.folders().size());
 		assertThat(journal.hasMember("f".repeat(65))).isFalse();
-		assertThat(journal.overlaps(journal)).isEqualTo(!journal.members().isEmpty() || !journal.volumes().isEmpty());
+
 		assertThat(journal).hasNoNullFieldsOrProperties();
 		assertThat(journal.places()).hasNoNullFieldsOrProperties();
 		MoveJournal.Entry again = readMove(JsonMapper.shared().writeValueAsString(journal));

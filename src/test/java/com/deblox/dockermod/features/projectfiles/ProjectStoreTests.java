@@ -104,7 +104,7 @@ class ProjectStoreTests {
 	@Test
 	void previousFilesSurviveARestartUntilARunSucceeds() {
 		Map<String, String> bad = Map.of(".env", "PASSWORD=");
-		start("a", SECRET).put(SHOP, ProjectLayout.of("/srv"), bad, FILES, List.of(), Caller.TOKEN);
+		start("a", SECRET).put(SHOP, ProjectLayout.of("/srv"), bad, FILES, List.of(), null, Caller.TOKEN);
 		ProjectStore store = restart("a", SECRET);
 		store.confirm(SHOP, FILES, List.of());
 		assertThat(store.of("").getFirst().previousOf(bad)).isEqualTo(FILES);
@@ -118,7 +118,7 @@ class ProjectStoreTests {
 		ProjectStore store = start(null, SECRET);
 		Map<String, String> large = Map.of("a", "x".repeat(ProjectDraft.MOST_BYTES));
 		IntStream.range(0, 4).forEach((i) -> put(store, new ProjectId("p" + i, "ann", "node1"), large));
-		store.put(new ProjectId("more", "ann", "node1"), ProjectLayout.of("/srv"), FILES, large, List.of(),
+		store.put(new ProjectId("more", "ann", "node1"), ProjectLayout.of("/srv"), FILES, large, List.of(), null,
 				Caller.TOKEN);
 		assertThat(store.of("ann")).hasSize(5).allMatch((stored) -> stored.previous() == null);
 	}
@@ -127,7 +127,7 @@ class ProjectStoreTests {
 	void mountedFilesSurviveARestartInEachVersionAndOnlyForTheirOwner() {
 		MountedFile now = new MountedFile("shop_dockermod-files", "", "2-.env", ".env", "PASSWORD=grüße-1234", 0, 1, 2);
 		MountedFile old = new MountedFile("shop_dockermod-files", "", "1-.env", ".env", "", 0, 1, 2);
-		start("a", SECRET).put(SHOP, ProjectLayout.of("/srv"), FILES, Map.of(), List.of(now, old), Caller.TOKEN);
+		start("a", SECRET).put(SHOP, ProjectLayout.of("/srv"), FILES, Map.of(), List.of(now, old), null, Caller.TOKEN);
 		ProjectStore store = restart("a", SECRET);
 		assertThat(store.of("").getFirst().toJson()).containsOnlyOnce("PASSWORD");
 		assertThat(store.findMounted("", now.volume())).containsExactly(now, old);
@@ -147,7 +147,7 @@ class ProjectStoreTests {
 							 "layout": {"folder": "/srv", "composeFiles": ["c.yaml"], "envFiles": []}, "later": 1}""",
 					StoredProject.class))
 			.isEqualTo(new StoredProject(SHOP, new ProjectLayout("/srv", List.of("c.yaml"), List.of()),
-					Map.of("c.yaml", "x"), 5, "ann", null, null));
+					Map.of("c.yaml", "x"), 5, "ann", null, null, null));
 	}
 
 	private ProjectStore restart(String disk, @Nullable String secret) {
