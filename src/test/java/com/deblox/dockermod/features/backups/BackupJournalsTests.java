@@ -253,7 +253,7 @@ class BackupJournalsTests {
 				this.node.holds.take(ProjectChange.of(DEPLOY.kind(), call.getArgument(2), DEPLOY.scopes())).close();
 				return null;
 			});
-			ToolContainers tools = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
+			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
 					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes));
 		}
