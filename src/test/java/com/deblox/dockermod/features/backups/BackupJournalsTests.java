@@ -254,7 +254,7 @@ class BackupJournalsTests {
 				this.node.holds.take(ProjectChange.of(DEPLOY.kind(), call.getArgument(2), DEPLOY.scopes())).close();
 				return null;
 			}).given(projects).start(any(), any(), any(), any());
-			ToolContainers tools = new ToolContainers(() -> hosts.self(RequestContext.ofNode()));
+			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
 					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes));
 		}
