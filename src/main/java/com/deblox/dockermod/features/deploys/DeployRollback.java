@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,8 +86,10 @@ final class DeployRollback {
 	/**
 	 * Removes the new containers, and brings the old ones back.
 	 * @param files gives the files back to the retired containers, before they start
+	 * @param hasReadNewFiles selects the other containers that must read them again
 	 */
-	void run(List<ContainerDetails> all, Consumer<List<ContainerDetails>> files) {
+	void run(List<ContainerDetails> all, Consumer<List<ContainerDetails>> files,
+			Predicate<ContainerDetails> hasReadNewFiles) {
 		List<ContainerDetails> retired = all.stream().filter(this::isRetired).toList();
 		// keep a new container if the old one is out of reach, because its service would
 		// have none otherwise
@@ -120,7 +123,7 @@ final class DeployRollback {
 				});
 			level.stream()
 				.filter((one) -> !isRetired(one))
-				.forEach((one) -> attempt(one.name(), () -> follow(one, back)));
+				.forEach((one) -> attempt(one.name(), () -> follow(one, back, hasReadNewFiles)));
 		}
 	}
 
@@ -154,11 +157,15 @@ final class DeployRollback {
 	 * Restarts a container with those that it depends on, or starts one that the deploy
 	 * has brought down.
 	 */
-	private void follow(ContainerDetails listed, List<ContainerDetails> back) {
+	private void follow(ContainerDetails listed, List<ContainerDetails> back,
+			Predicate<ContainerDetails> hasReadNewFiles) {
 		ContainerDetails one = this.client.inspect(listed.id());
 		if (one.isRunning()
 				&& back.stream().anyMatch((other) -> Project.restartsWith(one, other) || Sharing.isTied(one, other))) {
 			this.lifecycle.restart(one, this.lifecycle.hooks().find(one), this.client);
+		}
+		else if (one.isRunningOrRestarting() && hasReadNewFiles.test(one)) {
+			this.client.restart(one.id());
 		}
 		// one that has ended well by itself must not do its work again
 		else if (!one.isRunningOrRestarting()

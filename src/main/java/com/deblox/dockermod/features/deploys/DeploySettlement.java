@@ -60,10 +60,11 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		boolean isDone = deploy.state() == Deploy.State.DONE;
 		List<NodeName> hosts = journal.replicas().stream().map((replica) -> new NodeName(replica.node())).toList();
 		Set<NodeName> missing = new TreeSet<>();
-		List<ContainerSummary> rows = hosts.isEmpty() ? List.of()
-				: this.containers.listAlsoOn(hosts.stream(), deploy.project(), context, missing::add);
+		List<ContainerSummary> rows = this.containers.listAlsoOn(hosts.stream(), deploy.project(), context,
+				missing::add);
 		// any other host can have a new container, if it was there when the rollout began
-		missing.removeIf((host) -> !hosts.contains(host) && (isDone || journal.absent().contains(host.value())));
+		missing.removeIf((host) -> !hosts.contains(host)
+				&& (isDone || hosts.isEmpty() || journal.absent().contains(host.value())));
 		EngineClient client = this.containers.client(context);
 		Map<Boolean, List<ContainerDetails>> staysNew = rows.stream()
 			.filter((row) -> !isDone || journal.findRetired(row).isPresent())
@@ -74,7 +75,8 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {
 			containers.run(staysNew.getOrDefault(false, List.of()),
-					(retired) -> hasFiles.set(this.files.rollBack(deploy, retired, context, progress)));
+					(retired) -> hasFiles.set(this.files.rollBack(deploy, retired, context, progress)),
+					(one) -> hasFiles.get() && this.files.hasReadNewFiles(deploy, one));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());
 		if (containers.isComplete() && !hasFiles.get()) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -107,6 +108,21 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		failed.keySet().retainAll(texts.keySet());
 		this.files.reject(deploy.layout(), failed, texts, context).forEach(progress::print);
 		return true;
+	}
+
+	/**
+	 * Whether a container of the home has started, as after a reboot, while it mounted
+	 * new files.
+	 */
+	boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
+		Deploy.FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
+		return former != null && this.files.isHome(deploy.project())
+				&& deploy.versions()
+					.getOrDefault(container.label(Labels.SERVICE), Map.of())
+					.keySet()
+					.stream()
+					.anyMatch(former.onHost()::containsKey)
+				&& Instant.parse(container.startedAt()).toEpochMilli() >= deploy.began();
 	}
 
 	/**

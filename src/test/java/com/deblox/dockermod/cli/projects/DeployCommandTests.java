@@ -75,13 +75,33 @@ class DeployCommandTests {
 				web: It has a fixed port.
 				The project shop is deployed on node2.
 				""", ""));
-		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "deploy/preview",
-				"POST " + PATH + "deploy?node=node2");
+		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=600&rollback=false",
+				"POST " + PATH + "deploy/preview", "POST " + PATH + "deploy?node=node2&turn=t1");
 		assertThat(this.user.deploys).containsExactly(CliJson.read("""
 				{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
 				"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
 				"variables": {"TAG": "2"}, "modes": {}}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
 				"recreate": false, "accept": false}""".formatted(this.user.project)));
+	}
+
+	@Test
+	void deployWhenItsTurnDoesNotComeBuildsNothing() throws IOException {
+		model("\"build\": {},");
+		this.user.node.json(PATH + "turn", "{\"line\": \"It waits.\"}\n{\"done\": true, \"error\": \"It is held\"}");
+		assertThat(this.user.deploy("--max-wait", "5")).isEqualTo(new CommandResult(1, "It waits.\n", "It is held\n"));
+		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=5&rollback=false");
+	}
+
+	@Test
+	void deployWhenTheNodeGivesNoTurnsGoesOn() {
+		this.user.node.routes("").error(PATH + "turn", 404, "{\"error\": \"There is nothing at this path\"}");
+		assertThat(this.user.deploy().status()).isZero();
+	}
+
+	@Test
+	void deployWhenServicesWaitHasStatusFour() {
+		this.user.answer("deploy", "{\"done\": true, \"error\": \"db waits\", \"waiting\": [\"db\"]}");
+		assertThat(this.user.deploy()).isEqualTo(new CommandResult(4, "Files: compose.yaml\n", "db waits\n"));
 	}
 
 	@Test
@@ -220,7 +240,7 @@ class DeployCommandTests {
 		assertThat(this.user.sent("/logins").propertyNames()).containsExactly("old.example.com");
 		assertThat(this.user.run("rollback", "shop", "--to", "5", "--force").status()).isZero();
 		assertThat(this.user.node.requests).endsWith("POST " + PATH + "rollback/preview?to=5",
-				"POST " + PATH + "rollback?node=node2&to=5");
+				"POST " + PATH + "rollback?node=node2&to=5&turn=t1");
 		assertThat(this.user.sent("")).isEqualTo(CliJson.read("{\"accept\": true, \"logins\": {}}"));
 	}
 

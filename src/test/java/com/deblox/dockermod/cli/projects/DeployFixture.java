@@ -40,6 +40,7 @@ public final class DeployFixture implements AutoCloseable {
 		this.variables.putAll(Map.of("DOCKERMOD_NODE", this.node.url(), "HOME", home.toString(), "PATH",
 				home.resolve("bin") + ":/usr/bin:/bin"));
 		preview("");
+		this.node.json(PATH + "turn", "{\"turn\": \"t1\"}");
 		answer("deploy", "{\"done\": true}\n");
 	}
 

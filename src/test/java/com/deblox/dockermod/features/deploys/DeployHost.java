@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -110,8 +112,15 @@ final class DeployHost implements Engine {
 		return this.daemon.containers().stream().map((one) -> new ContainerDetails(one.deepCopy())).toList();
 	}
 
+	/** As in Docker, a restart policy starts only a container that has run before. */
 	synchronized void reboot() {
 		this.daemon.restart();
+		for (ObjectNode container : this.daemon.containers()) {
+			ContainerDetails view = new ContainerDetails(container);
+			boolean runs = view.isRunning()
+					&& this.filesAtStart.replace(view.id(), this.folder.getOrDefault("site.conf", "")) != null;
+			container.withObjectProperty("State").put("Running", runs).put("StartedAt", Instant.now().toString());
+		}
 		checkDatabases();
 	}
 
@@ -131,6 +140,9 @@ final class DeployHost implements Engine {
 			ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
 			spec.withObjectProperty("Labels").put(RequestId.LABEL, request.id().value());
 			return this.daemon.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+		}
+		if (request.operation().name().equals("POST /containers/{id}/restart")) {
+			return execute(request.withPath(DockerPath.of("containers", request.path().containerReference(), "start")));
 		}
 		if (request.operation().name().equals("POST /containers/{id}/start")) {
 			this.filesAtStart.put(request.path().containerReference(), this.folder.getOrDefault("site.conf", ""));
