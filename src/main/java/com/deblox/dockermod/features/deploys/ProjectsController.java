@@ -64,25 +64,27 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "up", null, request, response);
+			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "up", null, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/turn")
 	void turn(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(name = "wait", defaultValue = "0") int seconds,
-			@RequestParam(defaultValue = "false") boolean rollback, HttpServletRequest request,
-			HttpServletResponse response) throws IOException, ServletException {
+			@RequestParam(defaultValue = "0") int wait, @RequestParam(defaultValue = "false") boolean rollback,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		ObservedRequests.onlyReads(request);
-		StreamedResponse.send(request, response, this.projects.awaitTurn(target(name, node, request),
-				rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(seconds)), null,
-				true);
+		StreamedResponse.send(request, response,
+				this.projects.awaitTurn(target(name, node, request),
+						rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)),
+				null, true);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
 	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "deploy", null, request, response);
+			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
+			HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "deploy", null, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
@@ -95,9 +97,9 @@ class ProjectsController {
 
 	@PostMapping("/cluster/projects/{name}/rollback")
 	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
-			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
-			throws IOException, ServletException {
-		follow(target(name, node, request), "rollback", to, request, response);
+			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable Long to,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		follow(target(name, node, request), "rollback", to, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback/preview")
@@ -122,7 +124,7 @@ class ProjectsController {
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "down", null, request, response);
+		follow(target(name, node, request), "down", null, null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
@@ -135,14 +137,13 @@ class ProjectsController {
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "progress", null, request, response);
+		follow(target(name, node, request), "progress", null, null, request, response);
 	}
 
-	private void follow(Projects.Target target, String verb, @Nullable Long to, HttpServletRequest request,
-			HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response,
-				this.projects.send(target, verb, to, request.getParameter("turn"), request.getInputStream()), null,
-				false);
+	private void follow(Projects.Target target, String verb, @Nullable Long to, @Nullable String turn,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()),
+				null, false);
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
