@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Sends a request for a project to the node that does the work: to its home, or for a
  * deploy to a substitute while the home is unavailable.
  */
-record DeployDispatch(Cluster cluster, Nodes nodes, ProjectContainers containers, DeployHolds holds,
-		DeployTurns turns) {
+record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployHolds holds, DeployTurns turns) {
 
 	static final String NO_DEPLOYS = "cannot deploy a project";
 
@@ -56,7 +55,7 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectContainers containers
 	EngineResponse send(ProjectId project, String verb, @Nullable Long to, @Nullable String turn,
 			byte @Nullable [] body, RequestContext context) {
 		Node home = this.cluster.node(project.node());
-		NodeName runner = verb.equals("down") ? home.name() : this.containers.runnerOf(project);
+		NodeName runner = verb.equals("down") ? home.name() : this.places.runnerOf(project);
 		if (!runner.equals(home.name()) && this.nodes.lackedLast(home.name(), Capability.HOLDS)) {
 			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
 					+ " is unavailable, and has an older version of DockerMod, which "

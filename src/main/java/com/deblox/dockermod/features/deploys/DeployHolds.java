@@ -34,16 +34,16 @@ final class DeployHolds {
 
 	private final Cluster cluster;
 
-	private final ProjectContainers containers;
+	private final ProjectPlaces places;
 
 	private final DeployHistory history;
 
 	private final PlaceClaims claims;
 
-	DeployHolds(Holds holds, Cluster cluster, ProjectContainers containers, DeployHistory history, PlaceClaims claims) {
+	DeployHolds(Holds holds, Cluster cluster, ProjectPlaces places, DeployHistory history, PlaceClaims claims) {
 		this.holds = holds;
 		this.cluster = cluster;
-		this.containers = containers;
+		this.places = places;
 		this.history = history;
 		this.claims = claims;
 		holds.includeOlderNodes(this::ofOlderNodes);
@@ -88,7 +88,7 @@ final class DeployHolds {
 		String name = ContainerEntry.project(project.name(), context.caller().ownerOfNew(null));
 		NodeName first = this.claims.claim(PlaceClaims.Kind.PROJECT, name, new NodeName(project.node()), context);
 		if (!first.value().equals(project.node())
-				&& !this.containers.homes(project.name(), context.caller()).contains(project.node())) {
+				&& !this.places.homes(project.name(), context.caller()).contains(project.node())) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name()
 					+ " has just been created on " + first + ": choose that host, or another name");
 		}
@@ -103,11 +103,11 @@ final class DeployHolds {
 	/** Holds the name on all hosts, unless several of them have separate projects. */
 	ProjectChange changeOf(ProjectId project, ProjectChange.Kind kind, @Nullable String turn, RequestContext context) {
 		Caller caller = context.caller();
-		String home = (this.containers.homes(project.name(), caller).size() > 1) ? project.node() : HoldScope.ANYWHERE;
+		String home = (this.places.homes(project.name(), caller).size() > 1) ? project.node() : HoldScope.ANYWHERE;
 		// the prefix keeps a client from naming the id of another kind of reservation
 		return new ProjectChange(kind, (turn != null) ? "turn-" + Sha256.hex(turn) : context.id().value(),
 				caller.name(),
-				this.containers.owners(project, caller)
+				this.places.owners(project, caller)
 					.map((owner) -> HoldScope.project(owner, project.name(), home))
 					.toList(),
 				false);

@@ -97,8 +97,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		ProjectLayout known = this.files.layout(project, existing);
 		DeployOptions options = DeployOptions.of(texts);
 		String folder = UnixPaths.clean(json.path("folder").asString(""));
-		boolean isHome = this.files.isHome(project);
-		boolean isSame = isHome && (folder.equals(known.folder()) || (existing.isEmpty() && stored == null))
+
+		boolean isSame = this.files.isHome(project)
+				&& (folder.equals(known.folder()) || (existing.isEmpty() && stored == null))
 				&& hasSameFiles(folder, options.composeFiles(), texts, context);
 		ProjectLayout layout = new ProjectLayout(isSame ? folder : known.folder(), options.composeFiles(),
 				options.envFiles());
@@ -107,20 +108,31 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			layout = earlier.layout().hasFilesOnHost() ? earlier.layout() : known;
 		}
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
-		Map<String, String> there = !onHost ? Map.of() : !isHome ? kept : this.files.readOnHost(layout.folder(),
-				Stream.concat(texts.keySet().stream(), kept.keySet().stream()).distinct().toList(), context);
-		// the folder can still have texts from before a deploy that ran without its host
-		Map<String, String> written = new HashMap<>(kept);
-		there.forEach((name, text) -> {
-			if (stored != null && stored.supersedes(name, text)) {
-				written.put(name, text);
-			}
-		});
+		Map<String, String> there = onHost ? readFolder(project, layout, texts, kept, context) : Map.of();
 		return new DeployOrder(
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
-				onHost ? layout : layout.withoutFiles(), images, new SentFiles(texts, there, written, isSame),
+				onHost ? layout : layout.withoutFiles(), images,
+				new SentFiles(texts, there, lastWritten(stored, there), isSame),
 				(earlier != null) ? Long.valueOf(earlier.number()) : null);
+	}
+
+	/** A substitute of the home takes the cluster's copy for the folder. */
+	private Map<String, String> readFolder(ProjectId project, ProjectLayout layout, Map<String, String> texts,
+			Map<String, String> kept, RequestContext context) {
+		return !this.files.isHome(project) ? kept : this.files.readOnHost(layout.folder(),
+				Stream.concat(texts.keySet().stream(), kept.keySet().stream()).distinct().toList(), context);
+	}
+
+	/** The folder can still have texts from before a deploy that ran without its host. */
+	private static Map<String, String> lastWritten(@Nullable StoredProject stored, Map<String, String> there) {
+		if (stored == null) {
+			return Map.of();
+		}
+		Map<String, String> written = new HashMap<>(there);
+		written.entrySet().removeIf((file) -> !stored.supersedes(file.getKey(), file.getValue()));
+		stored.files().forEach(written::putIfAbsent);
+		return written;
 	}
 
 	/** Whether this host has the client's folder, with the same compose files. */

@@ -28,7 +28,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectDraft;
  * record of its success. A failure before that record rolls it back.
  */
 record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages images, DeployPlanner planner,
-		ProjectContainers containers, ComposeCalls compose, Lifecycle lifecycle, DeploySettlement settlement) {
+		ProjectContainers containers, ProjectPlaces places, ComposeCalls compose, Lifecycle lifecycle,
+		DeploySettlement settlement) {
 
 	/** Writes the journal, and then the files. */
 	Deploy begin(DeployRun run) {
@@ -37,8 +38,8 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		Deploy deploy = new Deploy(run.project(), this.history.lastNumber(run.project()) + 1, Deploy.State.RUNNING, 0,
 				this.history.now(), caller.name(), run.order().rollbackTo(), run.draft().layout(), goal.files(),
 				Map.of(), goal.versions(), Map.of(), List.of(),
-				new Deploy.Journal(RequestId.random().value(), caller.toText(), List.of(),
-						this.containers.self().value(), List.of(), this.files.describe(run), null));
+				new Deploy.Journal(RequestId.random().value(), caller.toText(), List.of(), this.places.self().value(),
+						List.of(), this.files.describe(run), null));
 		try {
 			this.history.record(deploy);
 			this.files.save(run);
@@ -74,7 +75,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			}
 			else {
 				List<ContainerDetails> before = new ArrayList<>();
-				journal = journal.with(describe(run, plan, rows, before), this.containers.unavailableHosts());
+				journal = journal.with(describe(run, plan, rows, before), this.places.unavailableHosts());
 				deploy = this.history.record(begun.with(journal));
 				new Rollout(run, new Project(before), journal, this.compose, this.containers, this.images,
 						this.lifecycle)

@@ -11,11 +11,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ ProjectsController.class, ProjectContainers.class, Projects.class, ComposeRuns.class, ProjectBackups.class,
-		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class, DeployImages.class,
-		DeployPlanner.class, Deployer.class, DeployHolds.class, DeployTurns.class, DeployDispatch.class,
-		DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class,
-		ComposeFilter.Services.class })
+@Import({ ProjectsController.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
+		ProjectBackups.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
+		DeployImages.class, DeployPlanner.class, Deployer.class, DeployHolds.class, DeployTurns.class,
+		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,
+		LastDeploys.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

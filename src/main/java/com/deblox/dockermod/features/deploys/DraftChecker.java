@@ -45,6 +45,8 @@ final class DraftChecker {
 
 	private final ProjectContainers containers;
 
+	private final ProjectPlaces places;
+
 	private final ProjectFiles files;
 
 	private final FileHosts hosts;
@@ -55,12 +57,13 @@ final class DraftChecker {
 
 	private final LostReplicas lost;
 
-	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectFiles files, FileHosts hosts,
-			NodePorts ports, DeployPlanner planner, LostReplicas lost) {
+	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectPlaces places, ProjectFiles files,
+			FileHosts hosts, NodePorts ports, DeployPlanner planner, LostReplicas lost) {
 		this.lost = lost;
 		this.planner = planner;
 		this.program = program;
 		this.containers = containers;
+		this.places = places;
 		this.files = files;
 		this.hosts = hosts;
 		this.ports = ports;
@@ -81,7 +84,7 @@ final class DraftChecker {
 				.stream()
 				.collect(Collectors.toMap(Function.identity(), model::imageOf));
 			model.setImages(order.images().pinned());
-			this.containers.checkAlone(project, context.caller(), model.owners());
+			this.places.checkAlone(project, context.caller(), model.owners());
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
 			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, waiting, context);
@@ -113,7 +116,7 @@ final class DraftChecker {
 	}
 
 	List<LostReplicas.Replica> findLost(ProjectId project, RequestContext context) {
-		return this.containers.owners(project, context.caller())
+		return this.places.owners(project, context.caller())
 			.flatMap((owner) -> this.lost
 				.find(ContainerEntry.project(project.name(), owner.isEmpty() ? null : owner),
 						new NodeName(project.node()), context)

@@ -7,11 +7,11 @@ import com.deblox.dockermod.core.projects.Deploys;
 /**
  * Answers from the history of deploys, which all nodes have.
  */
-record LastDeploys(ProjectContainers containers, DeployHistory history) implements Deploys {
+record LastDeploys(ProjectPlaces places, DeployHistory history) implements Deploys {
 
 	@Override
 	public boolean startsFirst(ContainerDetails container) {
-		return this.history.of(this.containers.projectOf(container))
+		return this.history.of(this.places.projectOf(container))
 			.stream()
 			.limit(1)
 			.anyMatch((deploy) -> container.label(Labels.CONFIG_HASH)

@@ -25,8 +25,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
  * Opens and removes the compose projects whose home is this host.
  */
 record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose, DeployHolds holds,
-		ProjectContainers containers, ProjectFiles files, FileVolumes volumes, DeployImages images,
-		DeployHistory history) {
+		ProjectContainers containers, ProjectPlaces places, ProjectFiles files, FileVolumes volumes,
+		DeployImages images, DeployHistory history) {
 
 	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
 		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
@@ -53,7 +53,7 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 * No recovery repeats a removal, because somebody may have started the project again.
 	 */
 	RunOutput down(ProjectId project, RequestContext context) throws IOException, InterruptedException {
-		this.containers.checkAlone(project, context.caller(), Set.of());
+		this.places.checkAlone(project, context.caller(), Set.of());
 		return this.runs.start(project, context, this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context),
 				(progress) -> () -> {
 					this.compose.call(new ComposeProgram.Command(
@@ -68,10 +68,10 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 
 	/** Refuses as {@link #down} does, or names the containers that it would remove. */
 	Removal previewDown(ProjectId project, RequestContext context) {
-		this.containers.checkAlone(project, context.caller(), Set.of());
+		this.places.checkAlone(project, context.caller(), Set.of());
 		this.holds.checkFree(project, ProjectChange.Kind.REMOVAL, null, context);
 		checkInstalled();
-		return new Removal(project.node(), this.containers.names(project, context.caller()));
+		return new Removal(project.node(), this.places.names(project, context.caller()));
 	}
 
 	void checkInstalled() {

@@ -40,16 +40,19 @@ public final class ProjectBackups {
 
 	private final ProjectContainers containers;
 
+	private final ProjectPlaces places;
+
 	private final ProjectFiles files;
 
 	private final ProjectStore store;
 
 	ProjectBackups(NodeName self, Projects projects, ComposeFilter.Services local, ProjectContainers containers,
-			ProjectFiles files, ProjectStore store) {
+			ProjectPlaces places, ProjectFiles files, ProjectStore store) {
 		this.self = self;
 		this.projects = projects;
 		this.local = local;
 		this.containers = containers;
+		this.places = places;
 		this.files = files;
 		this.store = store;
 	}
@@ -61,7 +64,7 @@ public final class ProjectBackups {
 	 * @param owner the owner of its containers, or an empty string
 	 */
 	public @Nullable SavedProject save(String name, String owner) {
-		ProjectId project = new ProjectId(name, owner, this.containers.homeOfPart(name, this.self));
+		ProjectId project = new ProjectId(name, owner, this.places.homeOfPart(name, this.self));
 		if (!owner.isEmpty()) {
 			return saved(find(project, Set.of()));
 		}
@@ -123,12 +126,12 @@ public final class ProjectBackups {
 							+ "restore it without --start, and ask the owner to run 'dockermod projects apply "
 							+ saved.name() + "'");
 		}
-		List<String> hosts = this.containers.hosts(saved.name(), RequestContext.ofNode().caller());
+		List<String> hosts = this.places.hosts(saved.name(), RequestContext.ofNode().caller());
 		if (!hosts.isEmpty()) {
 			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
 					+ ": remove them, unregister a host that is gone for good, or restore without --start");
 		}
-		Map<String, String> files = merge(saved, find(project, this.containers.otherHomes(project)));
+		Map<String, String> files = merge(saved, find(project, this.places.otherHomes(project)));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
 		this.local.projects().checkInstalled();
@@ -145,7 +148,7 @@ public final class ProjectBackups {
 	 */
 	public void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
 		ProjectId project = here(saved);
-		Set<String> others = this.containers.otherHomes(project);
+		Set<String> others = this.places.otherHomes(project);
 		StoredProject stored = find(project, others);
 		boolean moves = stored != null && !stored.project().equals(project);
 		if (!starts && (!others.isEmpty() || (!moves && saved.layout().hasFilesOnHost()))) {

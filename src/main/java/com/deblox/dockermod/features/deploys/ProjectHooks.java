@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Finds the hooks of a container by asking the home of its project, which reads the
  * project's files. A container gets only the hooks in its owner's files.
  */
-record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore store) implements Hooks.Source {
+record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) implements Hooks.Source {
 
 	static final String VERB = "hooks";
 
@@ -50,7 +50,7 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 		}
 		RequestContext context = owner.isEmpty() ? RequestContext.ofNode()
 				: new RequestContext(Caller.ofOwner(owner), RequestId.random());
-		ProjectId project = this.containers.projectOf(container);
+		ProjectId project = this.places.projectOf(container);
 		NodeName home = new NodeName(project.node());
 		StoredProject stored = this.store.find(project);
 		boolean hasHooks = stored != null && mayHaveHooks(stored.files());
@@ -68,11 +68,10 @@ record ProjectHooks(Cluster cluster, ProjectContainers containers, ProjectStore 
 
 	private Hooks ask(NodeName home, ContainerDetails container, RequestContext context, boolean hasHooks) {
 		String name = container.label(Labels.PROJECT);
-		NodeResponse response = this.cluster
-			.executeOn(List.of(this.containers.runnerOf(this.containers.projectOf(container))),
-					EngineRequest.of("POST",
-							DockerPath.of("host", "compose", VERB).with("project", name).with("home", home.value()),
-							context, Deadline.in(TIME)))
+		NodeResponse response = this.cluster.executeOn(List.of(this.places.runnerOf(this.places.projectOf(container))),
+				EngineRequest.of("POST",
+						DockerPath.of("host", "compose", VERB).with("project", name).with("home", home.value()),
+						context, Deadline.in(TIME)))
 			.getFirst();
 		JsonNode services = response.json();
 		if (services != null) {

@@ -54,19 +54,22 @@ public final class Projects {
 
 	private final ProjectContainers containers;
 
+	private final ProjectPlaces places;
+
 	private final ProjectStore store;
 
 	private final DeployHistory history;
 
 	private final DeployDispatch dispatch;
 
-	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectStore store,
+	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectPlaces places, ProjectStore store,
 			DeployHistory history, DeployDispatch dispatch) {
 		this.dispatch = dispatch;
 		this.history = history;
 		this.cluster = cluster;
 		this.rights = rights;
 		this.containers = containers;
+		this.places = places;
 		this.store = store;
 	}
 
@@ -83,7 +86,7 @@ public final class Projects {
 		}
 		Predicate<String> hasFiles = (
 				owner) -> this.store.of(owner).stream().anyMatch((stored) -> stored.project().name().equals(name));
-		Predicate<String> hasObjects = (owner) -> this.containers.exists(name, owner);
+		Predicate<String> hasObjects = (owner) -> this.places.exists(name, owner);
 		// prefer the owner of the files, because a label in a user's files can give the
 		// containers to a group
 		String owner = Stream.of(hasFiles.and(hasObjects), hasFiles, hasObjects)
@@ -113,7 +116,7 @@ public final class Projects {
 		return !all ? kept
 				: Stream
 					.concat(kept.stream(),
-							this.containers.projects(context.caller())
+							this.places.projects(context.caller())
 								.filter((other) -> kept.stream()
 									.noneMatch((one) -> other.equals(List.of(one.name(), one.dockerInstance()))))
 								.map((other) -> new Listed(other.getFirst(), other.getLast(), "", ""))
@@ -273,7 +276,7 @@ public final class Projects {
 			return ProjectId.of(target.name(), caller, target.node());
 		}
 		String self = this.cluster.self().value();
-		List<String> homes = this.containers.homes(target.name(), caller);
+		List<String> homes = this.places.homes(target.name(), caller);
 		if (homes.size() > 1) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + target.name()
 					+ " exists separately on " + String.join(", ", homes) + ": choose one of these hosts");

@@ -121,7 +121,7 @@ final class WholeStart {
 	 * @param isAfterCrash whether a daemon may refuse only because it has just started
 	 */
 	boolean isWorthRepeating(boolean isAfterCrash) {
-		return this.isCutOff || (isAfterCrash && this.isRefused) || !this.containers.isUp(this.containers.self());
+		return this.isCutOff || (isAfterCrash && this.isRefused);
 	}
 
 }

@@ -24,13 +24,13 @@ public final class ComposeFixtures {
 	}
 
 	public static Projects projects(HazelcastInstance hazelcast, Cluster cluster) {
-		ProjectContainers containers = new ProjectContainers(cluster, mock(), mock(), mock());
-		return new Projects(cluster, new RoleRights(), containers,
+		ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), mock());
+		return new Projects(cluster, new RoleRights(), mock(), places,
 				new ProjectStore(
 						new DurableMap<>(hazelcast, TestTasks.handlers(hazelcast), "compose-projects",
 								new SealedFile(new DurableFile(null), new ClusterSecret(null)), StoredProject.class),
 						Clock.systemUTC()),
-				mock(), new DeployDispatch(cluster, mock(), containers, mock(), mock()));
+				mock(), new DeployDispatch(cluster, mock(), places, mock(), mock()));
 	}
 
 }

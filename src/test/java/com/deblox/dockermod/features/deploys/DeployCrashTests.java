@@ -202,19 +202,20 @@ class DeployCrashTests {
 			ComposeCalls compose = host.compose();
 			PlaceClaims claims = mock(PlaceClaims.class,
 					(call) -> call.getMethod().getName().equals("claim") ? DeployHost.NAME : null);
-			ProjectContainers containers = new ProjectContainers(cluster, mock(), mock(), claims);
+			ProjectPlaces places = new ProjectPlaces(cluster, mock(), mock(), claims);
+			ProjectContainers containers = new ProjectContainers(cluster, places);
 			ProjectFiles files = new ProjectFiles(this.store, host.folders(), "/srv", DeployHost.NAME);
 			FileHosts hosts = new FileHosts(cluster, mock(), false);
 			DeployImages images = new DeployImages(cluster, compose, mock(), new RegistryLogins(null, DeployHost.NAME),
 					(name, caller) -> name);
 			DeployPlanner planner = new DeployPlanner(compose, containers, images, this.history, hosts);
-			DraftChecker checks = new DraftChecker(DeployHost.program(), containers, files, hosts, mock(), planner,
-					(project, home, context) -> List.of());
+			DraftChecker checks = new DraftChecker(DeployHost.program(), containers, places, files, hosts, mock(),
+					planner, (project, home, context) -> List.of());
 			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history);
 			DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
-			DeploySequence sequence = new DeploySequence(this.history, deployed, images, planner, containers, compose,
-					NoTraffic.LIFECYCLE, settlement);
-			DeployHolds holds = new DeployHolds(node.holds, cluster, containers, this.history, claims);
+			DeploySequence sequence = new DeploySequence(this.history, deployed, images, planner, containers, places,
+					compose, NoTraffic.LIFECYCLE, settlement);
+			DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 			ComposeRuns runs = new ComposeRuns();
 			this.orders = new DeployOrders(containers, files, this.history, images);
 			this.deployer = new Deployer(holds, runs, checks, files, settlement, sequence);
