@@ -173,7 +173,7 @@ class PersonalAccessTests {
 			ByteArrayOutputStream out = new ByteArrayOutputStream();
 			DockerModCommand command = new DockerModCommand(user.environment(out));
 			new ProjectBuild(command).run(new LocalProject(new LocalCompose(command.environment(), machine), List.of(),
-					machine, List.of(), List.of(), List.of(), CliJson.read("{}")));
+					machine, List.of(), List.of(), List.of(), false, CliJson.read("{}")));
 			command.node().close();
 			assertThat(out.toString(StandardCharsets.UTF_8)).contains("DOCKER_HOST=" + tls.replace("https", "tcp"))
 				.doesNotContain("Bearer", "DOCKER_BUILDKIT");

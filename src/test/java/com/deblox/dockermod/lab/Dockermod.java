@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import tools.jackson.databind.JsonNode;
@@ -25,10 +26,15 @@ public record Dockermod(int status, String out, String err) {
 
 	/** Runs the command against a node, as a user would. */
 	public static Dockermod run(LabNode node, String... words) {
+		return run(node, Map.of(), words);
+	}
+
+	/** Runs the command with further variables in its shell. */
+	public static Dockermod run(LabNode node, Map<String, String> shell, String... words) {
 		try {
 			Path out = Files.createTempFile("dockermod", ".out");
 			Path err = Files.createTempFile("dockermod", ".err");
-			Process process = start(node, out, err, words);
+			Process process = start(node, shell, out, err, words);
 			boolean ended = process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS);
 			process.destroyForcibly();
 			Dockermod result = new Dockermod(ended ? process.exitValue() : -1, Files.readString(out),
@@ -51,6 +57,11 @@ public record Dockermod(int status, String out, String err) {
 	 * stop the process.
 	 */
 	public static Process start(LabNode node, Path out, Path err, String... words) throws IOException {
+		return start(node, Map.of(), out, err, words);
+	}
+
+	private static Process start(LabNode node, Map<String, String> shell, Path out, Path err, String... words)
+			throws IOException {
 		// tests that run in the background ignore Ctrl-C, and so do their children
 		List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT", LAUNCHER));
 		command.addAll(List.of(words));
@@ -61,6 +72,7 @@ public record Dockermod(int status, String out, String err) {
 			// these run docker compose
 			builder.environment().put("DOCKER_CONFIG", Docker.CONFIG);
 		}
+		builder.environment().putAll(shell);
 		return builder.start();
 	}
 

@@ -82,6 +82,9 @@ public record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 		ObjectNode login = JsonNodeFactory.instance.objectNode();
 		String field = entry.path("identitytoken").asString("").isEmpty() ? "auth" : "identitytoken";
 		String value = entry.path(field).asString("");
+		if (value.isEmpty() && entry.hasNonNull("username") && entry.hasNonNull("password")) {
+			value = encode(entry.path("username").asString(""), entry.path("password").asString(""));
+		}
 		return value.isEmpty() ? login : login.put(field, value);
 	}
 
@@ -94,8 +97,8 @@ public record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 			if (secret.isEmpty()) {
 				return login;
 			}
-			return user.equals("<token>") ? login.put("identitytoken", secret) : login.put("auth",
-					Base64.getEncoder().encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8)));
+			return user.equals("<token>") ? login.put("identitytoken", secret)
+					: login.put("auth", encode(user, secret));
 		}
 		catch (IOException | JacksonException ex) {
 			// the message of the parser can quote the secret
@@ -121,6 +124,10 @@ public record DockerLogins(CliEnvironment environment, Consumer<String> warn) {
 			return JsonNodeFactory.instance.objectNode();
 		}
 		throw new IOException(run.timedOut() ? "it did not end within a minute" : (run.text() + run.errors()).strip());
+	}
+
+	private static String encode(String user, String secret) {
+		return Base64.getEncoder().encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
 	}
 
 }

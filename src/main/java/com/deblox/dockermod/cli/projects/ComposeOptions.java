@@ -79,7 +79,8 @@ final class ComposeOptions {
 		}
 		// a node, too, runs compose in the project directory, so $PWD means the same
 		LocalCompose atHome = new LocalCompose(compose.environment(), home);
-		return new LocalProject(atHome, flags, home, found, allEnvFiles, active, atHome.config(flags));
+		return new LocalProject(atHome, flags, home, found, allEnvFiles, active,
+				named.isEmpty() && settings.getOrDefault("COMPOSE_FILE", "").isBlank(), atHome.config(flags));
 	}
 
 	private static void checkFile(Path file, Path home) {

@@ -75,7 +75,7 @@ final class ComposeSources {
 	/** Returns the values that the files use, and that a node cannot find in them. */
 	Map<String, String> variables() {
 		Set<String> names = new TreeSet<>(this.variables);
-		names.removeIf((name) -> name.startsWith("COMPOSE_") || name.equals("PWD"));
+		names.removeIf((name) -> name.equals("COMPOSE_PROJECT_NAME") || name.equals("PWD"));
 		if (!this.project.envFiles().stream().allMatch(this.project::contains) && !names.isEmpty()) {
 			// an env file from elsewhere has no place in the project, but its values do
 			return this.project.compose().evaluate(this.project.name(), this.project.envFiles(), names);

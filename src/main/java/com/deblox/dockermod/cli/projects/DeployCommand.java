@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -65,6 +66,14 @@ public final class DeployCommand implements Callable<Integer> {
 	@Option(names = "--force", description = "Go on in spite of objections, and of files that cannot be sent")
 	private boolean force;
 
+	@Option(names = "--folder-moved",
+			description = "Make this folder the project's folder, after you have moved it with its data on the host")
+	private boolean moved;
+
+	@Option(names = "--from-checkout",
+			description = "Only take the files from this folder, and never make it the project's folder, as for a CI runner on a host")
+	private boolean checkout;
+
 	@Mixin
 	private TurnOption turn = new TurnOption();
 
@@ -73,11 +82,20 @@ public final class DeployCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		if (this.moved && this.checkout) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--folder-moved and --from-checkout exclude each other: use one of them");
+		}
 		LocalProject project = this.compose.find(LocalCompose.here(this.parent.environment()));
 		DeployFiles files = new DeployFiles(project);
 		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		files.addTo(request);
+		// an older node refuses unknown fields, but not unknown options
+		request.withObjectProperty("options").put("searched", project.isSearched()).put("moved", this.moved);
+		if (this.checkout) {
+			request.remove("folder");
+		}
 		request.put("pull", this.pull.toString()).put("recreate", this.recreate).put("accept", this.force);
 		built.forEach(request.putArray("built")::add);
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow)
@@ -92,7 +110,15 @@ public final class DeployCommand implements Callable<Integer> {
 		JsonNode preview = preview(run, request, files.problems());
 		String home = text(preview, "dockerInstance");
 		LinePrinter out = this.parent.out();
-		files.print(out, preview.path("sameFolder").asBoolean(false));
+		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
+		if (isSameFolder && !files.problems().isEmpty()) {
+			files.addDigests(request.withObjectProperty("options"));
+			preview = this.dryRun ? preview(run, request, files.problems()) : preview;
+		}
+		if (preview.has("folder")) {
+			out.print("Folder: " + text(preview, "folder") + " on " + home);
+		}
+		files.print(out, isSameFolder);
 		if (!request.path("logins").isEmpty()) {
 			out.printNow("Logins: " + String.join(", ", request.path("logins").propertyNames()));
 		}
@@ -124,14 +150,19 @@ public final class DeployCommand implements Callable<Integer> {
 			// a file that is not sent can be the cause
 			throw problems.isEmpty() ? ex : new CommandException(ex.status(), unsent + ex.getMessage(), ex);
 		}
-		if (!problems.isEmpty() && !preview.path("sameFolder").asBoolean(false)) {
-			if (!this.force) {
-				throw new CommandException(ExitStatus.FAILED,
-						unsent + "Nothing has changed. If the host has these files already, add --force");
-			}
-			problems.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
+		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
+		if (this.moved && !isSameFolder) {
+			throw new CommandException(ExitStatus.FAILED, text(preview, "dockerInstance")
+					+ " has an older version of DockerMod, which lacks --folder-moved: upgrade it first");
 		}
-		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
+		List<String> missing = isSameFolder ? List.of() : problems;
+		List<String> objections = Stream.concat(missing.stream(), CliJson.texts(preview, "objections").stream())
+			.toList();
+		if (!objections.isEmpty() && !this.force) {
+			throw new CommandException(ExitStatus.FAILED,
+					String.join("\n", objections) + "\nNothing has changed. To accept all of the above, add --force");
+		}
+		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;
 	}
 

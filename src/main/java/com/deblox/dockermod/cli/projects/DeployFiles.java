@@ -10,10 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
@@ -43,7 +48,19 @@ final class DeployFiles {
 
 	private static final String ELSEWHERE = "put it into an image or a volume, or use an absolute path of the host";
 
+	/** The folder in which a node keeps the files that it has replaced. */
+	private static final String KEPT = ".dockermod-kept";
+
 	private final LocalProject project;
+
+	/** The files above the project directory that compose reads. */
+	private final Map<String, String> outside = new TreeMap<>();
+
+	/** The mounted paths of the project that cannot be sent. */
+	private final Set<Path> unsent = new TreeSet<>();
+
+	/** The paths that a service may write to. */
+	private final Set<Path> writable = new HashSet<>();
 
 	private final Map<String, String> texts = new LinkedHashMap<>();
 
@@ -65,9 +82,13 @@ final class DeployFiles {
 		}
 		ComposeSources sources = new ComposeSources(project);
 		this.variables = sources.variables();
-		sources.files().forEach((file) -> add(file, false));
+		sources.files().forEach(this::addSource);
 
 		Map<Path, Boolean> mounts = ProjectMounts.of(project);
+		mounts.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.forEach((mount) -> this.writable.add(real(mount.getKey())));
 		// Docker creates a missing path as a folder on the host
 		mounts.keySet().removeIf((path) -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS));
 		List<Path> folders = mounts.keySet().stream().filter(Files::isDirectory).toList();
@@ -92,7 +113,36 @@ final class DeployFiles {
 		this.project.profiles().forEach(options.putArray("profiles")::add);
 		this.variables.forEach(options.putObject("variables")::put);
 		options.set("modes", this.modes);
+		watched().forEach((path) -> options.withObjectProperty("unsent").put(this.project.nameOf(path), ""));
+		if (Stream.of(this.texts, this.outside, this.variables)
+			.flatMap((all) -> all.values().stream())
+			.anyMatch((text) -> text.contains("~"))) {
+			options.put("home", this.project.compose().environment().variable("HOME"));
+		}
+		this.outside.forEach((name, text) -> options.withObjectProperty("outside").put(name, text));
 		request.put("folder", this.project.directory().toString());
+	}
+
+	/**
+	 * Lets the node notice a change of the mounts that stay in the folder of its host.
+	 */
+	void addDigests(ObjectNode options) {
+		for (Path path : watched()) {
+			try {
+				options.withObjectProperty("unsent")
+					.put(this.project.nameOf(path), FolderDigest.of(real(path), this.writable::contains));
+			}
+			catch (IOException ex) {
+				throw new CommandException(ExitStatus.FAILED,
+						path + " cannot be read (" + TextFormat.reason(ex) + "): try again", ex);
+			}
+		}
+	}
+
+	private List<Path> watched() {
+		return this.unsent.stream()
+			.filter((path) -> !path.equals(this.project.directory()) && !this.writable.contains(real(path)))
+			.toList();
 	}
 
 	/** Returns a sentence for each needed file or folder that cannot be sent. */
@@ -101,7 +151,12 @@ final class DeployFiles {
 	}
 
 	void print(LinePrinter out, boolean isSameFolder) {
-		out.print("Files: " + String.join(", ", this.texts.keySet()));
+		out.print("Files: " + Stream.concat(this.texts.keySet().stream(), this.outside.keySet().stream())
+			.collect(Collectors.joining(", ")));
+		if (isSameFolder && !watched().isEmpty()) {
+			out.print("Only in this folder, so no rollback brings them back: "
+					+ String.join(", ", watched().stream().map(this.project::nameOf).toList()));
+		}
 		if (!this.variables.isEmpty()) {
 			out.print("Variables: " + String.join(", ", this.variables.keySet()));
 		}
@@ -110,6 +165,20 @@ final class DeployFiles {
 					+ String.join(", ", this.dataFolders.stream().map(this.project::nameOf).toList()));
 		}
 		out.flush();
+	}
+
+	private void addSource(Path file) {
+		String name = this.project.nameOf(file);
+		if (!name.startsWith("../")) {
+			add(file, false);
+			return;
+		}
+		try {
+			this.outside.put(name, read(file, name));
+		}
+		catch (IOException ex) {
+			addProblem(file, ex);
+		}
 	}
 
 	/** Adds a file, or all or none of the files below a folder. */
@@ -126,16 +195,23 @@ final class DeployFiles {
 			this.modes.setAll(allModes);
 		}
 		catch (IOException ex) {
-			this.problems.add(CliJson.printable(this.project.nameOf(path) + " cannot be sent, because "
-					+ ((ex instanceof Unsendable) ? ex.getMessage() : "it cannot be read (" + TextFormat.reason(ex)
-							+ "): check that it exists, and that this user may read all of it")));
+			addProblem(path, ex);
+			if (isMounted && this.project.contains(path)) {
+				this.unsent.add(path);
+			}
 		}
+	}
+
+	private void addProblem(Path path, IOException ex) {
+		this.problems.add(CliJson.printable(this.project.nameOf(path) + " cannot be sent, because "
+				+ ((ex instanceof Unsendable) ? ex.getMessage() : "it cannot be read (" + TextFormat.reason(ex)
+						+ "): check that it exists, and that this user may read all of it")));
 	}
 
 	private void collect(Path path, Map<String, String> all, ObjectNode allModes) throws IOException {
 		if (Files.isDirectory(path)) {
 			for (Path child : children(path)) {
-				if (!isBelow(child, this.dataFolders)) {
+				if (!isBelow(child, this.dataFolders) && !child.endsWith(KEPT)) {
 					checkLink(child);
 					collect(child, all, allModes);
 				}

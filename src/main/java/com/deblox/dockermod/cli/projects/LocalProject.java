@@ -13,10 +13,12 @@ import tools.jackson.databind.JsonNode;
  *
  * @param flags select this project in a call of compose
  * @param envFiles the files with variables for the compose files. The last one wins
+ * @param isSearched whether nobody has named the compose files, so that an override file
+ * counts
  * @param model the output of {@code docker compose config}
  */
 public record LocalProject(LocalCompose compose, List<String> flags, Path directory, List<Path> composeFiles,
-		List<Path> envFiles, List<String> profiles, JsonNode model) {
+		List<Path> envFiles, List<String> profiles, boolean isSearched, JsonNode model) {
 
 	String name() {
 		return CliJson.text(this.model, "name");

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
@@ -272,6 +273,11 @@ public final class ComposeModel {
 		texts.forEach((file, text) -> {
 			if (UnixPaths.isIn(this.folder + "/" + file, paths)) {
 				versions.put(file, Sha256.hex(text));
+			}
+		});
+		DeployOptions.of(texts).unsent().forEach((path, digest) -> {
+			if (!digest.isEmpty() && paths.contains(this.folder + "/" + path)) {
+				versions.putIfAbsent(path, digest);
 			}
 		});
 		return versions;

@@ -67,6 +67,7 @@ public final class ModelLoader {
 	public ComposeModel load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
 		this.files = files;
 		this.options = DeployOptions.of(files);
+		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
 		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(),
 				json(config("", "--format=json")));
@@ -126,7 +127,9 @@ public final class ModelLoader {
 		// the last option belongs to the command, and the others to compose itself
 		arguments.addAll(List.of(words));
 		arguments.add(arguments.size() - 1, "config");
-		return read(new ComposeProgram.Command(arguments, Map.of("PWD", folder), input));
+		boolean hasHome = this.layout.hasFilesOnHost() && !this.options.home().isEmpty();
+		return read(new ComposeProgram.Command(arguments,
+				hasHome ? Map.of("PWD", folder, "HOME", this.options.home()) : Map.of("PWD", folder), input));
 	}
 
 	/**

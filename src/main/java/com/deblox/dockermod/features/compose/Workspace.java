@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.linux.UnixPaths;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -45,7 +46,7 @@ public final class Workspace implements AutoCloseable {
 
 	void write(String folder, Map<String, String> files) throws IOException {
 		for (Map.Entry<String, String> each : files.entrySet()) {
-			Path file = Path.of(inside(folder), each.getKey());
+			Path file = Path.of(inside(UnixPaths.clean(folder + "/" + each.getKey())));
 			Files.createDirectories(Objects.requireNonNull(file.getParent()));
 			Files.write(file, each.getValue().getBytes(StandardCharsets.UTF_8));
 		}

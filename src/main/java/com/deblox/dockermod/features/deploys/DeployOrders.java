@@ -1,6 +1,9 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,7 +23,6 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -51,8 +53,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		StoredProject stored = this.files.stored(project);
 		DeployOptions options = DeployOptions.of(texts)
 			.keepModes(texts, (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files() : Map.of());
-		texts.put(DeployOptions.FILE,
-				JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(options) + "\n");
+		texts.put(DeployOptions.FILE, options.toJson());
 		ProjectDraft.check(texts);
 		String pull = json.path("pull").asString("always");
 		if (!List.of("always", "missing", "never").contains(pull)) {
@@ -90,31 +91,102 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);
 	}
 
-	private DeployOrder order(ProjectId project, Map<String, String> texts, JsonNode json, DeployOrder.Images images,
+	private DeployOrder order(ProjectId project, Map<String, String> sent, JsonNode json, DeployOrder.Images images,
 			@Nullable Deploy earlier, RequestContext context) {
-		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		StoredProject stored = this.files.stored(project);
-		ProjectLayout known = this.files.layout(project, existing);
+		ComposeWarnings findings = new ComposeWarnings();
+		Place place = locate(project, sent, json, findings, context);
+		Map<String, String> texts = complete(project, place, sent, (earlier != null) ? null : json, findings, context);
 		DeployOptions options = DeployOptions.of(texts);
-		String folder = UnixPaths.clean(json.path("folder").asString(""));
-
-		boolean isSame = this.files.isHome(project)
-				&& (folder.equals(known.folder()) || (existing.isEmpty() && stored == null))
-				&& hasSameFiles(folder, options.composeFiles(), texts, context);
-		ProjectLayout layout = new ProjectLayout(isSame ? folder : known.folder(), options.composeFiles(),
-				options.envFiles());
-		boolean onHost = isSame || this.files.open(project, known, List.of(), context).onHost();
+		ProjectLayout layout = new ProjectLayout(place.folder(), options.composeFiles(), options.envFiles());
 		if (earlier != null && options.composeFiles().isEmpty()) {
-			layout = earlier.layout().hasFilesOnHost() ? earlier.layout() : known;
+			ProjectLayout named = earlier.layout().hasFilesOnHost() ? earlier.layout() : place.known();
+			layout = new ProjectLayout(place.folder(), named.composeFiles(), named.envFiles());
 		}
+		boolean onHost = place.onHost();
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
 		Map<String, String> there = onHost ? readFolder(project, layout, texts, kept, context) : Map.of();
 		return new DeployOrder(
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
-				new SentFiles(texts, there, lastWritten(stored, there), isSame),
+				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings),
 				(earlier != null) ? Long.valueOf(earlier.number()) : null);
+	}
+
+	/** Finds the folder of the project, and objects to another folder of its host. */
+	private Place locate(ProjectId project, Map<String, String> texts, JsonNode json, ComposeWarnings findings,
+			RequestContext context) {
+		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
+		ProjectLayout known = this.files.layout(project, existing);
+		String folder = UnixPaths.clean(json.path("folder").asString(""));
+		boolean isHere = this.files.isHome(project)
+				&& hasSameFiles(folder, DeployOptions.of(texts).composeFiles(), texts, context);
+		boolean hasMoved = ProjectDraft.flag(json.path("options"), "moved");
+		if (isHere && (hasMoved || folder.equals(known.folder())
+				|| (existing.isEmpty() && this.files.stored(project) == null))) {
+			return new Place(known, folder, true, true);
+		}
+		if (hasMoved) {
+			throw new EngineException(ErrorCode.CONFLICT, null,
+					"The project " + project.name() + " keeps its folder " + known.folder()
+							+ ": to change that, deploy as an administrator on " + project.node()
+							+ ", in the new folder");
+		}
+		if (isHere && known.hasFilesOnHost()) {
+			// an older command lacks both options, so it only gets a warning
+			findings.add(json.path("options").has("moved"), "The project " + project.name()
+					+ " has its folder and its data in " + known.folder() + " on " + project.node()
+					+ ", and this deploy comes from " + folder
+					+ ": add --folder-moved if the project is there now, or --from-checkout to keep its folder.");
+		}
+		return new Place(known, known.folder(), false, this.files.open(project, known, List.of(), context).onHost());
+	}
+
+	/**
+	 * Adds what a client cannot know of the folder on the host.
+	 * @param request that of a deploy, or {@code null} for a rollback
+	 */
+	private Map<String, String> complete(ProjectId project, Place place, Map<String, String> sent,
+			@Nullable JsonNode request, ComposeWarnings findings, RequestContext context) {
+		if (place.isSame() || !sent.containsKey(DeployOptions.FILE)) {
+			return sent;
+		}
+		StoredProject stored = this.files.stored(project);
+		DeployOptions options = DeployOptions.of(sent);
+		DeployOptions seen = DeployOptions.of((stored != null && place.onHost()) ? stored.files() : Map.of());
+		Map<String, String> texts = new LinkedHashMap<>(sent);
+		List<String> composeFiles = new ArrayList<>(options.composeFiles());
+		HostSettings settings = new HostSettings(place.folder() + " on " + project.node(),
+				(names) -> place.onHost() ? readNewest(project, place.folder(), names, context) : Map.of(), findings);
+		List<String> ofHost = (request == null) ? settings.take(options.ofHost(), texts)
+				: settings.addTo(texts, composeFiles, request.at("/options/searched")
+					.asBoolean(place.known().composeFiles().stream().anyMatch(HostSettings.OVERRIDES::contains)));
+		if (request == null) {
+			options.unsent().forEach((name, digest) -> {
+				if (!digest.equals(seen.unsent().get(name))) {
+					findings.add(false, "The cluster has no copy of " + name + ", so it is not rolled back.");
+				}
+			});
+		}
+		texts.put(DeployOptions.FILE, options.withHost(composeFiles, ofHost, seen).toJson());
+		ProjectDraft.check(texts);
+		return texts;
+	}
+
+	/**
+	 * Prefers the cluster's copy if the folder is out of reach, or has missed a deploy.
+	 */
+	private Map<String, String> readNewest(ProjectId project, String folder, Collection<String> names,
+			RequestContext context) {
+		StoredProject stored = this.files.stored(project);
+		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
+		Map<String, String> texts = new HashMap<>(
+				this.files.isHome(project) ? this.files.readOnHost(folder, names, context) : kept);
+		texts.keySet().retainAll(names);
+		texts.replaceAll((name, text) -> (stored != null && stored.supersedes(name, text))
+				? kept.getOrDefault(name, text) : text);
+		return texts;
 	}
 
 	/** A substitute of the home takes the cluster's copy for the folder. */
@@ -145,6 +217,17 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			.allMatch((name) -> there.containsKey(name) && there.getOrDefault(name, "")
 				.replace("\uFEFF", "")
 				.equals(texts.getOrDefault(name, "").replace("\uFEFF", "")));
+	}
+
+	/**
+	 * Where a deploy belongs.
+	 *
+	 * @param known the location of the project so far
+	 * @param folder its folder from now on
+	 * @param isSame whether the client works in this folder
+	 * @param onHost whether this folder has the files
+	 */
+	private record Place(ProjectLayout known, String folder, boolean isSame, boolean onHost) {
 	}
 
 }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,8 +87,7 @@ final class DeployRollback {
 	 * @param files gives the files back to the retired containers, before they start
 	 * @param hasReadNewFiles selects the other containers that must read them again
 	 */
-	void run(List<ContainerDetails> all, Consumer<List<ContainerDetails>> files,
-			Predicate<ContainerDetails> hasReadNewFiles) {
+	void run(List<ContainerDetails> all, Runnable files, Predicate<ContainerDetails> hasReadNewFiles) {
 		List<ContainerDetails> retired = all.stream().filter(this::isRetired).toList();
 		// keep a new container if the old one is out of reach, because its service would
 		// have none otherwise
@@ -106,7 +104,7 @@ final class DeployRollback {
 			.reversed()
 			.forEach((level) -> remove(level.stream().filter((one) -> !overlapping.contains(serviceOf(one))).toList()));
 		// without their files, the old containers start all the same, and once more later
-		boolean hasFiles = attempt("its files", () -> files.accept(retired));
+		boolean hasFiles = attempt("its files", files);
 		List<ContainerDetails> back = new CopyOnWriteArrayList<>();
 		for (List<ContainerDetails> level : new Project(
 				all.stream().filter((one) -> !this.journal.hasCreated(one)).toList())

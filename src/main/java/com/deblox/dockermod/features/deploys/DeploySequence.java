@@ -42,13 +42,13 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 						List.of(), this.files.describe(run), null));
 		try {
 			this.history.record(deploy);
-			this.files.save(run);
+			run.draft().findings().objections().forEach(run.progress()::print);
+			this.files.save(run, deploy);
 		}
 		catch (DaemonError | EngineException ex) {
 			this.settlement.settle(deploy, run.context(), run.progress());
 			throw ex;
 		}
-		run.draft().findings().objections().forEach(run.progress()::print);
 		run.draft().findings().warnings().forEach(run.progress()::print);
 		run.progress().add(Map.of("versions", ProjectDraft.versionsOf(run.order().draft().files())));
 		return deploy;

@@ -75,7 +75,8 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {
 			containers.run(staysNew.getOrDefault(false, List.of()),
-					(retired) -> hasFiles.set(this.files.rollBack(deploy, retired, context, progress)),
+					() -> hasFiles
+						.set(this.files.rollBack(deploy, staysNew.getOrDefault(false, List.of()), context, progress)),
 					(one) -> hasFiles.get() && this.files.hasReadNewFiles(deploy, one));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());

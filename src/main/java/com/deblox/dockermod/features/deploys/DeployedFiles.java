@@ -1,18 +1,25 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
@@ -25,6 +32,9 @@ import com.deblox.dockermod.features.projectfiles.ProjectStore;
  */
 record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes, ProjectContainers containers,
 		DeployHistory history) {
+
+	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
+		.withZone(ZoneOffset.UTC);
 
 	/** Reads what {@link #save} would replace, for the journal. */
 	Deploy.FormerFiles describe(DeployRun run) {
@@ -44,7 +54,13 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		return new Deploy.FormerFiles(true, null, mounted);
 	}
 
-	void save(DeployRun run) {
+	/** Returns a name for the kept copies that no other deploy has. */
+	private static String nameOf(Deploy deploy) {
+		return TIME.format(Instant.ofEpochMilli(deploy.began())) + "-"
+				+ Sha256.hex(Objects.requireNonNull(deploy.journal()).id()).substring(0, 8);
+	}
+
+	void save(DeployRun run, Deploy deploy) {
 		ComposeModel model = run.model();
 		SentFiles sent = run.order().sent();
 		this.volumes.fill(run.project(),
@@ -52,7 +68,7 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 				run.context());
 		this.files
 			.save(run.project(), run.draft().layout(), run.order().draft(), mounted(run), model::isSecret,
-					(sent != null) ? sent.left(model) : Set.of(), run.context())
+					(sent != null) ? sent.left(model) : Set.of(), nameOf(deploy), run.context())
 			.forEach(run.progress()::print);
 	}
 
@@ -80,10 +96,11 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 
 	/**
 	 * Gives the former files back, unless the journal says that they are.
-	 * @param retired the old containers that will start again
+	 * @param containers the old and the new containers of the services that are rolled
+	 * back
 	 * @return {@code false} if a part is left to the home, because it lies in its folder
 	 */
-	boolean rollBack(Deploy deploy, List<ContainerDetails> retired, RequestContext context, RunOutput progress) {
+	boolean rollBack(Deploy deploy, List<ContainerDetails> containers, RequestContext context, RunOutput progress) {
 		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
 		if (journal.files() == null && journal.node() != null) {
 			return true;
@@ -99,14 +116,18 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		if (!this.files.isHome(deploy.project())) {
 			return false;
 		}
-		if (!former.applied()) {
-			this.files.restore(deploy.layout(), deploy.files(), former.onHost(), context);
-		}
-		Map<String, String> texts = findEdited(deploy, retired);
-		texts.putAll(former.onHost());
+		Map<String, String> last = this.history.of(deploy.project())
+			.stream()
+			.filter((other) -> other.number() < deploy.number())
+			.findFirst()
+			.map(Deploy::files)
+			.orElse(Map.of());
+		List<ContainerDetails> old = findReached(journal, containers);
 		Map<String, String> failed = new TreeMap<>(deploy.files());
-		failed.keySet().retainAll(texts.keySet());
-		this.files.reject(deploy.layout(), failed, texts, context).forEach(progress::print);
+		failed.keySet().removeIf((name) -> !former.onHost().containsKey(name) && !isEdited(name, deploy, last, old));
+		Map<String, String> texts = new HashMap<>(last);
+		texts.putAll(former.onHost());
+		this.files.rollBack(deploy.layout(), failed, texts, nameOf(deploy), context).forEach(progress::print);
 		return true;
 	}
 
@@ -125,34 +146,33 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 				&& Instant.parse(container.startedAt()).toEpochMilli() >= deploy.began();
 	}
 
-	/**
-	 * Returns the former texts of the files that were edited in the folder on the host,
-	 * and that old containers mount.
-	 */
-	private Map<String, String> findEdited(Deploy deploy, List<ContainerDetails> retired) {
-		Map<String, String> last = this.history.of(deploy.project())
-			.stream()
-			.filter((other) -> other.number() < deploy.number())
-			.findFirst()
-			.map(Deploy::files)
-			.orElse(Map.of());
-		Map<String, String> changed = new TreeMap<>(deploy.files());
-		changed.keySet()
-			.removeIf(
-					(name) -> retired.stream()
-						.noneMatch((one) -> deploy.versions()
-							.getOrDefault(one.label(Labels.SERVICE), Map.of())
-							.containsKey(name)));
-		changed.entrySet().removeAll(last.entrySet());
-		// the last deploy may just not have sent a file, so it counts as new only in a
-		// read-only folder, of which a deploy sends all files
-		changed.keySet()
-			.removeIf((name) -> !last.containsKey(name) && (!last.containsKey(DeployOptions.FILE) || retired.stream()
-				.flatMap(ContainerView::mounts)
-				.noneMatch((mount) -> !mount.isWritable()
-						&& (deploy.layout().folder() + "/" + name).startsWith(mount.source() + "/"))));
-		changed.replaceAll((name, text) -> last.getOrDefault(name, ""));
-		return changed;
+	/** Returns the old containers of the services that a deploy has begun to replace. */
+	private static List<ContainerDetails> findReached(Deploy.Journal journal, List<ContainerDetails> containers) {
+		Set<String> services = containers.stream()
+			.filter((one) -> journal.hasCreated(one) || journal.findRetired(one).isPresent())
+			.map((one) -> one.label(Labels.SERVICE))
+			.collect(Collectors.toSet());
+		return containers.stream()
+			.filter((one) -> !journal.hasCreated(one) && services.contains(one.label(Labels.SERVICE)))
+			.toList();
+	}
+
+	/** Whether old containers mount a file that has changed since the last deploy. */
+	private static boolean isEdited(String name, Deploy deploy, Map<String, String> last, List<ContainerDetails> old) {
+		if (old.stream()
+			.noneMatch(
+					(one) -> deploy.versions().getOrDefault(one.label(Labels.SERVICE), Map.of()).containsKey(name))) {
+			return false;
+		}
+		if (last.containsKey(name)) {
+			return !last.get(name).equals(deploy.files().get(name));
+		}
+		// a file counts as new only in a folder that the last deploy has sent
+		return last.containsKey(DeployOptions.FILE) && !UnixPaths.isIn(name, DeployOptions.of(last).unsent().keySet())
+				&& old.stream()
+					.flatMap(ContainerView::mounts)
+					.anyMatch((mount) -> !mount.isWritable()
+							&& (deploy.layout().folder() + "/" + name).startsWith(mount.source() + "/"));
 	}
 
 }

@@ -26,6 +26,7 @@ import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.compose.ModelLoader;
 import com.deblox.dockermod.features.compose.Workspace;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -100,16 +101,20 @@ final class DraftChecker {
 		new MissingFiles(loaded.model(), layout, draft.files(), existing).report(
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
 				loaded.findings());
+		new MissingData(this.files, project, loaded).report(context);
+		checkOutside(project, order, loaded.findings(), context);
 		checkMovedFiles(project, loaded);
 		checkFolder(project, order, loaded.findings());
 		EnvReferences references = new EnvReferences(draft.files());
-		checkEnvFiles(references, draft, loaded.findings());
+		checkEnvFiles(references, order, loaded.findings());
 		SentFiles sent = order.sent();
 		if (sent != null) {
 			sent.check(project, loaded.model(), loaded.findings());
+			if (order.rollbackTo() == null) {
+				checkLostValues(project, loaded, references.unsetVariables(layout), context);
+			}
 		}
 		else {
-			// only an apply can lose variables, because a deploy sends those of its shell
 			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
 		}
 		return loaded;
@@ -185,11 +190,13 @@ final class DraftChecker {
 	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
 	 * other missing ones.
 	 */
-	private static void checkEnvFiles(EnvReferences references, ProjectDraft draft, ComposeWarnings findings) {
+	private static void checkEnvFiles(EnvReferences references, DeployOrder order, ComposeWarnings findings) {
+		ProjectDraft draft = order.draft();
+		Set<String> outside = DeployOptions.of(draft.files()).outside().keySet();
 		for (String name : references.envFiles()) {
-			// do not warn of a file that the node has already looked for in the folder on
-			// the host
-			if (!draft.files().containsKey(name) && !(draft.onHost() && ProjectDraft.isName(name))) {
+			// do not warn of a file that the node or the command has looked for
+			if (!draft.files().containsKey(name) && !outside.contains(name)
+					&& !((draft.onHost() || order.sent() != null) && ProjectDraft.isName(name))) {
 				findings.add(false, "The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}
@@ -254,6 +261,52 @@ final class DraftChecker {
 
 	private static List<String> replaced(List<DeployStep> steps) {
 		return steps.stream().filter((step) -> step.is(Action.RECREATE)).map(DeployStep::service).toList();
+	}
+
+	/**
+	 * Objects if a file above the folder differs from the one that the host has there.
+	 */
+	private void checkOutside(ProjectId project, DeployOrder order, ComposeWarnings findings, RequestContext context) {
+		if (order.draft().onHost() && this.files.isHome(project)) {
+			DeployOptions.of(order.draft().files()).outside().forEach((name, text) -> {
+				String path = UnixPaths.clean(order.layout().folder() + "/" + name);
+				if (!this.files
+					.readOnHost(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
+					.values()
+					.stream()
+					.allMatch(text::equals)) {
+					findings.add(true,
+							"The file " + path + " on " + project.node()
+									+ " would not count, because this deploy has another " + name
+									+ ": deploy with the text that the host has.");
+				}
+			});
+		}
+	}
+
+	/** Objects to the variables that had a value in the last deploy or in a container. */
+	private void checkLostValues(ProjectId project, Loaded loaded, Set<String> unset, RequestContext context) {
+		StoredProject stored = this.files.stored(project);
+		Set<String> lost = new TreeSet<>(unset);
+		lost.retainAll(
+				(stored != null) ? new EnvReferences(stored.files()).assignedVariables(stored.layout()) : Set.of());
+		for (String service : replaced(loaded.steps())) {
+			JsonNode settings = loaded.model().entry("services", service);
+			if (MissingVariables.variablesOf(settings).containsValue("")) {
+				loaded.containers()
+					.getOrDefault(service, List.of())
+					.stream()
+					.findFirst()
+					.map((row) -> this.containers.inspect(row, context))
+					.ifPresent((found) -> lost
+						.addAll(new MissingVariables(service, settings, found.container(), found.image()).emptied()));
+			}
+		}
+		if (!lost.isEmpty()) {
+			loaded.findings()
+				.add(true, "The project would lose the value of " + MissingVariables.named(lost)
+						+ ": set each value in your shell or in .env.");
+		}
 	}
 
 	/**

@@ -51,11 +51,16 @@ final class MissingVariables {
 		}
 	}
 
-	private static Map<String, String> variablesOf(JsonNode settings) {
+	static Map<String, String> variablesOf(JsonNode settings) {
 		Map<String, String> variables = new HashMap<>();
 		settings.path("environment")
 			.forEachEntry((name, value) -> variables.put(name, value.isNull() ? "" : ComposeModel.text(value)));
 		return variables;
+	}
+
+	/** Returns the variables that the service still names, and that lose their value. */
+	List<String> emptied() {
+		return this.missing.stream().filter(this.wanted::containsKey).toList();
 	}
 
 	boolean isEmpty() {
@@ -92,7 +97,7 @@ final class MissingVariables {
 		}
 	}
 
-	private static String named(Set<String> names) {
+	static String named(Set<String> names) {
 		return ((names.size() > 1) ? "the variables " : "the variable ") + String.join(", ", names);
 	}
 

@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -10,6 +12,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
@@ -22,18 +25,22 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
  * the stored ones
  * @param stored the files that the cluster has last saved
  * @param isSameFolder whether the client works in that very folder
+ * @param ofFolder what the search for the folder and its settings has found
  */
 record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<String, String> stored,
-		boolean isSameFolder) {
+		boolean isSameFolder, ComposeWarnings ofFolder) {
 
 	/**
 	 * Returns the files whose new text the host does not get, because a service keeps its
-	 * data in them.
+	 * data in them, or because the client has read them there, through a link that the
+	 * node does not follow.
 	 */
 	Set<String> left(ComposeModel model) {
 		return this.files.keySet()
 			.stream()
-			.filter((name) -> this.onHost.containsKey(name) && model.mayWrite(name)
+			.filter((name) -> this.onHost.containsKey(name)
+					&& (model.mayWrite(name)
+							|| (this.isSameFolder && ProjectFiles.UNREADABLE.equals(this.onHost.get(name))))
 					&& (this.isSameFolder || Objects.equals(this.files.get(name), this.stored.get(name))))
 			.collect(Collectors.toSet());
 	}
@@ -52,8 +59,12 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 	 * dropped file where a service sees it.
 	 */
 	void check(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+		findings.objections().addAll(this.ofFolder.objections());
+		findings.warnings().addAll(this.ofFolder.warnings());
+		List<String> ofHost = new ArrayList<>(DeployOptions.of(this.stored).ofHost());
+		ofHost.removeAll(DeployOptions.of(this.files).ofHost());
 		replaced(model).forEach((name, text) -> {
-			if (!text.equals(this.stored.get(name))) {
+			if (!text.equals(this.stored.get(name)) || ofHost.contains(name)) {
 				findings.add(true, "The file " + Path.of(model.folder(), name) + " on " + project.node()
 						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
 			}

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.IdMapping;
+import com.deblox.dockermod.base.docker.TarHeaders;
 import com.deblox.dockermod.base.docker.TarReader;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -78,6 +79,33 @@ record FileTree(Engine engine, RequestContext context, String container, String 
 			stat = stat(real);
 		}
 		return (stat != null) ? new Stat(real, stat.path("mode").asLong(0), stat.path("size").asLong(0)) : null;
+	}
+
+	/** Whether a path exists, or may exist behind a link that leads out of the tree. */
+	boolean has(String path) {
+		for (String part = path; !part.equals("/"); part = UnixPaths.parent(part)) {
+			JsonNode stat = stat(part);
+			if (stat != null) {
+				return part.equals(path) || !stat.path("linkTarget").asString("").isEmpty();
+			}
+		}
+		return path.equals("/");
+	}
+
+	/** Removes a name in the way that {@link StagedFile} explains. */
+	void remove(String path) {
+		String name = path.substring(path.lastIndexOf('/') + 1);
+		try {
+			write(get(UnixPaths.parent(path)).path(),
+					TarHeaders.archive(TarHeaders.hardLink(name, name, TarHeaders.file(name, 0, 0, 0, 0, 0)),
+							InputStream.nullInputStream()),
+					Deadline.in(TIME));
+		}
+		catch (EngineException ex) {
+			if (stat(path) != null) {
+				throw ex;
+			}
+		}
 	}
 
 	private @Nullable JsonNode stat(String path) {

@@ -153,6 +153,16 @@ public final class HostFolders {
 			}
 		}
 
+		/** Whether anything has this name. A link counts, wherever it leads. */
+		public boolean has(String name) {
+			return this.tree.has(FileTree.clean(name));
+		}
+
+		/** Removes a file or a link, but never a folder. */
+		public void remove(String name) {
+			this.tree.remove(FileTree.clean(name));
+		}
+
 		@Override
 		public void close() {
 			this.tree.close();

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.server.web.BadRequests;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -23,9 +24,20 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param envFiles the files of {@code --env-file}
  * @param variables the variables of the shell that the files use
  * @param modes the permissions and owners of the mounted files, by their names
+ * @param outside the texts that compose reads above the folder, by paths such as
+ * {@code ../common.env}. They are never written to a host
+ * @param home what {@code ~} means on the host, or an empty string
+ * @param unsent a digest of each mounted file or folder that only the folder on the host
+ * has, or an empty string if no client has seen it there
+ * @param ofHost the files that came from the folder on the host, because the client
+ * lacked them
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
-		Map<String, String> variables, Map<String, Mode> modes) {
+		Map<String, String> variables, Map<String, Mode> modes,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> outside,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) String home,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unsent,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ofHost) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";
@@ -44,7 +56,15 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		profiles = List.copyOf(Objects.requireNonNullElse(profiles, List.of()));
 		variables = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(variables, Map.of())));
 		modes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(modes, Map.of())));
-		Stream.concat(composeFiles.stream(), envFiles.stream()).forEach(ProjectDraft::checkName);
+		outside = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(outside, Map.of())));
+		home = Objects.requireNonNullElse(home, "").matches("/\\P{Cntrl}*") ? home : "";
+		unsent = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(unsent, Map.of())));
+		ofHost = List.copyOf(Objects.requireNonNullElse(ofHost, List.of()));
+		Stream.of(composeFiles, envFiles, ofHost).flatMap(List::stream).forEach(ProjectDraft::checkName);
+		if (outside.size() > ProjectDraft.MOST_FILES) {
+			throw ProjectDraft.tooLarge();
+		}
+		outside.keySet().forEach((name) -> ProjectDraft.checkName(name.replaceFirst("^(\\.\\./){1,20}", "")));
 	}
 
 	/**
@@ -84,17 +104,33 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 			return (text.equals(stored.get(name)) && (had.mode() | GROUP_WRITES) == (mode.mode() | GROUP_WRITES)) ? had
 					: mode;
 		});
-		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept);
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept, this.outside,
+				this.home, this.unsent, this.ofHost);
 	}
 
 	/**
-	 * Writes the variables as an env file, except those that would control compose
-	 * itself.
+	 * Adds what the folder on the host contributes.
+	 * @param seen the options of the last client that has worked in this folder
+	 */
+	public DeployOptions withHost(List<String> composeFiles, List<String> ofHost, DeployOptions seen) {
+		Map<String, String> digests = new TreeMap<>(this.unsent);
+		digests.replaceAll((path, digest) -> "");
+		digests.putAll(seen.unsent);
+		return new DeployOptions(composeFiles, this.envFiles, this.profiles, this.variables, this.modes, this.outside,
+				seen.home, digests, ofHost);
+	}
+
+	public String toJson() {
+		return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
+	}
+
+	/**
+	 * Writes the variables as an env file.
 	 */
 	public String toEnvFile() {
 		return this.variables.entrySet()
 			.stream()
-			.filter((variable) -> variable.getKey().matches("(?!COMPOSE_)\\w+"))
+			.filter((variable) -> variable.getKey().matches("\\w+"))
 			.map((variable) -> variable.getKey() + "=\""
 					+ variable.getValue().replaceAll("[\\\\\"$]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
 					+ "\"\n")

@@ -109,6 +109,13 @@ public final class EnvReferences {
 		return this.envFiles;
 	}
 
+	/** Returns the variables that the files use, and that something sets. */
+	public Set<String> assignedVariables(ProjectLayout layout) {
+		Set<String> assigned = new TreeSet<>(this.variables);
+		assigned.removeAll(unsetVariables(layout));
+		return assigned;
+	}
+
 	/** Returns the variables that only a shell could set. */
 	public Set<String> unsetVariables(ProjectLayout layout) {
 		Set<String> unset = new TreeSet<>(this.variables);

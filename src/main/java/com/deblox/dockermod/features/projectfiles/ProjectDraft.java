@@ -90,7 +90,8 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 		if (files.isEmpty()) {
 			throw BadRequests.badRequest("The request has no file: " + EXAMPLE);
 		}
-		if (files.size() > MOST_FILES || size(files) > MOST_BYTES) {
+		if (files.size() > MOST_FILES || size(files) > MOST_BYTES
+				|| size(files.getOrDefault(DeployOptions.FILE, "")) > MOST_BYTES) {
 			throw tooLarge();
 		}
 		for (String name : files.keySet()) {
@@ -101,8 +102,14 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 		}
 	}
 
+	/** The options have a limit of their own, because no client knows their size. */
 	static int size(Map<String, String> files) {
-		return files.values().stream().mapToInt((text) -> text.getBytes(StandardCharsets.UTF_8).length).sum();
+		return files.values().stream().mapToInt(ProjectDraft::size).sum()
+				- size(files.getOrDefault(DeployOptions.FILE, ""));
+	}
+
+	private static int size(String text) {
+		return text.getBytes(StandardCharsets.UTF_8).length;
 	}
 
 	public static EngineException tooLarge() {

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.projectfiles;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -42,15 +42,11 @@ public final class ProjectFiles {
 	/** Words of a compose file that may name another file which compose needs. */
 	private static final Pattern MENTIONED = Pattern.compile("(.*\\.env[\\w.-]*|.*\\.ya?ml)");
 
-	private static final long PRIVATE = 0b110_000_000;
-
 	/**
 	 * The text that stands for a file which is too large or binary. It equals no sent
 	 * file, because a draft cannot contain this character.
 	 */
-	private static final String UNREADABLE = "\0";
-
-	private static final String REJECTED = ".dockermod-rejected/";
+	public static final String UNREADABLE = "\0";
 
 	private final ProjectStore store;
 
@@ -200,58 +196,32 @@ public final class ProjectFiles {
 	}
 
 	/**
-	 * Gives mounted files in the folder on the host their former texts, so that the old
-	 * containers can start again. A file that they did not have becomes empty.
-	 * @param rejected the texts that have failed, which stay in another folder
+	 * Takes back the files of a failed deploy in the folder on the host, except those
+	 * that somebody has changed since.
+	 * @param former the texts to bring back. A failed file without one is removed
+	 * @param change names the deploy among the kept copies
 	 * @return the output lines for the client
 	 */
-	public List<String> reject(ProjectLayout layout, Map<String, String> rejected, Map<String, String> former,
-			RequestContext context) {
-		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), rejected.keySet(), context));
-		texts.entrySet().retainAll(rejected.entrySet());
-		Map<String, String> written = new LinkedHashMap<>();
-		List<String> lines = new ArrayList<>();
-		texts.entrySet().removeIf((file) -> file.getValue().equals(former.getOrDefault(file.getKey(), "")));
-		texts.forEach((name, text) -> {
-			String copy = freeName(layout, REJECTED + name, text, context);
-			written.put(copy, text);
-			lines.add("File " + Path.of(layout.folder(), name) + "  Rolled back. The new text is in " + copy);
-		});
-		texts.keySet().forEach((name) -> written.put(name, former.getOrDefault(name, "")));
-		write(layout, written, context);
-		return lines;
-	}
-
-	/**
-	 * Numbers the name of a copy, so that it replaces no earlier copy with another text.
-	 */
-	private String freeName(ProjectLayout layout, String name, String text, RequestContext context) {
-		String copy = name;
-		for (int number = 2; !readOnHost(layout.folder(), List.of(copy), context).getOrDefault(copy, text)
-			.equals(text); number++) {
-			copy = name + "." + number;
-		}
-		return copy;
-	}
-
-	private void write(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
-		try (HostFolders.Folder folder = texts.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
-			if (folder != null) {
-				folder.write(texts, (name) -> PRIVATE);
-			}
+	public List<String> rollBack(ProjectLayout layout, Map<String, String> failed, Map<String, String> former,
+			String change, RequestContext context) {
+		Map<String, String> current = new TreeMap<>(readOnHost(layout.folder(), failed.keySet(), context));
+		current.entrySet().retainAll(failed.entrySet());
+		current.entrySet().removeAll(former.entrySet());
+		Map<String, String> texts = new TreeMap<>(former);
+		texts.keySet().retainAll(current.keySet());
+		Set<String> added = new TreeSet<>(current.keySet());
+		added.removeAll(texts.keySet());
+		try (HostFolders.Folder folder = current.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
+			return (folder == null) ? List.of() : new FolderWriter(folder, layout.folder(), change + "-failed")
+				.change(current, texts, added, (name) -> FolderWriter.PRIVATE, "Rolled back");
 		}
 	}
 
-	/**
-	 * Reverts {@link #save} in the folder on the host, but for the files that somebody
-	 * has changed since.
-	 */
-	public void restore(ProjectLayout layout, Map<String, String> saved, Map<String, String> former,
-			RequestContext context) {
-		Map<String, String> texts = new TreeMap<>(readOnHost(layout.folder(), former.keySet(), context));
-		texts.entrySet().retainAll(saved.entrySet());
-		texts.replaceAll(former::getOrDefault);
-		write(layout, texts, context);
+	/** Returns those of some names that a folder of the host lacks. */
+	public List<String> findMissing(String path, Collection<String> names, RequestContext context) {
+		try (HostFolders.Folder folder = this.folders.open(path, context)) {
+			return names.stream().filter((name) -> folder == null || !folder.has(name)).toList();
+		}
 	}
 
 	/** Returns those of some names that are files in the folder on the host. */
@@ -287,9 +257,10 @@ public final class ProjectFiles {
 	/**
 	 * Saves a draft, and returns output lines for the client.
 	 * @param left the files that stay as they are in the folder on the host
+	 * @param change names the deploy among the kept copies
 	 */
 	public List<String> save(ProjectId project, ProjectLayout layout, ProjectDraft draft, List<MountedFile> mounted,
-			Predicate<String> isSecret, Set<String> left, RequestContext context) {
+			Predicate<String> isSecret, Set<String> left, String change, RequestContext context) {
 		StoredProject stored = this.store.find(project);
 		if (!layout.hasFilesOnHost() || !isHome(project)) {
 			return saveInCluster(project, layout, draft, mounted, context);
@@ -313,10 +284,11 @@ public final class ProjectFiles {
 			changed.entrySet().removeAll(current.entrySet());
 			changed.keySet().removeIf((name) -> name.equals(DeployOptions.FILE) || left.contains(name));
 			Map<String, DeployOptions.Mode> modes = DeployOptions.of(draft.files()).modes();
-			folder.write(changed,
+			List<String> lines = new FolderWriter(folder, layout.folder(), change).change(current, changed, Set.of(),
 					(name) -> Optional.ofNullable(modes.get(name))
 						.map((own) -> own.mode() & DeployOptions.PERMISSIONS)
-						.orElse(isSecret.test(name) ? PRIVATE : DeployOptions.READABLE));
+						.orElse(isSecret.test(name) ? FolderWriter.PRIVATE : DeployOptions.READABLE),
+					"Saved");
 			Map<String, String> before = new HashMap<>(current);
 			// a rollback must empty a new .env, because the file stays in the folder, and
 			// compose always reads it
@@ -325,10 +297,7 @@ public final class ProjectFiles {
 			}
 			this.store.put(project, layout, draft.files(),
 					previous(project, current, changed.isEmpty() ? Map.of() : before), mounted, null, context.caller());
-			return changed.keySet()
-				.stream()
-				.map((name) -> "File " + Path.of(layout.folder(), name) + "  Saved")
-				.toList();
+			return lines;
 		}
 	}
 

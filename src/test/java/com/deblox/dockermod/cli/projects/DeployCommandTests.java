@@ -77,11 +77,13 @@ class DeployCommandTests {
 				""", ""));
 		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=600&rollback=false",
 				"POST " + PATH + "deploy/preview", "POST " + PATH + "deploy?node=node2&turn=t1");
-		assertThat(this.user.deploys).containsExactly(CliJson.read("""
-				{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
-				"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
-				"variables": {"TAG": "2"}, "modes": {}}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
-				"recreate": false, "accept": false}""".formatted(this.user.project)));
+		assertThat(this.user.deploys).containsExactly(CliJson
+			.read("""
+					{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
+					"options": {"composeFiles": ["compose.yaml"], "envFiles": [], "profiles": ["jobs"],
+					"variables": {"TAG": "2"}, "modes": {}, "searched": true, "moved": false}, "folder": "%s", "pull": "missing", "built": [], "logins": {},
+					"recreate": false, "accept": false}"""
+				.formatted(this.user.project)));
 	}
 
 	@Test
@@ -181,7 +183,8 @@ class DeployCommandTests {
 	@Test
 	void deploySendsOnlyTheLoginsOfItsRegistries() throws IOException {
 		this.user.dockerConfig("""
-				{"auths": {"https://registry.example.com/v1/": {"auth": "YTpi"}, "other.example.com": {"auth": "eDp5"}},
+				{"auths": {"https://registry.example.com/v1/": {"username": "a", "password": "b"},
+				  "other.example.com": {"auth": "eDp5"}},
 				"credHelpers": {"https://index.docker.io/v1/": "safe"}}""");
 		CommandResult result = this.user.deploy();
 		assertThat(result.err()).startsWith("Warning: docker-credential-safe gives no login");
@@ -242,6 +245,13 @@ class DeployCommandTests {
 		assertThat(this.user.node.requests).endsWith("POST " + PATH + "rollback/preview?to=5",
 				"POST " + PATH + "rollback?node=node2&to=5&turn=t1");
 		assertThat(this.user.sent("")).isEqualTo(CliJson.read("{\"accept\": true, \"logins\": {}}"));
+	}
+
+	@Test
+	void deployWhenTheNodeIgnoresThatTheFolderHasMovedIsRefused() {
+		assertThat(this.user.deploy("--folder-moved", "--force").err()).contains("lacks --folder-moved");
+		assertThat(this.user.deploy("--folder-moved", "--from-checkout").status()).isEqualTo(2);
+		assertThat(this.user.deploys).isEmpty();
 	}
 
 }

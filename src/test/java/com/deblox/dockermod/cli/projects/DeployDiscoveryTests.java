@@ -124,8 +124,9 @@ class DeployDiscoveryTests {
 		this.user.write("../conf/a", "a");
 		this.user.write("../data/a", "a");
 		String envFile = this.user.write("prod.env", "UP=..").toString();
-		assertThat(this.user.deploy("--env-file", envFile).err()).contains("../web.env cannot", "../conf cannot");
+		assertThat(this.user.deploy("--env-file", envFile).err()).contains("../conf cannot");
 		assertThat(this.user.deploy("--env-file", envFile, "--force").out()).contains("sends a folder): ../data\n");
+		assertThat(this.user.sent("/options/outside").propertyNames()).containsExactly("../web.env");
 		assertThat(this.user.sent("/options/envFiles")).hasToString("[\"prod.env\"]");
 	}
 

@@ -86,7 +86,7 @@ class ChangesLabTests extends LabTests {
 					.containsPattern("The backup of shop that \\S+ started on node. at \\S+ has not ended");
 			}
 			DeployLab.docker("restart", "shop-web-1");
-			deploy = Dockermod.start(node2, out, this.folder.resolve("err"), laptop.words());
+			deploy = Dockermod.start(node2, out, this.folder.resolve("err"), laptop.words("--from-checkout"));
 			await(30).until(() -> Files.readString(out).contains("so this one waits"));
 			assertThat(DeployLab.names()).hasSize(4);
 			archive.transferTo(OutputStream.nullOutputStream());
@@ -121,7 +121,7 @@ class ChangesLabTests extends LabTests {
 		DeployLab laptop = checkout("laptop", node1, "2");
 		laptop.write("compose.yaml", FILE.replace("replicas: 3", "replicas: 3, update_config: {monitor: 5m}"));
 		Path out = this.folder.resolve("out");
-		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), laptop.words());
+		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), laptop.words("--from-checkout"));
 		await(90).until(() -> Files.readString(out).contains("shop-web-3  Healthy"));
 		loseHome();
 		client.destroyForcibly();
@@ -130,7 +130,7 @@ class ChangesLabTests extends LabTests {
 		assertOnlyDatabaseWaits(checkout("laptop", node1, "3").tryDeploy(), "3");
 
 		awaitHome("3");
-		laptop.deploy();
+		laptop.deploy("--from-checkout");
 		assertThat(versions()).hasSize(4).allMatch((line) -> line.endsWith(" 3"));
 	}
 

@@ -153,7 +153,7 @@ class DeployCrashTests {
 	@Test
 	void rollbackLeavesAFileThatSomebodyHasEditedSinceTheCrash() {
 		Shop shop = Shop.running();
-		shop.host.failAt(6, true);
+		shop.host.failAt(9, true);
 		shop.deploy("2");
 		shop.host.heal();
 		assertThat(shop.host.folder.put("site.conf", "edited")).isEqualTo("2");
@@ -266,7 +266,8 @@ class DeployCrashTests {
 				.containsExactlyInAnyOrderElementsOf(Stream.of("shop-db-1", "shop-web-1", "shop-web-2")
 					.map((name) -> String.join(" ", name, version, version, "always true"))
 					.toList());
-			assertThat(this.host.folder).as(when).isEqualTo(files(version));
+			assertThat(this.host.folder).as(when).containsAllEntriesOf(files(version));
+			assertThat(this.host.folder.values()).as("the kept copies at " + when).containsAll(files("1").values());
 			assertThat(Objects.requireNonNull(this.store.find(SHOP)).files()).as(when)
 				.containsAllEntriesOf(files(version));
 			assertThat(this.history.of(SHOP).getFirst().files()).as(when).containsAllEntriesOf(files(version));

@@ -13,6 +13,7 @@ import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
+import org.assertj.core.api.Assertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,6 +80,15 @@ record DeployLab(Path folder, LabNode node) {
 		Dockermod.run(this.node, "projects", "remove", "shop");
 		LabTests.lab.engines().forEach(LabDaemon::clear);
 		this.node.send("DELETE", "/cluster/projects/shop/files");
+	}
+
+	/** Returns the texts that the node has kept of a file. */
+	List<String> kept(String name) throws IOException {
+		try (Stream<Path> all = Files.walk(this.folder.resolve(".dockermod-kept"))) {
+			return all.filter((path) -> path.endsWith(name))
+				.map((path) -> Assertions.contentOf(path.toFile()))
+				.toList();
+		}
 	}
 
 }

@@ -190,7 +190,7 @@ class DeployLabTests extends LabTests {
 					.replace("parallelism: 1", "order: stop-first"));
 		assertThat(shop.tryDeploy().err()).contains("is rolled back");
 		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/web.conf")).isEqualTo("two");
-		assertThat(shop.folder().resolve(".dockermod-rejected/web.conf")).hasContent("bad");
+		assertThat(shop.kept("web.conf")).containsExactly("bad");
 
 		shop.write("compose.yaml", file.replace("ports: ['18099:80']", "")
 			.replace("  web:",

@@ -30,7 +30,8 @@ class SentFilesTests {
 			"conf/a, stored, edited, true, true" })
 	void fileOnTheHostIsReplacedWithoutAnObjectionOnlyIfTheClusterHasPutItThere(String name, String sent, String onHost,
 			boolean isReplaced, boolean isObjected) {
-		SentFiles files = new SentFiles(Map.of(name, sent), Map.of(name, onHost), Map.of(name, "stored"), false);
+		SentFiles files = new SentFiles(Map.of(name, sent), Map.of(name, onHost), Map.of(name, "stored"), false,
+				new ComposeWarnings());
 		assertThat(files.replaced(this.model).containsKey(name)).isEqualTo(isReplaced);
 		assertThat(objections(files)).hasSize(isObjected ? 1 : 0);
 	}
@@ -38,7 +39,7 @@ class SentFilesTests {
 	@Test
 	void fileThatWouldStayInAMountedFolderIsAnObjection() {
 		Map<String, String> old = Map.of("conf/old", "x", "notes", "x", "acme.json", "x");
-		assertThat(objections(new SentFiles(Map.of(), old, old, false))).singleElement()
+		assertThat(objections(new SentFiles(Map.of(), old, old, false, new ComposeWarnings()))).singleElement()
 			.asString()
 			.contains("/srv/conf/old");
 	}

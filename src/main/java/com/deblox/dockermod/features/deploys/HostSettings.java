@@ -1,0 +1,72 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+
+/**
+ * Completes the files of a deploy from another folder with those that compose would read
+ * in the project's own: its {@code .env}, its override file, and optional env files.
+ *
+ * @param place the folder and its host, for messages
+ * @param reader reads those of some files that the folder has
+ */
+record HostSettings(String place, Function<Collection<String>, Map<String, String>> reader, ComposeWarnings findings) {
+
+	/** Compose reads only the first of these that exists. */
+	static final List<String> OVERRIDES = List.of("compose.override.yml", "compose.override.yaml",
+			"docker-compose.override.yml", "docker-compose.override.yaml");
+
+	/**
+	 * Adds the files that only the host has, and returns their names.
+	 * @param composeFiles gets the override file
+	 * @param wantsOverride whether compose would look for one
+	 */
+	List<String> addTo(Map<String, String> texts, List<String> composeFiles, boolean wantsOverride) {
+		List<String> added = new ArrayList<>();
+		if (wantsOverride && composeFiles.size() == 1) {
+			Map<String, String> found = this.reader.apply(OVERRIDES);
+			added.addAll(take(OVERRIDES.stream()
+				.filter(found::containsKey)
+				.limit(1)
+				.filter((name) -> !texts.containsKey(name))
+				.toList(), texts));
+			composeFiles.addAll(added);
+		}
+		Set<String> envFiles = new TreeSet<>(new EnvReferences(texts).envFiles());
+		if (DeployOptions.of(texts).envFiles().isEmpty()) {
+			envFiles.add(".env");
+		}
+		envFiles.removeIf((name) -> texts.containsKey(name) || !ProjectDraft.isName(name));
+		added.addAll(take(envFiles, texts));
+		return added;
+	}
+
+	/** Puts the host's texts among the files, and returns the names that it has. */
+	List<String> take(Collection<String> names, Map<String, String> texts) {
+		List<String> taken = new ArrayList<>();
+		new TreeMap<>(this.reader.apply(names)).forEach((name, text) -> {
+			if (text.contains(ProjectFiles.UNREADABLE)) {
+				this.findings.add(true, "The file " + name + " in " + this.place
+						+ " would not count, because it is too large, no text, or a link out of that folder: replace it with a text file.");
+			}
+			else {
+				texts.put(name, text);
+				taken.add(name);
+				this.findings.add(false, "The project also uses the file " + name + " in " + this.place + ".");
+			}
+		});
+		return taken;
+	}
+
+}

@@ -1,0 +1,79 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+
+/**
+ * Finds the services that would start on a new, empty folder of the home where they had
+ * their data. Only administrators may look at the folders of a host.
+ */
+record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded draft) {
+
+	void report(RequestContext context) {
+		if (!context.caller().isAdmin() || !this.files.isHome(this.project)) {
+			return;
+		}
+		String own = this.draft.layout().folder();
+		List<Bind> binds = new ArrayList<>();
+		this.draft.model()
+			.services()
+			.forEach((service, settings) -> settings.path("volumes")
+				.valueStream()
+				.filter((mount) -> mount.path("type").asString("").equals("bind")
+						&& !mount.path("read_only").asBoolean(false))
+				.forEach((mount) -> {
+					String source = UnixPaths.clean(ComposeModel.text(mount.path("source")));
+					boolean isInside = source.startsWith(own + "/");
+					findSource(service, UnixPaths.clean(ComposeModel.text(mount.path("target"))))
+						.or(() -> Optional.of(source).filter((same) -> isInside && hasLostFolder()))
+						.filter((former) -> isInside || !former.equals(source))
+						.ifPresent((former) -> binds.add(new Bind(service, former, isInside ? own : source,
+								isInside ? source.substring(own.length()) : "")));
+				}));
+		binds.stream().collect(Collectors.groupingBy(Bind::folder)).forEach((folder, inside) -> {
+			List<String> missing = this.files.findMissing(folder, inside.stream().map(Bind::rest).toList(), context);
+			inside.stream()
+				.filter((bind) -> missing.contains(bind.rest()))
+				.forEach((bind) -> this.draft.findings()
+					.add(true, "The service " + bind.service() + " had its data in " + bind.former()
+							+ ", and would start on an empty folder, because " + this.project.node() + " has no "
+							+ folder + bind.rest() + ": move the data there, or correct the path."));
+		});
+	}
+
+	/** Finds the folder of the home that a service mounts at a path now. */
+	private Optional<String> findSource(String service, String target) {
+		return this.draft.containers()
+			.getOrDefault(service, List.of())
+			.stream()
+			.filter((row) -> ProjectContainers.nodeOf(row).value().equals(this.project.node()))
+			// a container that has never run has no data
+			.filter((row) -> !row.status().equals("created"))
+			.flatMap(ContainerSummary::mounts)
+			.filter((mount) -> mount.isBind() && mount.destination().equals(target))
+			.map(MountPoint::source)
+			.findFirst();
+	}
+
+	/** Whether the compose files are gone from the folder of the last deploy. */
+	private boolean hasLostFolder() {
+		StoredProject stored = this.files.stored(this.project);
+		return stored != null && stored.layout().hasFilesOnHost() && !this.draft.layout().hasFilesOnHost();
+	}
+
+	/** A mount whose new source is {@code folder + rest}. */
+	private record Bind(String service, String former, String folder, String rest) {
+	}
+
+}
