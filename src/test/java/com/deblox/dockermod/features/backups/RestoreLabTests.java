@@ -179,7 +179,8 @@ class RestoreLabTests extends LabTests {
 		Files.writeString(blog.resolve(".env"), "WORD=first");
 		Files.writeString(blog.resolve("Dockerfile"), "FROM busybox");
 		done(lab.compose("node3", blog, "up", "-d"));
-		apply(Map.of(".env", "WORD=second"));
+		apply(Map.of(".env", "WORD=second", "conf/sites/blog.conf", "new"));
+		assertThat(blog.resolve("conf/sites/blog.conf")).hasContent("new");
 		docker("exec blog-db-1 touch /data/rows");
 		String tar = this.folder.resolve("blog.tar").toString();
 		dockermod(0, "backup", "blog", "--stop", "-o", tar);
