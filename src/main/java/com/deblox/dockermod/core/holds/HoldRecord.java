@@ -29,7 +29,7 @@ public record HoldRecord(String node, int slot, ProjectChange change, State stat
 	 */
 	boolean blocks(ProjectChange other, NodeState host) {
 		ProjectChange own = this.change;
-		if (!own.overlaps(other) || (own.id().equals(other.id()) && (own.reservation() || other.reservation()))) {
+		if (!own.overlaps(other) || own.runsWith(other)) {
 			return false;
 		}
 		return switch (this.state) {

@@ -81,6 +81,10 @@ public final class Holds {
 		Hold hold = this.store.open(change);
 		long began = System.nanoTime();
 		try {
+			if (!obstacles(hold, idle).isEmpty()) {
+				// the news of its end may be on its way
+				this.store.share();
+			}
 			while (true) {
 				List<HoldRecord> others = obstacles(hold, idle);
 				if (others.isEmpty()) {

@@ -35,6 +35,14 @@ public record ProjectChange(Kind kind, String id, String by, List<HoldScope> sco
 		return this.scopes.stream().filter((own) -> other.scopes.stream().anyMatch(own::overlaps));
 	}
 
+	/**
+	 * Whether two are parts of one work: a reservation and its change, or a backup on two
+	 * hosts.
+	 */
+	boolean runsWith(ProjectChange other) {
+		return this.id.equals(other.id) && (this.reservation || other.reservation || this.kind == Kind.BACKUP);
+	}
+
 	boolean overlaps(ProjectChange other) {
 		return sharedWith(other).findAny().isPresent();
 	}

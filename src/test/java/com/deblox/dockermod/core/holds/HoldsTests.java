@@ -121,6 +121,14 @@ class HoldsTests {
 	}
 
 	@Test
+	void backupGoesOnAtTheNextHostWhileTheFirstOneKeepsTrying() {
+		ProjectChange backup = change(Kind.BACKUP, SHOP);
+		this.a.holds.take(backup).interrupt("port is taken");
+		this.b.holds.take(backup);
+		assertThat(this.b.all()).hasSize(2);
+	}
+
+	@Test
 	void moveThatOnlyCleansUpRefusesOnlyMoves() {
 		this.a.holds.take(change(Kind.MOVE, SHOP)).report("b is lost", true);
 		assertThat(allowed(this.b, Kind.MOVE)).isEqualTo("DEPLOY ROLLBACK REMOVAL UPDATE BACKUP RESTORE");
