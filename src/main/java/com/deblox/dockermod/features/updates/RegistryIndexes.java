@@ -40,6 +40,8 @@ final class RegistryIndexes {
 
 	private static final int MOST_BYTES = 256 * 1024;
 
+	private static final int MOST_REDIRECTS = 3;
+
 	private static final String AUTHORIZATION = "Authorization";
 
 	private final Map<String, JsonNode> indexes = new ConcurrentHashMap<>();
@@ -131,11 +133,26 @@ final class RegistryIndexes {
 	}
 
 	private static OutgoingHttp.Answer send(String address, Map<String, String> headers) throws OutgoingException {
+		return send(address, headers, MOST_REDIRECTS);
+	}
+
+	private static OutgoingHttp.Answer send(String address, Map<String, String> headers, int redirects)
+			throws OutgoingException {
 		URI uri = URI.create(address);
 		if (uri.getHost() == null) {
 			throw new IllegalArgumentException("The address has no host");
 		}
-		return HTTP.send("GET", uri, headers, null, TIME, MOST_BYTES);
+		OutgoingHttp.Answer answer = HTTP.send("GET", uri, headers, null, TIME, MOST_BYTES);
+		String location = answer.headers().get("Location");
+		if (answer.status() / 100 != 3 || location == null || redirects == 0
+				|| !List.of("https", uri.getScheme()).contains(uri.resolve(location).getScheme())) {
+			return answer;
+		}
+		// Only the registry gets the login, so another host gets no answer to a
+		// challenge.
+		OutgoingHttp.Answer moved = send(uri.resolve(location).toString(), Map.of("Accept", String.join(", ", TYPES)),
+				redirects - 1);
+		return (moved.status() == 200) ? moved : answer;
 	}
 
 }

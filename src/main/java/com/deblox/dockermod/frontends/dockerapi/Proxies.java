@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets proxies that read this node's API follow a departure. They get an event, list the
- * containers again, and find the health status {@code leaving}. Traefik routes only to a
+ * containers again, and find the health status {@code starting}. Traefik routes only to a
  * container that is healthy or has no status. Thread-safe.
  */
 final class Proxies implements EngineFilter, Departures.Listener {
@@ -33,7 +33,8 @@ final class Proxies implements EngineFilter, Departures.Listener {
 
 	private static final String LIST = "GET /containers/json";
 
-	private static final String LEAVING = "leaving";
+	/** Some clients refuse a status that Docker does not have. */
+	private static final String LEAVING = "starting";
 
 	/** A client that has not listed for this long does not list after events. */
 	private static final Duration LATELY = Duration.ofMinutes(5);

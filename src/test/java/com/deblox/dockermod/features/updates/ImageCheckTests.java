@@ -105,6 +105,8 @@ class ImageCheckTests {
 			runs("b", "arm", "arm64", old);
 			runs("c", "unlisted", "riscv64", old);
 			assertThat(check()).containsExactly("OUTDATED [emulated, arm, unlisted]", "CURRENT [amd, copy]");
+			registry.redirects = true;
+			assertThat(check()).containsExactly("OUTDATED [emulated, arm, unlisted]", "CURRENT [amd, copy]");
 			registry.answerEachWith(registry.add("amd64", "a1"));
 			assertThat(check()).as("the indexes do not match their digests")
 				.containsExactly("OUTDATED [amd, emulated, copy, arm, unlisted]");

@@ -27,6 +27,9 @@ final class IndexRegistry implements AutoCloseable {
 
 	private final ServerSocket server;
 
+	/** Whether a mirror has the indexes, which refuses the token. */
+	volatile boolean redirects;
+
 	IndexRegistry() throws IOException {
 		this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 		Thread.ofPlatform().daemon().start(() -> {
@@ -83,9 +86,15 @@ final class IndexRegistry implements AutoCloseable {
 		if (path.equals("/token?scope=repository:shop:pull&service=test")) {
 			return "200 OK\r\n\r\n{\"token\": \"t\"}";
 		}
+		if (path.startsWith("/mirror/") && !head.contains("Authorization: Bearer t")) {
+			return "200 OK\r\n\r\n" + this.indexes.get(path.replace("/mirror/", ""));
+		}
 		if (!head.contains("Authorization: Bearer t")) {
 			return "401 No\r\nWww-Authenticate: Bearer realm=\"http://" + address()
 					+ "/token\",service=\"test\"\r\n\r\n";
+		}
+		if (this.redirects) {
+			return "307 Elsewhere\r\nLocation: " + path.replace("/v2/shop/manifests/", "/mirror/") + "\r\n\r\n";
 		}
 		String index = this.indexes.get(path.replace("/v2/shop/manifests/", ""));
 		return (index != null) ? "200 OK\r\n\r\n" + index : "404 No\r\n\r\n";

@@ -46,7 +46,7 @@ class ProxiesTests extends FollowedNodes {
 			get("/containers/json");
 			CompletableFuture<String> leave = CompletableFuture.supplyAsync(() -> tell("leave"));
 			assertThat(lines.readLine()).contains("health_status: leaving");
-			assertThat(get("/containers/web/json")).contains("\"Health\":{\"Status\":\"leaving\"}");
+			assertThat(get("/containers/web/json")).contains("\"Health\":{\"Status\":\"starting\"}");
 			assertThat(leave).isNotDone();
 			get("/containers/json");
 			assertThat(leave.join()).contains("true");
