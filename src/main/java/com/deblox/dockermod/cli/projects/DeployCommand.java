@@ -30,9 +30,9 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 @Command(name = "deploy",
 		description = "Deploys the compose project of this folder: builds and pulls its images, shows the plan, and "
 				+ "replaces the services that have changed. If a new version fails, the old one stays.",
-		exitCodeList = { "0:success", "1:the deploy was refused, or has failed", "2:wrong usage",
+		exitCodeList = { "0:success", "1:nothing has changed, or all is back as it was", "2:wrong usage",
 				"3:no node answered, or its response broke off",
-				"4:some services wait for an unavailable host: standard error names them" },
+				"4:the project is neither as it was nor as it should be: standard error says which version runs" },
 		footer = { "",
 				"The command needs 'docker compose', and finds the project as that does. It sends the compose files, "
 						+ "the files that they name or mount, the folders that all services mount with :ro, the "

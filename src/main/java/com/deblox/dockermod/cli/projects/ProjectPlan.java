@@ -1,5 +1,8 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
+
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.Table;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +34,9 @@ final class ProjectPlan {
 		this.rows.print(out);
 		services.valueStream()
 			.filter((step) -> !text(step, "reason").isEmpty())
-			.forEach((step) -> out.printNow(text(step, "service") + ": " + text(step, "reason")));
+			.collect(Collectors.groupingBy((step) -> text(step, "reason"), LinkedHashMap::new,
+					Collectors.mapping((step) -> text(step, "service"), Collectors.joining(", "))))
+			.forEach((reason, names) -> out.printNow(names + ": " + reason));
 	}
 
 }

@@ -109,7 +109,7 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 				this.command.out().printNow(text(line, "line"));
 			}
 			if (line.has("error")) {
-				throw new CommandException(line.has("waiting") ? ExitStatus.PARTIAL : ExitStatus.FAILED,
+				throw new CommandException(line.has("partial") ? ExitStatus.PARTIAL : ExitStatus.FAILED,
 						text(line, "error"));
 			}
 			if (line.has(field)) {

@@ -31,9 +31,9 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 @Command(name = "rollback",
 		description = "Returns a project to an earlier deploy, with its files and the same images. The cluster keeps "
 				+ "the last five deploys.",
-		exitCodeList = { "0:success", "1:the rollback was refused, or has failed", "2:wrong usage",
+		exitCodeList = { "0:success", "1:nothing has changed, or all is back as it was", "2:wrong usage",
 				"3:no node answered, or its response broke off",
-				"4:some services wait for an unavailable host: standard error names them" },
+				"4:the project is neither as it was nor as it should be: standard error says which version runs" },
 		footer = { "", "Volumes keep their data. Ctrl-C leaves the rollback running." })
 public final class RollbackCommand implements Callable<Integer> {
 

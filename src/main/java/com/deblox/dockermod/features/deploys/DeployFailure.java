@@ -12,17 +12,30 @@ final class DeployFailure extends EngineException {
 
 	private final transient List<String> waiting;
 
+	private final boolean isPartial;
+
+	/** Describes a failure before any container has changed, or after all are back. */
 	DeployFailure(String message) {
-		this(message, List.of());
+		this(message, false, List.of());
+	}
+
+	private DeployFailure(String message, boolean isPartial, List<String> waiting) {
+		super(ErrorCode.CONFLICT, null, message);
+		this.isPartial = isPartial;
+		this.waiting = waiting;
 	}
 
 	/**
-	 * Describes a deploy that has succeeded but for some services.
+	 * Describes a project that is neither as it was, nor as it should be.
+	 * @param message says which version runs
 	 * @param waiting the services that need an unavailable host
 	 */
-	DeployFailure(String message, List<String> waiting) {
-		super(ErrorCode.CONFLICT, null, message);
-		this.waiting = waiting;
+	static DeployFailure partial(String message, List<String> waiting) {
+		return new DeployFailure(message, true, waiting);
+	}
+
+	boolean isPartial() {
+		return this.isPartial;
 	}
 
 	List<String> waiting() {

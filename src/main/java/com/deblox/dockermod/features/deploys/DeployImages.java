@@ -71,16 +71,17 @@ record DeployImages(Cluster cluster, ComposeCalls compose, Registries registries
 	 * @throws DeployFailure if an image is missing afterwards
 	 */
 	void pull(ComposeModel model, DeployOrder.Images order, RequestContext context, RunOutput progress) {
-		List<String> words = new ArrayList<>(List.of("pull", "--policy=always"));
+		List<String> words = new ArrayList<>(List.of("pull", "--policy=always", "--quiet"));
 		ComposeModel pulled = model.copy();
 		pulled.services().forEach((name, service) -> {
 			if (ComposeModel.replicas(service) > 0 && !order.built().contains(name)
 					&& needsPull(model.imageOf(name), service, order.pull(), context)) {
 				service.remove(List.of("pull_policy", "build"));
 				words.add(name);
+				progress.print("Image " + model.imageOf(name) + "  Pulling");
 			}
 		});
-		if (words.size() == 2) {
+		if (words.size() == 3) {
 			return;
 		}
 		try {

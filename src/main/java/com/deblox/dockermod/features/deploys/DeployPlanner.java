@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +20,6 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
@@ -40,10 +38,6 @@ record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployI
 
 	private static final String AT_ONCE = "It has downtime, and no rollback, because a network of the project changes. "
 			+ "To avoid that, give the changed network another name.";
-
-	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
-			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
-			+ ".";
 
 	/** Finds the part of the plan that a pull cannot change. */
 	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
@@ -164,11 +158,8 @@ record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployI
 				return step;
 			}
 			if (step.is(Action.RECREATE)) {
-				Optional<Obstacle> handover = Obstacle.findHandover(model, step.service(), replicas);
-				return handover.isPresent()
-						? step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, handover.get().describe(true))
-						: withOrder(step, model, Obstacle.find(model.entry("services", step.service()),
-								image.apply(model.imageOf(step.service())), replicas, plan.shares(step.service())));
+				return new ReplacementOrder(model, steps, existing, this.hosts.spans(model)).choose(step,
+						image.apply(model.imageOf(step.service())), plan.shares(step.service()));
 			}
 			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
 					? step.with(Action.RESTART, null, null) : step;
@@ -207,13 +198,6 @@ record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployI
 			.filter(Dependency::restarts)
 			.flatMap((dependency) -> Stream.ofNullable(steps.get(dependency.service())))
 			.anyMatch((step) -> step.is(Action.RECREATE));
-	}
-
-	private DeployStep withOrder(DeployStep step, ComposeModel model, Optional<Obstacle> obstacle) {
-		boolean isDown = UpdateConfig.of(model.entry("services", step.service())).groupSize(false) >= step.containers();
-		return obstacle.map((one) -> step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, one.describe(isDown)))
-			.orElseGet(() -> step.with(Action.RECREATE, DeployStep.Order.START_FIRST,
-					this.hosts.spans(model) ? null : BRIDGE));
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,10 +53,20 @@ final class DeployRollback {
 	 */
 	private final List<String> unwell = new CopyOnWriteArrayList<>();
 
+	/**
+	 * The old containers that did not run at once. They may need one that starts later.
+	 */
+	private final List<ContainerDetails> late = new CopyOnWriteArrayList<>();
+
+	/** Waits as a deploy does for a new container, and throws a {@link DeployFailure}. */
+	private final Consumer<ContainerDetails> health;
+
 	private final Set<String> removed = ConcurrentHashMap.newKeySet();
 
 	DeployRollback(Deploy.Journal journal, List<ContainerSummary> rows, EngineClient client, Lifecycle lifecycle,
-			RunOutput progress) {
+			Supplier<ServiceHealth> health, RunOutput progress) {
+		this.health = (one) -> health.get()
+			.await(rows.stream().filter((row) -> row.id().equals(one.id())).toList(), progress);
 		this.journal = journal;
 		this.client = client;
 		this.lifecycle = lifecycle;
@@ -125,6 +136,7 @@ final class DeployRollback {
 				.filter((one) -> !isRetired(one))
 				.forEach((one) -> attempt(one.name(), () -> follow(one, back, hasReadNewFiles)));
 		}
+		Concurrently.forEach(this.late, (one) -> attempt(one.name(), () -> checkAgain(one)));
 	}
 
 	/**
@@ -167,12 +179,14 @@ final class DeployRollback {
 		else if (one.isRunningOrRestarting() && hasReadNewFiles.test(one)) {
 			this.client.restart(one.id());
 		}
-		// one that has ended well by itself must not do its work again
-		else if (!one.isRunningOrRestarting()
-				&& (one.exitCode(0) != 0 || Dependency.allOf(one).stream().anyMatch(Dependency::restarts))) {
-			findByName(one).filter(Deploy.Replica::runs)
-				.ifPresent((replica) -> this.retirement.resume(new Retirement.Retiree(one.id(), one.name(), true, null),
-						replica.overlaps(), (id) -> start(one, one.name(), false)));
+		else if (!one.isRunningOrRestarting() && findByName(one).filter(Deploy.Replica::runs).isPresent()) {
+			// one that has ended well by itself must not do its work again
+			if (one.exitCode(0) == 0 && Dependency.allOf(one).isEmpty()) {
+				this.unwell.add(one.name() + ", which has ended meanwhile");
+				return;
+			}
+			this.retirement.resume(new Retirement.Retiree(one.id(), one.name(), true, null),
+					findByName(one).orElseThrow().overlaps(), (id) -> start(one, one.name(), false));
 		}
 	}
 
@@ -184,13 +198,34 @@ final class DeployRollback {
 		this.client.start(old.id());
 		try {
 			Lifecycle.run(this.lifecycle.hooks().find(old).postStart(), old.id(), this.client);
-			new StartupCheck(this.client).await(old.id());
+			if (mustBeWell) {
+				this.health.accept(old);
+			}
+			else if (new StartupCheck(this.client).findFailure(old.id(), 0, ServiceHealth.LIMIT) != null) {
+				this.late.add(old);
+			}
 		}
 		catch (DaemonError | EngineException ex) {
 			if (mustBeWell || (ex instanceof EngineException failure && failure.errorCode() != ErrorCode.CONFLICT)) {
 				throw ex;
 			}
 			this.unwell.add(name + ": " + ex.getMessage());
+		}
+	}
+
+	private void checkAgain(ContainerDetails old) {
+		if (!this.client.inspect(old.id()).isRunningOrRestarting()) {
+			this.client.start(old.id());
+		}
+		try {
+			this.health.accept(old);
+			Optional
+				.ofNullable(Project.describeStopped(TemporaryName.withoutRetiredSuffix(old.name()),
+						this.client.find(old.id())))
+				.ifPresent((text) -> this.unwell.add("this: " + text));
+		}
+		catch (DeployFailure ex) {
+			this.unwell.add("this: " + ex.getMessage());
 		}
 	}
 

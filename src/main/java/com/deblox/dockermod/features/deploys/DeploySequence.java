@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -87,11 +88,25 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			throw rollBack(run, deploy, ex);
 		}
 		if (deploy.state() == Deploy.State.DONE) {
-			finish(run, deploy);
-			checkRest(run, plan);
+			List<DeployStep> waiting = plan.stream().filter((step) -> step.is(Action.WAIT)).toList();
+			try {
+				finish(run, deploy);
+				checkRest(run, journal, waiting);
+			}
+			catch (DaemonError | EngineException ex) {
+				throw DeployFailure.partial(
+						ex.getMessage() + "\nApart from that, the new version of " + run.project().name() + " runs.",
+						deploy.waiting());
+			}
+			return;
 		}
-		else {
+		try {
 			startWhole(run, deploy, false);
+		}
+		catch (DaemonError | EngineException ex) {
+			throw DeployFailure.partial(
+					ex.getMessage() + "\nThis deploy has no rollback, so what it has created of the new version stays.",
+					List.of());
 		}
 	}
 
@@ -130,8 +145,9 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		DeploySettlement.Outcome outcome = this.settlement.settle(deploy, run.context(), run.progress());
 		List<String> lines = new ArrayList<>(List.of(String.valueOf(cause.getMessage())));
 		if (!outcome.faults().isEmpty()) {
-			lines.add("The rollback is not complete, because of " + outcome.faults().getFirst() + ". "
-					+ (outcome.isOver() ? "" : "The node keeps trying. ") + "'dockermod ps -a' shows the containers.");
+			lines.add("The rollback to the former version is not complete, because of " + outcome.faults().getFirst()
+					+ ". " + (outcome.isOver() ? "" : "The node keeps trying. ")
+					+ "'dockermod ps -a' shows the containers.");
 		}
 		else if (hasBegun) {
 			lines.add("The deploy is rolled back: all services are as they were" + (run.draft()
@@ -141,7 +157,8 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 				.isEmpty() ? "."
 						: " on the available hosts. The replicas of the others may be given up, until the next deploy creates them again."));
 		}
-		return new DeployFailure(String.join("\n", lines));
+		return outcome.faults().isEmpty() ? new DeployFailure(String.join("\n", lines))
+				: DeployFailure.partial(String.join("\n", lines), List.of());
 	}
 
 	/**
@@ -219,31 +236,43 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		}
 		this.images.release(this.history.trim(run.project()), this.history.all());
 		this.files.confirm(run);
+		run.order().images().pinned().forEach((service, image) -> {
+			String tag = run.draft().images().getOrDefault(service, image);
+			if (run.order().rollbackTo() != null && !tag.equals(image)) {
+				run.progress()
+					.print(tag + " still means another image than " + service
+							+ " runs now. The next deploy or 'docker compose up' brings that one back, unless you build or push a new one.");
+			}
+		});
 		if (!faults.isEmpty()) {
 			throw new DeployFailure(
-					"The new version runs, and the node keeps trying to remove the old containers, because of "
-							+ faults.getFirst());
+					"The node keeps trying to remove the old containers, because of " + faults.getFirst());
 		}
 	}
 
 	/**
-	 * Reports the services that wait, and those that failed before the deploy. Neither
-	 * causes a rollback.
+	 * Reports the services that wait, those that failed before the deploy, and those that
+	 * have ended during it. None of them causes a rollback.
 	 */
-	private void checkRest(DeployRun run, List<DeployStep> plan) {
-		List<DeployStep> waiting = plan.stream().filter((step) -> step.is(Action.WAIT)).toList();
+	private void checkRest(DeployRun run, Deploy.Journal journal, List<DeployStep> waiting) {
 		if (!waiting.isEmpty()) {
-			throw new DeployFailure("The other services of " + run.project().name()
-					+ " run in their new version. These wait for the next deploy:\n"
-					+ WaitingServices.describe(waiting), waiting.stream().map(DeployStep::service).toList());
+			throw new DeployFailure("These services wait for the next deploy:\n" + WaitingServices.describe(waiting));
 		}
 		Map<String, List<ContainerSummary>> now = list(run);
-		this.containers.health(run.project(), now, run.context())
-			.await(run.current(now)
-				.stream()
-				.filter((row) -> !run.model().isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED)
-						&& !this.containers.client(run.context()).inspect(row.id()).isWell())
-				.toList(), run.progress());
+		EngineClient client = this.containers.client(run.context());
+		List<ContainerSummary> unwell = run.current(now)
+			.stream()
+			.filter((row) -> !run.model().isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED)
+					&& !client.inspect(row.id()).isWell())
+			.toList();
+		this.containers.health(run.project(), now, run.context()).await(unwell, run.progress());
+		for (ContainerSummary row : unwell) {
+			String stopped = Project.describeStopped(row.name(), client.find(row.id()));
+			if (stopped != null && !journal.hasCreated(row)
+					&& journal.replicas().stream().anyMatch((one) -> one.runs() && one.name().equals(row.name()))) {
+				throw new DeployFailure(stopped);
+			}
+		}
 	}
 
 }

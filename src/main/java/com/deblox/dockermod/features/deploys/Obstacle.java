@@ -51,7 +51,8 @@ record Obstacle(String reason, String remedy) {
 	 * not run both replicas.
 	 */
 	private static Optional<Obstacle> findFinal(JsonNode service, boolean shares) {
-		if (shares) {
+		if (shares || Stream.of("network_mode", "pid", "ipc")
+			.anyMatch((key) -> service.path(key).asString("").startsWith("container:"))) {
 			return of("it shares a namespace or its volumes with another service", "connect them through a network");
 		}
 		if (service.path("networks")
@@ -86,7 +87,7 @@ record Obstacle(String reason, String remedy) {
 
 	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
 		for (String key : List.of("container_name", "mac_address", "devices")) {
-			if (service.has(key)) {
+			if (service.has(key) || service.path("networks").valueStream().anyMatch((network) -> network.has(key))) {
 				return of("it has " + key, "remove that" + OVERRIDE);
 			}
 		}

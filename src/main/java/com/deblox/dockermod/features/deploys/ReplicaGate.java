@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -113,6 +114,13 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 
 			// compose leaves out the dependencies if it starts one service alone
 			.put(Labels.DEPENDS_ON, Dependency.toLabel(this.template.dependencies()));
+		if (this.template.hash() != null) {
+			labels.put(Labels.CONFIG_HASH, this.template.hash());
+		}
+		if (this.template.hasTagMoved().getAsBoolean()) {
+			spec.put("Image", this.template.image().id());
+			labels.put(Labels.COMPOSE_IMAGE, this.template.image().id());
+		}
 		for (JsonNode endpoint : new CreateRequest(spec).endpoints()) {
 			if (endpoint.path("Aliases") instanceof ArrayNode aliases) {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
@@ -178,9 +186,15 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 * What all new replicas of a service have in common.
 	 *
 	 * @param deploy the request id of the deploy, which becomes a label
+	 * @param image the image of the plan
+	 * @param hasTagMoved whether a build or a pull has given its name to another image
+	 * since
+	 * @param hash what a whole {@code compose up} expects, if that can differ: before
+	 * 2.29.3, the hash covers the dependencies, which compose drops for a single service
 	 * @param hasFixedName whether the service has {@code container_name}
 	 */
-	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, boolean hasFixedName) {
+	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
+			@Nullable String hash, boolean hasFixedName) {
 
 	}
 

@@ -1,17 +1,21 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,6 +98,9 @@ final class Rollout {
 
 	private final Lifecycle lifecycle;
 
+	/** The image that each name meant when the rollout began. */
+	private final Map<String, ImageDetails> planned = new ConcurrentHashMap<>();
+
 	Rollout(DeployRun run, Project before, Deploy.Journal journal, ComposeCalls compose, ProjectContainers containers,
 			DeployImages images, Lifecycle lifecycle) {
 		this.compose = compose;
@@ -116,6 +123,9 @@ final class Rollout {
 			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
 		this.model
 			.dropVolumesOf(plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList());
+		plan.stream()
+			.filter((step) -> step.is(Action.CREATE, Action.RECREATE, Action.SCALE))
+			.forEach((step) -> plannedImage(step.service()));
 		// stop these containers first, because another service may need their ports and
 		// volumes
 		retire(plan.stream()
@@ -123,18 +133,21 @@ final class Rollout {
 					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
 			.flatMap((step) -> replicas(step.service()).stream())
 			.toList(), List.of(), false);
-		for (List<String> level : this.model.levels()) {
-			Concurrently.forEach(level, (service) -> {
-				try {
-					new ServiceRollout(this, Objects.requireNonNull(steps.get(service)))
-						.run(DeployPlanner.restarts(service, this.model, steps));
-				}
-				catch (RuntimeException ex) {
-					this.failure.compareAndSet(null, ex);
-				}
-			});
-			checkWanted();
+		// as in compose, a service waits only for its own dependencies, because one
+		// without
+		// depends_on may not run until a later one does
+		Map<String, CompletableFuture<?>> done = new HashMap<>();
+		for (String service : this.model.levels().stream().flatMap(List::stream).toList()) {
+			done.put(service,
+					CompletableFuture
+						.allOf(this.model.dependencies(service)
+							.stream()
+							.flatMap((one) -> Stream.ofNullable(done.get(one.service())))
+							.toArray(CompletableFuture<?>[]::new))
+						.thenRunAsync(() -> change(service, steps), Thread::startVirtualThread));
 		}
+		done.values().forEach(CompletableFuture::join);
+		checkWanted();
 		Set<String> ids = new HashSet<>(this.started);
 		this.before.containers().stream().filter(ContainerDetails::isWell).map(DockerObject::id).forEach(ids::add);
 		ids.removeAll(this.retired);
@@ -144,6 +157,17 @@ final class Rollout {
 			.map(DockerObject::id)
 			.forEach(this.proved::add);
 		await(ids);
+	}
+
+	private void change(String service, Map<String, DeployStep> steps) {
+		try {
+			checkWanted();
+			new ServiceRollout(this, Objects.requireNonNull(steps.get(service)))
+				.run(DeployPlanner.restarts(service, this.model, steps));
+		}
+		catch (RuntimeException ex) {
+			this.failure.compareAndSet(null, ex);
+		}
 	}
 
 	private void checkWanted() {
@@ -157,8 +181,40 @@ final class Rollout {
 		return this.model;
 	}
 
-	ImageDetails imageOf(String service) {
-		return this.images.find(this.model.imageOf(service), this.run.context());
+	private ImageDetails plannedImage(String service) {
+		return this.planned.computeIfAbsent(this.model.imageOf(service),
+				(name) -> this.images.find(name, this.run.context()));
+	}
+
+	ReplicaGate.Template template(String service) {
+		ImageDetails image = plannedImage(service);
+		return new ReplicaGate.Template(this.journal.id(), this.model.dependencies(service), image,
+				() -> !image.isMissing()
+						&& !this.images.find(this.model.imageOf(service), this.run.context()).id().equals(image.id()),
+				this.model.dependencies(service).isEmpty() ? null : hashOf(service),
+				this.model.entry("services", service).has("container_name"));
+	}
+
+	/**
+	 * The hash of a service that shares a namespace covers the id of the other container.
+	 */
+	private @Nullable String hashOf(String service) {
+		String known = this.run.draft().goal().hashes().get(service);
+		if (known != null && !new ComposePlan(this.model, Map.of()).shares(service)) {
+			return known;
+		}
+		Map<String, List<ContainerSummary>> now = this.run
+			.current(this.containers.list(this.run.project(), this.run.context()))
+			.stream()
+			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE)));
+		List<String> lines = new ArrayList<>();
+		this.compose.call(new ComposePlan(this.model, now).toHash().command("config", "--hash=*"),
+				this.run.context().caller(), UnaryOperator.identity(), lines::add);
+		return lines.stream()
+			.filter((line) -> line.startsWith(service + " "))
+			.map((line) -> line.substring(service.length() + 1))
+			.findFirst()
+			.orElse(null);
 	}
 
 	void restart(ContainerDetails replica, Hooks hooks) {
@@ -173,10 +229,6 @@ final class Rollout {
 
 	EngineClient client() {
 		return this.client;
-	}
-
-	String id() {
-		return this.journal.id();
 	}
 
 	/** Returns the containers that a service had, the lowest number first. */

@@ -71,7 +71,8 @@ final class RunOutput {
 		if (failure != null) {
 			last.put("error", String.valueOf(failure.getMessage()));
 		}
-		if (failure instanceof DeployFailure partial && !partial.waiting().isEmpty()) {
+		if (failure instanceof DeployFailure partial && partial.isPartial()) {
+			last.put("partial", true);
 			last.put("waiting", partial.waiting());
 		}
 		add(last);

@@ -44,8 +44,8 @@ final class ServiceHealth {
 	static final Duration LIMIT = Duration.ofMinutes(10);
 
 	/**
-	 * The time in which a container may restart, because many services exit until their
-	 * database is ready.
+	 * The time in which a container may restart or be unhealthy, because many services
+	 * exit until their database is ready.
 	 */
 	static final Duration RESTARTS = Duration.ofSeconds(30);
 
@@ -141,7 +141,8 @@ final class ServiceHealth {
 		}
 		progress.print(row.name(), "Waiting");
 		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
-		while (failure != null && isRestarted(failure.container()) && left(this.restarts, began).isPositive()) {
+		while (failure != null && (isRestarted(failure.container()) || (!isKept && mayBeStarting(failure.container())))
+				&& left(this.restarts, began).isPositive()) {
 			this.client.pause(INTERVAL);
 			failure = findFailure(id, this.client.inspect(id).restartCount(), began);
 		}
@@ -194,6 +195,15 @@ final class ServiceHealth {
 				|| (container.isRunning() && container.restartCount() > 0 && !container.health().equals("unhealthy"));
 	}
 
+	/**
+	 * Without a start period, Docker already counts the checks that fail during the
+	 * start.
+	 */
+	private static boolean mayBeStarting(ContainerDetails container) {
+		return container.hasProcess() && container.health().equals("unhealthy")
+				&& container.config().path("Healthcheck").path("StartPeriod").asLong(0) == 0;
+	}
+
 	private static boolean hasCompleted(ContainerDetails container) {
 		return container.status().equals("exited") && container.exitCode(1) == 0;
 	}
@@ -215,12 +225,20 @@ final class ServiceHealth {
 		else if (container.isRunning() && container.health().equals("starting")) {
 			reason = "it is not healthy yet, and the node waits no longer. Apply the files again to wait once more";
 		}
-		return failed + ": " + cut(reason.replaceAll("\\s+", " "))
+		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
 				+ (failure.lastLines().isEmpty() ? ""
 						: failure.lastLines()
 							.lines()
 							.map(ServiceHealth::cut)
 							.collect(Collectors.joining("\n", ". Its last lines:\n", "")));
+	}
+
+	private String advice(ContainerDetails container) {
+		if (this.ranBefore.contains(container.id())) {
+			return "";
+		}
+		return isRestarted(container) ? ". If it needs another service first, name that in depends_on"
+				: mayBeStarting(container) ? ". If it only starts slowly, give its health check a start_period" : "";
 	}
 
 	private static String cut(String text) {

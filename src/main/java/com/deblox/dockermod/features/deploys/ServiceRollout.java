@@ -163,8 +163,7 @@ final class ServiceRollout {
 
 		Set<String> all = new HashSet<>(hidden);
 		all.addAll(this.rollout.retired());
-		return new ReplicaGate(new ReplicaGate.Template(this.rollout.id(), this.model.dependencies(this.name),
-				this.rollout.imageOf(this.name), this.service.has("container_name")), all, slots, beforeStart);
+		return new ReplicaGate(this.rollout.template(this.name), all, slots, beforeStart);
 	}
 
 	/**

@@ -100,7 +100,8 @@ class DeployCommandTests {
 
 	@Test
 	void deployWhenServicesWaitHasStatusFour() {
-		this.user.answer("deploy", "{\"done\": true, \"error\": \"db waits\", \"waiting\": [\"db\"]}");
+		this.user.answer("deploy",
+				"{\"done\": true, \"error\": \"db waits\", \"partial\": true, \"waiting\": [\"db\"]}");
 		assertThat(this.user.deploy()).isEqualTo(new CommandResult(4, "Files: compose.yaml\n", "db waits\n"));
 	}
 

@@ -90,7 +90,7 @@ class DeployCrashTests {
 				assertThat(call).isGreaterThan(50);
 				return;
 			}
-			if (error.isEmpty() || error.contains("is rolled back")) {
+			if (!error.startsWith("partial")) {
 				assertThat(shop.checkWhole("call " + call + ": " + error)).isEqualTo(error.isEmpty() ? "2" : "1");
 			}
 			shop.recover();
@@ -167,7 +167,7 @@ class DeployCrashTests {
 		Shop shop = Shop.running();
 		List<String> start = List.of("containers", shop.host.containers().getFirst().id(), "start");
 		shop.host.refuses = (request) -> request.path().segments().equals(start);
-		assertThat(shop.deploy("BAD")).contains("The node keeps trying");
+		assertThat(shop.deploy("BAD")).startsWith("partial").contains("The node keeps trying");
 		shop.recover();
 		return shop;
 	}
@@ -252,7 +252,8 @@ class DeployCrashTests {
 				.start(SHOP, ProjectChange.Kind.DEPLOY, null, () -> this.orders.deploy(SHOP, body, Requests.ORIGIN),
 						Requests.ORIGIN)
 				.await(Duration.ofMinutes(1)));
-			return (failure != null) ? failure.toString() : "";
+			return (failure instanceof DeployFailure end && end.isPartial()) ? "partial: " + failure
+					: Objects.toString(failure, "");
 		}
 
 		/** Returns the version that runs. */

@@ -247,13 +247,11 @@ final class DeployHost implements Engine {
 			.map(DockerObject::id)
 			.toList());
 		for (int number = ids.size() + 1; number <= replicas; number++) {
-			ids.add(client.create("shop-" + name + "-" + number,
-					JsonMapper.shared()
-						.valueToTree(Map.of("Env", List.of("V=" + version(service)), "HostConfig",
-								Map.of("RestartPolicy", Map.of("Name", "always")), "Labels",
-								Map.of(Labels.PROJECT, "shop", Labels.SERVICE, name, Labels.NUMBER,
-										String.valueOf(number), Labels.ONE_OFF, "False", Labels.CONFIG_HASH,
-										version(service))))));
+			ids.add(client.create("shop-" + name + "-" + number, JsonMapper.shared()
+				.valueToTree(Map.of("Env", List.of("V=" + version(service)), "Healthcheck", Map.of("StartPeriod", 1),
+						"HostConfig", Map.of("RestartPolicy", Map.of("Name", "always")), "Labels",
+						Map.of(Labels.PROJECT, "shop", Labels.SERVICE, name, Labels.NUMBER, String.valueOf(number),
+								Labels.ONE_OFF, "False", Labels.CONFIG_HASH, version(service))))));
 		}
 		ids.forEach(client::start);
 	}

@@ -28,7 +28,7 @@ record DeployLab(Path folder, LabNode node) {
 			image: busybox
 			    command: [sh, -c, 'mkdir -p /www; echo $$V >/www/index.html; echo starting $$V; [ $$V = bad ] || httpd -h /www; sleep 1000']
 			    stop_signal: SIGKILL
-			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 700ms, retries: 4}""";
+			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 700ms, retries: 4, start_period: 1ms}""";
 
 	void write(String name, String text) throws IOException {
 		Files.createDirectories(Objects.requireNonNull(this.folder.resolve(name).getParent()));

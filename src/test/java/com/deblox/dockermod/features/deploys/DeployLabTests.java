@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.updates.Releases;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
@@ -76,8 +77,9 @@ class DeployLabTests extends LabTests {
 		assertThat(shop.deploy()).containsPattern("web +recreate .*start-first");
 		assertThat(DeployLab.names()).isEqualTo(names);
 		List<String> second = DeployLab.containers();
-		assertThat(lab.compose("node2", shop.folder(), "up", "-d", "--no-deps", "web", "client").output())
-			.doesNotContain("Recreat");
+		assertThat(shop.deploy("--dry-run")).containsPattern("web +keep");
+		assertThat(lab.compose("node2", shop.folder(), "config", "--hash=web").output()).contains(DeployLab
+			.docker("inspect", "-f", "{{index .Config.Labels \"" + Labels.CONFIG_HASH + "\"}}", "shop-web-1"));
 		assertThat(DeployLab.docker("inspect", "shop-web-3")).contains("migrate:service_completed_successfully");
 
 		shop.write(".env", "V=bad\n");
@@ -173,6 +175,7 @@ class DeployLabTests extends LabTests {
 		shop.write("compose.yaml", file.replace("V: '1'", "V: '2'"));
 		assertThat(shop.deploy()).containsPattern("web +restart").contains("shop-web-2  Restarting");
 		assertThat(DeployLab.docker("exec", "shop-side-1", "wget", "-qO-", "127.0.0.1")).isEqualTo("2");
+		assertThat(shop.deploy("--dry-run")).containsPattern("side +keep");
 
 		shop.write("web.conf", "two");
 		shop.write("compose.yaml",

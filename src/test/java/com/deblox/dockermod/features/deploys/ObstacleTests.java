@@ -29,6 +29,8 @@ class ObstacleTests {
 			{'volumes':[{'type':'volume','target':'/data'}],FIRST}                  | ""
 			{'volumes':[{'type':'bind','target':'/conf','read_only':true}]}         | ""
 			{'tmpfs':[]}                                                            | writes to /cache
+			{'networks':{'a':{'mac_address':'02:00:00:00:00:01'}}}                  | has mac_address
+			{'network_mode':'container:vpn',FIRST}                                  | with another service
 			{'container_name':'web'}                                                | has container_name
 			{'environment':{'reschedule:on-node-failure':''}}                       | never runs two copies
 			{'environment':{'reschedule:on-node-failure-or-split':''}}              | ""

@@ -72,7 +72,9 @@ class ServiceHealthTests {
 
 	@Test
 	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() {
-		assertThat(await(1, RESTARTING)).endsWith("exit code 3, and Docker keeps restarting it" + LOG);
+		assertThat(await(1, RESTARTING)).endsWith(
+				"exit code 3, and Docker keeps restarting it. If it needs another service first, name that in depends_on"
+						+ LOG);
 		this.restarts = Duration.ofHours(1);
 		assertThat(await(1, RESTARTING, RESTARTING, HEALTHY)).isNull();
 	}

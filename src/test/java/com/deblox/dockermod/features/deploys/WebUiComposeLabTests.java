@@ -190,7 +190,7 @@ class WebUiComposeLabTests extends LabTests {
 		String services = """
 				services:
 				  job: {image: busybox, command: sh -c 'echo migrated; exit %d', network_mode: none}
-				  web: {%s, healthcheck: {test: '%s', interval: 200ms, retries: 1}, depends_on: {job: {condition: service_completed_successfully}}}
+				  web: {%s, healthcheck: {test: '%s', interval: 200ms, retries: 1, start_period: 1ms}, depends_on: {job: {condition: service_completed_successfully}}}
 				""";
 		ObjectNode good = draft("compose.yaml", services.formatted(0, SLEEPER, "true"));
 		up(good);
