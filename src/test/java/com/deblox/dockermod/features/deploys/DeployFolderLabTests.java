@@ -57,7 +57,7 @@ class DeployFolderLabTests extends LabTests {
 		DeployLab host = shop("host", environment);
 		host.write(".env", "KEY=real");
 		host.write("compose.override.yaml", "services: {web: {environment: [MORE=host]}}");
-		assertThat(lab.compose("node1", host.folder(), "up", "-d").exit()).isZero();
+		host.deploy();
 		assertThat(shop("ci", environment, "hostname: two").deploy(CHECKOUT)).contains("Folder: " + host.folder());
 		assertThat(exec("echo $KEY $MORE $HOSTNAME")).isEqualTo("real host two");
 
