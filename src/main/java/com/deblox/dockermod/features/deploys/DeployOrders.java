@@ -169,6 +169,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				}
 			});
 		}
+		else if (stored != null) {
+			settings.checkNew(ofHost, stored);
+		}
 		texts.put(DeployOptions.FILE, options.withHost(composeFiles, ofHost, seen).toJson());
 		ProjectDraft.check(texts);
 		return texts;

@@ -13,6 +13,7 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
 
 /**
  * Completes the files of a deploy from another folder with those that compose would read
@@ -50,6 +51,17 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 		envFiles.removeIf((name) -> texts.containsKey(name) || !ProjectDraft.isName(name));
 		added.addAll(take(envFiles, texts));
 		return added;
+	}
+
+	/**
+	 * Objects to settings that the project has not used so far. A deploy that was rolled
+	 * back can have left them in the folder.
+	 */
+	void checkNew(List<String> added, StoredProject stored) {
+		added.stream()
+			.filter((name) -> (name.equals(".env") || OVERRIDES.contains(name)) && !stored.files().containsKey(name))
+			.forEach((name) -> this.findings.add(true, "The file " + name + " in " + this.place
+					+ " would count from now on, and the last deploy ran without it: check it, or delete it there."));
 	}
 
 	/** Puts the host's texts among the files, and returns the names that it has. */

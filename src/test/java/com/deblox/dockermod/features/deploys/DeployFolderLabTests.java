@@ -56,7 +56,10 @@ class DeployFolderLabTests extends LabTests {
 		String environment = "environment: ['KEY=${KEY:-default}']";
 		DeployLab host = shop("host", environment);
 		host.write(".env", "KEY=real");
+		host.deploy();
 		host.write("compose.override.yaml", "services: {web: {environment: [MORE=host]}}");
+		assertThat(shop("ci", environment).tryDeploy(CHECKOUT).err()).contains("compose.override.yaml",
+				"would count from now on");
 		host.deploy();
 		assertThat(shop("ci", environment, "hostname: two").deploy(CHECKOUT)).contains("Folder: " + host.folder());
 		assertThat(exec("echo $KEY $MORE $HOSTNAME")).isEqualTo("real host two");

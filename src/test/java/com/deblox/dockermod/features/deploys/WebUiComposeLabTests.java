@@ -181,7 +181,8 @@ class WebUiComposeLabTests extends LabTests {
 			Files.delete(filler);
 			up(draft);
 			assertThat(variables).hasContent("A=2\n" + comment);
-			assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("compose.yaml", "web.env");
+			assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("compose.yaml", "web.env",
+					".dockermod-kept");
 		}
 	}
 
