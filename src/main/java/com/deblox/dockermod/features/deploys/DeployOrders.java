@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -114,7 +115,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
 				new SentFiles(texts, there, lastWritten(stored, there), isSame),
-				(earlier != null) ? Long.valueOf(earlier.number()) : null);
+				Optional.ofNullable(earlier).map(Deploy::number).orElse(null));
 	}
 
 	/** A substitute of the home takes the cluster's copy for the folder. */

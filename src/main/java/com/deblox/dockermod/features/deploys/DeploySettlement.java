@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,14 +86,17 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		}
 		boolean isOver = containers.isComplete() && missing.isEmpty();
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));
-		// a later attempt must not start what somebody stops until then
-		Deploy.Journal rest = (hasFiles.get() ? journal.withoutFiles(deploy.runner()) : journal).with(journal.replicas()
-			.stream()
-			.map((replica) -> (containers.isComplete() && !missing.contains(new NodeName(replica.node())))
-					? replica.settled() : replica)
-			.toList(), journal.absent());
-		store(deploy, isOver ? null : rest);
+		store(deploy, isOver ? null : rest(hasFiles.get() ? journal.withoutFiles(deploy.runner()) : journal,
+				(host) -> containers.isComplete() && !missing.contains(host)));
 		return new Outcome(isOver, faults);
+	}
+
+	/** A later attempt must not start what somebody stops until then. */
+	private static Deploy.Journal rest(Deploy.Journal journal, Predicate<NodeName> isSettled) {
+		return journal.with(journal.replicas()
+			.stream()
+			.map((replica) -> isSettled.test(new NodeName(replica.node())) ? replica.settled() : replica)
+			.toList(), journal.absent());
 	}
 
 	private void store(Deploy deploy, Deploy.@Nullable Journal rest) {

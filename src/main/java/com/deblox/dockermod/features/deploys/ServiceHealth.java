@@ -150,9 +150,12 @@ final class ServiceHealth {
 			progress.print(row.name(), "Failed");
 			throw new DeployFailure(describe(failure));
 		}
-		boolean hasCheck = container.hasHealth();
-		progress.print(row.name(), ((failure != null) ? "Exited with code 0" : (hasCheck ? "Healthy" : "Running")));
+		progress.print(row.name(), (failure != null) ? "Exited with code 0" : stateOf(container));
 
+	}
+
+	private static String stateOf(ContainerDetails container) {
+		return container.hasHealth() ? "Healthy" : "Running";
 	}
 
 	private StartupCheck.@Nullable Failure findFailure(String id, int restartsSoFar, long began) {

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.core.index;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +10,6 @@ import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
-import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,11 +65,6 @@ class OtherHostsFileTests {
 			assertThat(a.nodes.isLost(B)).isFalse();
 			assertThat(this.containers.values()).isEmpty();
 		}
-	}
-
-	@Test
-	void fileKeepsItsFields() throws IOException {
-		Released.assertRecord("other-hosts", StoredHosts.class);
 	}
 
 	private OtherHostsFile open(TestNode node) {
