@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,7 +112,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
 				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings),
-				(earlier != null) ? Long.valueOf(earlier.number()) : null);
+				Optional.ofNullable(earlier).map(Deploy::number).orElse(null));
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
