@@ -20,17 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DeployFolderLabTests extends LabTests {
 
-	private static final String FILE = """
-			services:
-			  web:
-			    image: busybox
-			    command: sleep 1000
-			    stop_signal: SIGKILL
-			    network_mode: none
-			    healthcheck: {test: '! grep -rs typo /conf', interval: 500ms, retries: 2}
-			    %s
-			""";
-
 	private static final String CHECKOUT = "--from-checkout";
 
 	@TempDir
@@ -43,7 +32,16 @@ class DeployFolderLabTests extends LabTests {
 
 	private DeployLab shop(String place, String... lines) throws IOException {
 		DeployLab shop = new DeployLab(this.folder.resolve(place).resolve("shop"), node1);
-		shop.write("compose.yaml", FILE.formatted(String.join("\n    ", lines)));
+		shop.write("compose.yaml", """
+				services:
+				  web:
+				    image: busybox
+				    command: sleep 1000
+				    stop_signal: SIGKILL
+				    network_mode: none
+				    healthcheck: {test: '! grep -rs typo /conf', interval: 500ms, retries: 2}
+				    %s
+				""".formatted(String.join("\n    ", lines)));
 		return shop;
 	}
 
