@@ -98,10 +98,18 @@ final class ComposeOptions {
 		return composeFiles.isEmpty() ? here : composeFiles.getFirst().resolveSibling("");
 	}
 
+	/** Whether compose would read no {@code .env}, even if the folder had one. */
+	boolean skipsDotEnv(LocalCompose compose) {
+		return !this.envFiles.isEmpty() || isDotEnvOff(compose)
+				|| split(compose.environment().variable("COMPOSE_ENV_FILES"), ",").findAny().isPresent();
+	}
+
+	private static boolean isDotEnvOff(LocalCompose compose) {
+		return String.valueOf(compose.environment().variable("COMPOSE_DISABLE_ENV_FILE")).matches("(?i)1|t|true");
+	}
+
 	private static List<Path> dotEnv(LocalCompose compose, Path... folders) {
-		boolean isOff = String.valueOf(compose.environment().variable("COMPOSE_DISABLE_ENV_FILE"))
-			.matches("(?i)1|t|true");
-		return isOff ? List.of()
+		return isDotEnvOff(compose) ? List.of()
 				: Stream.of(folders)
 					.map((each) -> each.resolve(".env"))
 					.filter(Files::isRegularFile)

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -93,6 +94,9 @@ public final class DeployCommand implements Callable<Integer> {
 		files.addTo(request);
 		// an older node refuses unknown fields, but not unknown options
 		request.withObjectProperty("options").put("searched", project.isSearched()).put("moved", this.moved);
+		if (this.compose.skipsDotEnv(project.compose())) {
+			request.withObjectProperty("options").put("dotEnv", false);
+		}
 		if (this.checkout) {
 			request.remove("folder");
 		}
@@ -109,6 +113,7 @@ public final class DeployCommand implements Callable<Integer> {
 	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, JsonNode request) {
 		JsonNode preview = preview(run, request, files.problems());
 		String home = text(preview, "dockerInstance");
+		checkBuilt(project, built, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (isSameFolder && !files.problems().isEmpty()) {
@@ -151,9 +156,8 @@ public final class DeployCommand implements Callable<Integer> {
 			throw problems.isEmpty() ? ex : new CommandException(ex.status(), unsent + ex.getMessage(), ex);
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
-		if (this.moved && !isSameFolder) {
-			throw new CommandException(ExitStatus.FAILED, text(preview, "dockerInstance")
-					+ " has an older version of DockerMod, which lacks --folder-moved: upgrade it first");
+		if (!preview.has("readsHostFiles")) {
+			checkOlderHome(request.path("options"), text(preview, "dockerInstance"), isSameFolder);
 		}
 		List<String> missing = isSameFolder ? List.of() : problems;
 		List<String> objections = Stream.concat(missing.stream(), CliJson.texts(preview, "objections").stream())
@@ -164,6 +168,42 @@ public final class DeployCommand implements Callable<Integer> {
 		}
 		missing.forEach((problem) -> this.parent.err().printNow("Warning: " + problem));
 		return preview;
+	}
+
+	private void checkOlderHome(JsonNode options, String home, boolean isSameFolder) {
+		List<String> ignored = new ArrayList<>(options.path("outside").propertyNames());
+		options.path("variables")
+			.propertyNames()
+			.stream()
+			.filter((name) -> name.matches("COMPOSE_(?!PROJECT_NAME).*"))
+			.forEach(ignored::add);
+		if (this.checkout || (this.moved && !isSameFolder)) {
+			ignored.add(this.checkout ? "--from-checkout" : "--folder-moved");
+		}
+		String older = home + " has an older version of DockerMod, which ";
+		if (!ignored.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					older + "cannot deploy with " + String.join(", ", ignored) + ": upgrade it first");
+		}
+		if (isSameFolder && options.has("unsent")) {
+			this.parent.err()
+				.printNow("Warning: " + older + "does not notice changes in "
+						+ String.join(", ", options.path("unsent").propertyNames()) + ".");
+		}
+	}
+
+	/** A variable that only the host has can give a built image another name there. */
+	private static void checkBuilt(LocalProject project, List<String> built, JsonNode preview) {
+		for (JsonNode step : preview.path("services")) {
+			String service = text(step, "service");
+			String own = project.model().path("services").path(service).path("image").asString("");
+			if (built.contains(service) && !own.equals(text(step, "image"))) {
+				throw new CommandException(ExitStatus.FAILED,
+						"The service " + service + " would be built as '" + own + "', and run '" + text(step, "image")
+								+ "', because of settings that only " + text(preview, "dockerInstance")
+								+ " has: give this command the same variables");
+			}
+		}
 	}
 
 	/** The values of {@code --pull}. */

@@ -42,7 +42,15 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 					"The project " + project.name() + " has no files in a folder of " + project.node()
 							+ " that you may change: open the project again");
 		}
-		return new DeployOrder(draft, draft.onHost() ? known : known.withoutFiles(),
+		DeployOptions options = DeployOptions.of(draft.files());
+		Map<String, String> texts = draft.files();
+		if (draft.onHost() && this.files.isHome(project) && !options.outside().isEmpty()) {
+			// as in the folder, the host's texts count, and not those of the last deploy
+			texts = options.withOutside(this.files.readOutside(known, options.outside(), context)).addTo(texts);
+		}
+		return new DeployOrder(
+				new ProjectDraft(texts, draft.versions(), draft.onHost(), draft.recreate(), draft.accept()),
+				draft.onHost() ? known : known.withoutFiles(),
 				DeployOrder.Images.missing(images, MissingNode.getInstance()), null, null);
 	}
 
@@ -150,8 +158,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	 */
 	private Map<String, String> complete(ProjectId project, Place place, Map<String, String> sent,
 			@Nullable JsonNode request, ComposeWarnings findings, RequestContext context) {
-		if (place.isSame() || !sent.containsKey(DeployOptions.FILE)) {
+		if (!sent.containsKey(DeployOptions.FILE)) {
 			return sent;
+		}
+		if (place.isSame()) {
+			return DeployOptions.of(sent).inOwnFolder().addTo(sent);
 		}
 		StoredProject stored = this.files.stored(project);
 		DeployOptions options = DeployOptions.of(sent);
@@ -162,7 +173,8 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				(names) -> place.onHost() ? readNewest(project, place.folder(), names, context) : Map.of(), findings);
 		List<String> ofHost = (request == null) ? settings.take(options.ofHost(), texts)
 				: settings.addTo(texts, composeFiles, request.at("/options/searched")
-					.asBoolean(place.known().composeFiles().stream().anyMatch(HostSettings.OVERRIDES::contains)));
+					.asBoolean(place.known().composeFiles().stream().anyMatch(HostSettings.OVERRIDES::contains)),
+						request.at("/options/dotEnv").asBoolean(options.envFiles().isEmpty()));
 		if (request == null) {
 			options.unsent().forEach((name, digest) -> {
 				if (!digest.equals(seen.unsent().get(name))) {
@@ -170,10 +182,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				}
 			});
 		}
-		else if (stored != null) {
-			settings.checkNew(ofHost, stored);
+		else {
+			settings.checkNew(ofHost, stored, place.known());
 		}
-		texts.put(DeployOptions.FILE, options.withHost(composeFiles, ofHost, seen).toJson());
+		texts.put(DeployOptions.FILE,
+				options.withHost(composeFiles, ofHost, seen, ((request == null) ? options : seen).home()).toJson());
 		ProjectDraft.check(texts);
 		return texts;
 	}

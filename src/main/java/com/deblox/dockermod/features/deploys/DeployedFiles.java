@@ -167,8 +167,9 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		if (last.containsKey(name)) {
 			return !last.get(name).equals(deploy.files().get(name));
 		}
-		// a file counts as new only in a folder that the last deploy has sent
-		return last.containsKey(DeployOptions.FILE) && !UnixPaths.isIn(name, DeployOptions.of(last).unsent().keySet())
+		// a file counts as new only in a folder that the last deploy has read on the host
+		return DeployOptions.of(last).cameFromOwnFolder()
+				&& !UnixPaths.isIn(name, DeployOptions.of(last).unsent().keySet())
 				&& old.stream()
 					.flatMap(ContainerView::mounts)
 					.anyMatch((mount) -> !mount.isWritable()

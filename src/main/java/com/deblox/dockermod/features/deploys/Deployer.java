@@ -28,7 +28,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 		SentFiles sent = order.sent();
 		return new Checked(project.node(), loaded.layout().folder(), order.draft().onHost(),
 				sent != null && sent.isSameFolder(), loaded.steps(), loaded.findings().warnings(),
-				loaded.findings().objections());
+				loaded.findings().objections(), true);
 	}
 
 	/**
@@ -72,9 +72,11 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	 * @param services the change of each service
 	 * @param warnings the warnings of compose, and of the node
 	 * @param objections the reasons why a run would be refused, unless it accepts them
+	 * @param readsHostFiles tells this node from an older one, which ignores the files
+	 * above the folder and the settings that only the host has
 	 */
 	record Checked(String dockerInstance, String folder, boolean onHost, boolean sameFolder, List<DeployStep> services,
-			Set<String> warnings, Set<String> objections) {
+			Set<String> warnings, Set<String> objections, boolean readsHostFiles) {
 
 	}
 

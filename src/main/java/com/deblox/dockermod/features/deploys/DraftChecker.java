@@ -111,7 +111,7 @@ final class DraftChecker {
 		if (sent != null) {
 			sent.check(project, loaded.model(), loaded.findings());
 			if (order.rollbackTo() == null) {
-				checkLostValues(project, loaded, references.unsetVariables(layout), context);
+				checkLostValues(project, loaded, references.emptyVariables(layout), context);
 			}
 		}
 		else {
@@ -268,13 +268,10 @@ final class DraftChecker {
 	 */
 	private void checkOutside(ProjectId project, DeployOrder order, ComposeWarnings findings, RequestContext context) {
 		if (order.draft().onHost() && this.files.isHome(project)) {
-			DeployOptions.of(order.draft().files()).outside().forEach((name, text) -> {
+			Map<String, String> sent = DeployOptions.of(order.draft().files()).outside();
+			this.files.readOutside(order.layout(), sent, context).forEach((name, text) -> {
 				String path = UnixPaths.clean(order.layout().folder() + "/" + name);
-				if (!this.files
-					.readOnHost(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
-					.values()
-					.stream()
-					.allMatch(text::equals)) {
+				if (!text.equals(sent.get(name))) {
 					findings.add(true,
 							"The file " + path + " on " + project.node()
 									+ " would not count, because this deploy has another " + name
@@ -292,7 +289,9 @@ final class DraftChecker {
 				(stored != null) ? new EnvReferences(stored.files()).assignedVariables(stored.layout()) : Set.of());
 		for (String service : replaced(loaded.steps())) {
 			JsonNode settings = loaded.model().entry("services", service);
-			if (MissingVariables.variablesOf(settings).containsValue("")) {
+			// a value that the file itself spells as empty is meant so
+			if (MissingVariables.variablesOf(settings).containsValue("")
+					&& (!unset.isEmpty() || settings.path("environment").valueStream().anyMatch(JsonNode::isNull))) {
 				loaded.containers()
 					.getOrDefault(service, List.of())
 					.stream()

@@ -13,7 +13,9 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Completes the files of a deploy from another folder with those that compose would read
@@ -32,8 +34,10 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 	 * Adds the files that only the host has, and returns their names.
 	 * @param composeFiles gets the override file
 	 * @param wantsOverride whether compose would look for one
+	 * @param wantsDotEnv whether it would look for {@code .env}
 	 */
-	List<String> addTo(Map<String, String> texts, List<String> composeFiles, boolean wantsOverride) {
+	List<String> addTo(Map<String, String> texts, List<String> composeFiles, boolean wantsOverride,
+			boolean wantsDotEnv) {
 		List<String> added = new ArrayList<>();
 		if (wantsOverride && composeFiles.size() == 1) {
 			Map<String, String> found = this.reader.apply(OVERRIDES);
@@ -45,23 +49,40 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 			composeFiles.addAll(added);
 		}
 		Set<String> envFiles = new TreeSet<>(new EnvReferences(texts).envFiles());
-		if (DeployOptions.of(texts).envFiles().isEmpty()) {
+		if (wantsDotEnv) {
 			envFiles.add(".env");
 		}
 		envFiles.removeIf((name) -> texts.containsKey(name) || !ProjectDraft.isName(name));
 		added.addAll(take(envFiles, texts));
+		if (wantsOverride && added.contains(".env")
+				&& texts.getOrDefault(".env", "")
+					.lines()
+					.anyMatch((line) -> line.matches("\\s*(export +)?COMPOSE_FILE *=.*"))) {
+			this.findings.add(true, "The file .env in " + this.place
+					+ " sets COMPOSE_FILE, which would not count: name the compose files with --file.");
+		}
 		return added;
 	}
 
 	/**
-	 * Objects to settings that the project has not used so far. A deploy that was rolled
-	 * back can have left them in the folder.
+	 * Objects to settings of the host that the project has not used so far. An earlier
+	 * deploy can have left them in the folder.
 	 */
-	void checkNew(List<String> added, StoredProject stored) {
-		added.stream()
-			.filter((name) -> (name.equals(".env") || OVERRIDES.contains(name)) && !stored.files().containsKey(name))
-			.forEach((name) -> this.findings.add(true, "The file " + name + " in " + this.place
-					+ " would count from now on, and the last deploy ran without it: check it, or delete it there."));
+	void checkNew(List<String> added, @Nullable StoredProject stored, ProjectLayout known) {
+		Map<String, String> last = (stored != null) ? stored.files() : Map.of();
+		DeployOptions options = DeployOptions.of(last);
+		for (String name : added.stream().filter((one) -> one.equals(".env") || OVERRIDES.contains(one)).toList()) {
+			if (name.equals(".env") ? (stored != null && !last.containsKey(name))
+					: !known.composeFiles().contains(name)) {
+				this.findings.add(true, "The file " + name + " in " + this.place
+						+ " would count from now on, and the project has run without it: check it, or delete it there.");
+			}
+			else if (last.containsKey(DeployOptions.FILE) && last.containsKey(name) && !options.cameFromOwnFolder()
+					&& !options.ofHost().contains(name)) {
+				this.findings.add(true, "The last deploy has sent " + name + ", and this one lacks it, but its copy in "
+						+ this.place + " would still count: check it, or delete it there.");
+			}
+		}
 	}
 
 	/** Puts the host's texts among the files, and returns the names that it has. */

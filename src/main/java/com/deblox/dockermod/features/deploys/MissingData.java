@@ -37,7 +37,9 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 					boolean isInside = source.startsWith(own + "/");
 					findSource(service, UnixPaths.clean(ComposeModel.text(mount.path("target"))))
 						.or(() -> Optional.of(source).filter((same) -> isInside && hasLostFolder()))
-						.filter((former) -> isInside || !former.equals(source))
+						.filter((former) -> isInside
+								? !this.draft.goal().files().containsKey(source.substring(own.length() + 1))
+								: !former.equals(source))
 						.ifPresent((former) -> binds.add(new Bind(service, former, isInside ? own : source,
 								isInside ? source.substring(own.length()) : "")));
 				}));

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -183,6 +184,11 @@ public final class Projects {
 		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
 			// an older home would ignore the options
 			this.cluster.node(project.node()).require(Capability.DEPLOYS, DeployDispatch.NO_DEPLOYS);
+		}
+		if (stored != null && verb.matches("check|up|.*rollback")
+				&& this.cluster.node(project.node()).lacks(Capability.HOLDS)
+				&& !DeployOptions.of(stored.files()).outside().isEmpty()) {
+			throw NodeCalls.older(new NodeName(project.node()), "would ignore the files above the project's folder");
 		}
 		return this.dispatch.send(project, verb, to, turn, (draft.length > 0) ? draft : null, target.context());
 	}

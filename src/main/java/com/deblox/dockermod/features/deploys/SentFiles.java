@@ -62,6 +62,13 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 		findings.objections().addAll(this.ofFolder.objections());
 		findings.warnings().addAll(this.ofFolder.warnings());
 		List<String> ofHost = new ArrayList<>(DeployOptions.of(this.stored).ofHost());
+		if (DeployOptions.of(this.stored).cameFromOwnFolder() && !DeployOptions.of(this.files).cameFromOwnFolder()) {
+			// such settings are often not in git, so a checkout has its own
+			this.stored.keySet()
+				.stream()
+				.filter((name) -> model.isSecret(name) || HostSettings.OVERRIDES.contains(name))
+				.forEach(ofHost::add);
+		}
 		ofHost.removeAll(DeployOptions.of(this.files).ofHost());
 		replaced(model).forEach((name, text) -> {
 			if (!text.equals(this.stored.get(name)) || ofHost.contains(name)) {

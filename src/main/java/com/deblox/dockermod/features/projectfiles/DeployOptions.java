@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.projectfiles;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,13 +32,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * has, or an empty string if no client has seen it there
  * @param ofHost the files that came from the folder on the host, because the client
  * lacked them
+ * @param ownFolder whether the client has read all files in the folder on the host
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> outside,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) String home,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unsent,
-		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ofHost) {
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ofHost,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean ownFolder) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";
@@ -105,19 +108,40 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 					: mode;
 		});
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept, this.outside,
-				this.home, this.unsent, this.ofHost);
+				this.home, this.unsent, this.ofHost, this.ownFolder);
 	}
 
 	/**
 	 * Adds what the folder on the host contributes.
 	 * @param seen the options of the last client that has worked in this folder
 	 */
-	public DeployOptions withHost(List<String> composeFiles, List<String> ofHost, DeployOptions seen) {
+	public DeployOptions withHost(List<String> composeFiles, List<String> ofHost, DeployOptions seen, String home) {
 		Map<String, String> digests = new TreeMap<>(this.unsent);
 		digests.replaceAll((path, digest) -> "");
 		digests.putAll(seen.unsent);
 		return new DeployOptions(composeFiles, this.envFiles, this.profiles, this.variables, this.modes, this.outside,
-				seen.home, digests, ofHost);
+				home, digests, ofHost, this.ownFolder);
+	}
+
+	public DeployOptions inOwnFolder() {
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
+				this.outside, this.home, this.unsent, this.ofHost, true);
+	}
+
+	public boolean cameFromOwnFolder() {
+		return Boolean.TRUE.equals(this.ownFolder);
+	}
+
+	public DeployOptions withOutside(Map<String, String> outside) {
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes, outside,
+				this.home, this.unsent, this.ofHost, this.ownFolder);
+	}
+
+	/** Returns the files of a project with these options among them. */
+	public Map<String, String> addTo(Map<String, String> files) {
+		Map<String, String> all = new LinkedHashMap<>(files);
+		all.put(FILE, toJson());
+		return all;
 	}
 
 	public String toJson() {

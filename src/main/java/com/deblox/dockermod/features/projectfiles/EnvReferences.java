@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ public final class EnvReferences {
 	private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*)");
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\ufeff \\t]*(?:export +)?(\\w+) *[=:]");
+
+	private static final Pattern NO_VALUE = Pattern.compile("(?m)[ \\t]*+(\"\"|'')?[ \\t]*+$");
 
 	private final Map<String, String> files;
 
@@ -109,11 +112,37 @@ public final class EnvReferences {
 		return this.envFiles;
 	}
 
-	/** Returns the variables that the files use, and that something sets. */
+	/** Returns the variables that the files use, and that have a value. */
 	public Set<String> assignedVariables(ProjectLayout layout) {
 		Set<String> assigned = new TreeSet<>(this.variables);
-		assigned.removeAll(unsetVariables(layout));
+		assigned.removeAll(emptyVariables(layout));
 		return assigned;
+	}
+
+	/**
+	 * Returns the variables that the files use, and that are unset or empty, as a secret
+	 * that CI lacks is.
+	 */
+	public Set<String> emptyVariables(ProjectLayout layout) {
+		DeployOptions options = DeployOptions.of(this.files);
+		Map<String, Boolean> isEmpty = new HashMap<>();
+		for (String text : envTexts(layout)) {
+			ASSIGNMENT.matcher(text)
+				.results()
+				.forEach((found) -> isEmpty.put(found.group(1),
+						NO_VALUE.matcher(text).region(found.end(), text.length()).lookingAt()));
+		}
+		options.variables().forEach((name, value) -> isEmpty.put(name, value.isEmpty()));
+		Set<String> empty = unsetVariables(layout);
+		this.variables.stream().filter((name) -> isEmpty.getOrDefault(name, false)).forEach(empty::add);
+		return empty;
+	}
+
+	private List<String> envTexts(ProjectLayout layout) {
+		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : DeployOptions.of(this.files).envFiles();
+		return (named.isEmpty() ? List.of(".env") : named).stream()
+			.map((file) -> this.files.getOrDefault(file, ""))
+			.toList();
 	}
 
 	/** Returns the variables that only a shell could set. */
@@ -122,11 +151,8 @@ public final class EnvReferences {
 		unset.removeAll(Set.of("PWD", "COMPOSE_PROJECT_NAME"));
 		DeployOptions options = DeployOptions.of(this.files);
 		unset.removeAll(options.variables().keySet());
-		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : options.envFiles();
-		for (String file : named.isEmpty() ? List.of(".env") : named) {
-			ASSIGNMENT.matcher(this.files.getOrDefault(file, ""))
-				.results()
-				.forEach((found) -> unset.remove(found.group(1)));
+		for (String text : envTexts(layout)) {
+			ASSIGNMENT.matcher(text).results().forEach((found) -> unset.remove(found.group(1)));
 		}
 		return unset;
 	}

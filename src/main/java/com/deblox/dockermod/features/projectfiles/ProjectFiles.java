@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.files.HostFolders;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +190,24 @@ public final class ProjectFiles {
 			}
 		}
 		return files;
+	}
+
+	/**
+	 * Replaces the texts of files above a folder by those that the host has, where it can
+	 * read them.
+	 */
+	public Map<String, String> readOutside(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
+		Map<String, String> current = new TreeMap<>(texts);
+		current.replaceAll((name, text) -> {
+			String path = UnixPaths.clean(layout.folder() + "/" + name);
+			return readOnHost(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
+				.values()
+				.stream()
+				.filter((there) -> !there.equals(UNREADABLE))
+				.findAny()
+				.orElse(text);
+		});
+		return current;
 	}
 
 	public @Nullable StoredProject stored(ProjectId project) {

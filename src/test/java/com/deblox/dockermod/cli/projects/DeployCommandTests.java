@@ -101,6 +101,22 @@ class DeployCommandTests {
 	}
 
 	@Test
+	void deployWhenTheHostNamesABuiltImageOtherwiseBuildsNothing() throws IOException {
+		model("\"build\": {},");
+		this.user.preview("\"services\": " + PLAN + ",");
+		CommandResult result = this.user.deploy();
+		assertThat(result.err()).contains("built as 'registry.example.com/shop:2', and run 'shop:2'");
+		assertThat(result.out()).isEmpty();
+	}
+
+	@Test
+	void deployWhenTheHomeIsOlderRefusesOnlyWhatItWouldIgnore() {
+		this.user.node.json(PATH + "deploy/preview", "{\"dockerInstance\": \"node2\"}");
+		assertThat(this.user.deploy("--from-checkout").err()).contains("node2 has an older version", "--from-checkout");
+		assertThat(this.user.deploy().status()).isZero();
+	}
+
+	@Test
 	void deployWhenServicesWaitHasStatusFour() {
 		this.user.answer("deploy",
 				"{\"done\": true, \"error\": \"db waits\", \"partial\": true, \"waiting\": [\"db\"]}");
@@ -110,7 +126,8 @@ class DeployCommandTests {
 	@Test
 	void deployWithDryRunNeitherBuildsNorDeploys() throws IOException {
 		model("\"build\": {},");
-		this.user.preview("\"warnings\": [\"Look.\"], \"services\": " + PLAN + ",");
+		this.user.preview("\"warnings\": [\"Look.\"], \"services\": "
+				+ PLAN.replace("shop:2", "registry.example.com/shop:2") + ",");
 		CommandResult result = this.user.deploy("--dry-run", "--on", "node2");
 		assertThat(result.out()).contains("Builds: web", "stop-first", "New images can add").doesNotContain("DOCKER_");
 		assertThat(result.err()).isEqualTo("Warning: Look.\n");

@@ -54,8 +54,7 @@ class ChangesLabTests extends LabTests {
 
 	private DeployLab checkout(String name, LabNode node, String version) throws IOException {
 		DeployLab shop = new DeployLab(this.folder.resolve(name).resolve("shop"), node);
-		shop.write("compose.yaml", FILE);
-		shop.write(".env", "V=" + version + "\n");
+		shop.write("compose.yaml", FILE.replace("[V]", "[V=" + version + "]"));
 		return shop;
 	}
 
@@ -105,13 +104,13 @@ class ChangesLabTests extends LabTests {
 		assertOnlyDatabaseWaits(laptop.tryDeploy(), "2");
 		assertOnlyDatabaseWaits(Dockermod.run(node2, "rollback", "shop"), "1");
 		assertOnlyDatabaseWaits(Dockermod.run(node2, "rollback", "shop"), "2");
-		assertThat(host.folder().resolve(".env")).hasContent("V=1");
+		assertThat(host.folder().resolve("compose.yaml")).content().contains("V=1");
 
 		awaitHome("2");
-		assertThat(host.tryDeploy().err()).contains("deployed another .env", "would undo it");
+		assertThat(host.tryDeploy().err()).contains("deployed another compose.yaml", "would undo it");
 		laptop.run("projects", "apply", "shop");
 		assertThat(versions()).hasSize(4).allMatch((line) -> line.endsWith(" 2"));
-		assertThat(host.folder().resolve(".env")).hasContent("V=2");
+		assertThat(host.folder().resolve("compose.yaml")).content().contains("V=2");
 	}
 
 	@Test
@@ -119,7 +118,8 @@ class ChangesLabTests extends LabTests {
 	void homeThatDiesInADeployRollsBackOnlyWhatNoLaterDeployHasChanged() throws IOException {
 		checkout("host", node3, "1").deploy();
 		DeployLab laptop = checkout("laptop", node1, "2");
-		laptop.write("compose.yaml", FILE.replace("replicas: 3", "replicas: 3, update_config: {monitor: 5m}"));
+		laptop.write("compose.yaml",
+				FILE.replace("[V]", "[V=2]").replace("replicas: 3", "replicas: 3, update_config: {monitor: 5m}"));
 		Path out = this.folder.resolve("out");
 		Process client = Dockermod.start(node1, out, this.folder.resolve("err"), laptop.words("--from-checkout"));
 		await(90).until(() -> Files.readString(out).contains("shop-web-3  Healthy"));

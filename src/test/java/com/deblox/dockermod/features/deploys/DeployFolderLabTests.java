@@ -39,7 +39,7 @@ class DeployFolderLabTests extends LabTests {
 				    command: sleep 1000
 				    stop_signal: SIGKILL
 				    network_mode: none
-				    healthcheck: {test: '! grep -rs typo /conf', interval: 500ms, retries: 2}
+				    healthcheck: {test: '! grep -rs typo /conf', interval: 500ms, retries: 2, start_period: 1ms}
 				    %s
 				""".formatted(String.join("\n    ", lines)));
 		return shop;
@@ -55,6 +55,9 @@ class DeployFolderLabTests extends LabTests {
 		DeployLab host = shop("host", environment);
 		host.write(".env", "KEY=real");
 		host.deploy();
+		DeployLab developer = shop("developer", environment);
+		developer.write(".env", "KEY=dev");
+		assertThat(developer.tryDeploy(CHECKOUT).err()).contains(".env on node1", "would be replaced");
 		host.write("compose.override.yaml", "services: {web: {environment: [MORE=host]}}");
 		assertThat(shop("ci", environment).tryDeploy(CHECKOUT).err()).contains("compose.override.yaml",
 				"would count from now on");
@@ -137,6 +140,8 @@ class DeployFolderLabTests extends LabTests {
 			.contains("lose the value of the variables COMPOSE_PORT, KEY", "would start on an empty folder");
 		shop.write("../common.env", "COMMON=newer");
 		assertThat(Dockermod.run(node1, "rollback", "shop").err()).contains("common.env on node1 would not count");
+		shop.run("projects", "apply", "shop");
+		assertThat(exec("echo $COMMON")).isEqualTo("newer");
 	}
 
 	private static String deploy(DeployLab shop, Map<String, String> shell, String... options) {
