@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -136,7 +137,7 @@ final class ChangeRecovery implements DaemonListener, AutoCloseable {
 					.filter((hold) -> hold.change().overlaps(one.change()))
 					.max(Comparator.comparing((hold) -> hold.change().id().equals(one.change().id())));
 				own.ifPresent(left::remove);
-				if (!isBusy(one.change(), -1)) {
+				if (!isBusy(one.change(), -1) && own.filter(this::isAboutToBeReplaced).isEmpty()) {
 					resume(one,
 							own.map((hold) -> this.store.reopen(hold, one.change()))
 								.orElseGet(() -> this.store.open(one.change())),
@@ -165,6 +166,17 @@ final class ChangeRecovery implements DaemonListener, AutoCloseable {
 			.anyMatch((other) -> other.state() == HoldRecord.State.RUNNING
 					|| (other.state() == HoldRecord.State.RECOVERING
 							&& (!this.store.isOwn(other) || other.change().id().equals(change.id()))));
+	}
+
+	/**
+	 * A further attempt can take minutes, and must not hold up the deploy that is the way
+	 * out.
+	 */
+	private boolean isAboutToBeReplaced(HoldRecord hold) {
+		return !hold.trouble().isEmpty() && this.store.all()
+			.anyMatch((other) -> other.change().reservation() && other.state() == HoldRecord.State.RUNNING
+					&& this.holds.isPresent(other) && other.change().overlaps(hold.change())
+					&& hold.yieldsTo(other.change(), NodeState.UP));
 	}
 
 	private void resume(Journals.Unfinished one, Hold hold, String before) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,6 +37,8 @@ public final class Holds {
 
 	private volatile Supplier<Stream<HoldRecord>> ofOlderNodes = Stream::empty;
 
+	private volatile Predicate<HoldRecord> isSettled = (hold) -> false;
+
 	Holds(HoldStore store, Nodes nodes) {
 		this.store = store;
 		this.nodes = nodes;
@@ -44,6 +47,14 @@ public final class Holds {
 	/** Sets what finds the changes of the nodes that write no holds. */
 	public void includeOlderNodes(Supplier<Stream<HoldRecord>> holds) {
 		this.ofOlderNodes = holds;
+	}
+
+	/**
+	 * Sets what knows that others have ended the change of a lost node, which cannot free
+	 * its hold.
+	 */
+	public void ignoreSettled(Predicate<HoldRecord> isSettled) {
+		this.isSettled = isSettled;
 	}
 
 	/**
@@ -153,10 +164,13 @@ public final class Holds {
 	}
 
 	/**
-	 * Returns nothing for a node that the cluster has forgotten, whose holds are void.
+	 * Returns nothing for a node that the cluster has forgotten, whose holds are void,
+	 * and for a settled hold.
 	 */
 	private Optional<NodeState> stateOf(HoldRecord hold) {
-		Optional<NodeState> known = Optional.ofNullable(this.nodes.find(new NodeName(hold.node()))).map(Node::state);
+		Optional<NodeState> known = Optional.ofNullable(this.nodes.find(new NodeName(hold.node())))
+			.map(Node::state)
+			.filter((state) -> state != NodeState.LOST || !this.isSettled.test(hold));
 		return this.store.isOwn(hold) ? Optional.of(NodeState.UP) : known;
 	}
 

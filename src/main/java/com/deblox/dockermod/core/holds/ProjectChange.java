@@ -43,7 +43,7 @@ public record ProjectChange(Kind kind, String id, String by, List<HoldScope> sco
 		return this.id.equals(other.id) && (this.reservation || other.reservation || this.kind == Kind.BACKUP);
 	}
 
-	boolean overlaps(ProjectChange other) {
+	public boolean overlaps(ProjectChange other) {
 		return sharedWith(other).findAny().isPresent();
 	}
 

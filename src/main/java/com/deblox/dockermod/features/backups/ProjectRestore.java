@@ -102,25 +102,33 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 
 	/**
 	 * Gives the project its new home, and what its start needs. A failure is only
-	 * reported, because the data is whole.
+	 * reported, because the data is whole, unless a placeholder is missing: its service
+	 * would start empty. The files come last, because no rollback takes them back.
 	 * @param volumes the restored volumes
 	 * @return what starts it if the client has asked for that, and tells whether it runs
 	 */
 	BooleanSupplier prepare(boolean starts, List<String> volumes, RequestContext context, Consumer<String> warn,
 			Consumer<String> fail) {
 		SavedProject project = this.project;
-		if (project != null) {
+		if (project == null) {
+			return () -> false;
+		}
+		List<String> placeholders = this.containers.stream()
+			.filter((one) -> starts && one.anonymousVolumes().values().stream().anyMatch(volumes::contains))
+			.map((one) -> this.self.client().create(one.name(), placeholder(project, one, volumes)))
+			.toList();
+		try {
 			try {
-				this.services.projectBackups().adopt(project, starts, warn);
-				if (starts) {
-					return prepareStart(project, volumes, context, warn, fail);
-				}
+				return starts ? prepareStart(project, volumes, placeholders, context, warn, fail) : () -> false;
 			}
-			catch (EngineException | DaemonError ex) {
-				fail.accept(notRunning(project, ex.getMessage()));
+			finally {
+				this.services.projectBackups().adopt(project, starts, warn);
 			}
 		}
-		return () -> false;
+		catch (EngineException | DaemonError ex) {
+			fail.accept(notRunning(project, ex.getMessage()));
+			return () -> false;
+		}
 	}
 
 	private static String notRunning(SavedProject project, @Nullable String error) {
@@ -128,14 +136,9 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				+ "'dockermod projects apply " + project.name() + "': " + error;
 	}
 
-	private BooleanSupplier prepareStart(SavedProject project, List<String> volumes, RequestContext context,
-			Consumer<String> warn, Consumer<String> fail) {
-		List<String> placeholders = new ArrayList<>();
-		for (SavedContainer container : this.containers) {
-			if (container.anonymousVolumes().values().stream().anyMatch(volumes::contains)) {
-				placeholders.add(this.self.client().create(container.name(), placeholder(project, container, volumes)));
-			}
-		}
+	private BooleanSupplier prepareStart(SavedProject project, List<String> volumes, List<String> placeholders,
+			RequestContext context, Consumer<String> warn, Consumer<String> fail) {
+
 		Map<String, String> images = new HashMap<>();
 		for (SavedContainer container : this.containers) {
 			if (!images.containsKey(container.service())) {

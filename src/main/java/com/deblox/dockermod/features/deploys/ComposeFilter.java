@@ -61,8 +61,11 @@ public final class ComposeFilter implements EngineFilter {
 		Supplier<DeployOrder> apply = () -> services.orders()
 			.apply(project, ProjectDraft.read(request.body()), Map.of(), context);
 		Supplier<DeployOrder> deploy = () -> services.orders().deploy(project, request.body(), context);
-		Supplier<DeployOrder> rollback = () -> services.orders()
-			.rollback(project, request.path().parameter("to"), request.body(), context);
+		// choose it now, as the preview did, because a run first ends an interrupted
+		// deploy
+		String named = request.path().parameter("to");
+		String to = (named != null) ? named : services.orders().findPrevious(project);
+		Supplier<DeployOrder> rollback = () -> services.orders().rollback(project, to, request.body(), context);
 		try {
 			return new NodeEndpoint(this.self).onIoError("could not run compose")
 				.verb("open", () -> json(this.self, projects.open(project, request.path().values("file"), context)))

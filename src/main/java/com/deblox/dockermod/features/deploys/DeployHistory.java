@@ -69,6 +69,29 @@ final class DeployHistory {
 	}
 
 	/**
+	 * Returns the number for a new deploy.
+	 * @param isFresh whether to avoid the numbers of failed deploys, too, because a node
+	 * that is only cut off may still write under one
+	 */
+	long nextNumber(ProjectId project, boolean isFresh) {
+		return 1 + (isFresh ? this.map.copy().all().values().stream() : all())
+			.filter((deploy) -> deploy.project().equals(project))
+			.mapToLong(Deploy::number)
+			.max()
+			.orElse(0);
+	}
+
+	/**
+	 * Whether another node has ended or followed a running deploy, because its own
+	 * counted as lost.
+	 */
+	boolean isTakenOver(Deploy deploy) {
+		Deploy stored = this.map.copy().get(deploy.key());
+		return stored == null || stored.journal() == null || stored.began() != deploy.began()
+				|| lastNumber(deploy.project()) > deploy.number();
+	}
+
+	/**
 	 * Stores a deploy that must survive a crash.
 	 * @throws DeployFailure if the disk does not take it
 	 */

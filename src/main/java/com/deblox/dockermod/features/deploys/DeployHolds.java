@@ -47,6 +47,7 @@ final class DeployHolds {
 		this.history = history;
 		this.claims = claims;
 		holds.includeOlderNodes(this::ofOlderNodes);
+		holds.ignoreSettled(this::isSettled);
 	}
 
 	/**
@@ -125,6 +126,19 @@ final class DeployHolds {
 		return deploy.runner().equals(self) || (deploy.project().node().equals(self) && this.cluster.nodes()
 			.stream()
 			.noneMatch((node) -> node.name().value().equals(deploy.runner()) && !node.isLost()));
+	}
+
+	/**
+	 * Whether the deploy of a hold has no journal any more, or a later deploy has
+	 * succeeded.
+	 */
+	private boolean isSettled(HoldRecord hold) {
+		return hold.change().kind().definesProject() && this.history.unfinished()
+			.stream()
+			.filter((deploy) -> deploy.runner().equals(hold.node()) && changeOf(deploy).overlaps(hold.change()))
+			.allMatch((deploy) -> this.history.of(deploy.project())
+				.stream()
+				.anyMatch((later) -> later.number() > deploy.number()));
 	}
 
 	/** An older home refuses a second deploy itself, but knows no other changes. */

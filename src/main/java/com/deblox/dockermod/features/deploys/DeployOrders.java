@@ -77,20 +77,32 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	}
 
 	/**
+	 * Finds the number of the deploy to which a rollback returns by default: the one
+	 * before the last, or the last one if a failed or interrupted deploy has left its
+	 * files.
+	 */
+	@Nullable String findPrevious(ProjectId project) {
+		List<Deploy> deploys = this.history.of(project);
+		StoredProject stored = this.files.stored(project);
+		boolean isCurrent = !deploys.isEmpty() && stored != null
+				&& this.history.lastNumber(project) == deploys.getFirst().number()
+				&& stored.files().entrySet().containsAll(deploys.getFirst().files().entrySet());
+		return deploys.stream()
+			.skip(isCurrent ? 1 : 0)
+			.findFirst()
+			.map((one) -> String.valueOf(one.number()))
+			.orElse(null);
+	}
+
+	/**
 	 * Returns the order that restores the files and the images of an earlier deploy.
-	 * @param to its number, or {@code null} for the one before the last
+	 * @param to its number, or {@code null} if {@link #findPrevious} has found none
 	 */
 	DeployOrder rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
 		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept"));
-		List<Deploy> deploys = this.history.of(project);
-		StoredProject stored = this.files.stored(project);
-		// if a failed deploy has left its files, the rollback goes to the last good
-		// deploy, and not to the one before it
-		boolean isCurrent = !deploys.isEmpty() && stored != null
-				&& stored.files().entrySet().containsAll(deploys.getFirst().files().entrySet());
-		Deploy earlier = deploys.stream()
-			.filter((one) -> (to != null) ? to.equals(String.valueOf(one.number()))
-					: !(isCurrent && one.equals(deploys.getFirst())))
+		Deploy earlier = this.history.of(project)
+			.stream()
+			.filter((one) -> String.valueOf(one.number()).equals(to))
 			.findFirst()
 			.orElseThrow(() -> new EngineException(ErrorCode.NOT_FOUND, null,
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.Labels;
@@ -61,6 +63,14 @@ final class DeployRollback {
 	/** Waits as a deploy does for a new container, and throws a {@link DeployFailure}. */
 	private final Consumer<ContainerDetails> health;
 
+	/**
+	 * The new containers that could not be removed, by what they write to. They can be of
+	 * any service.
+	 */
+	private final Map<String, String> writers = new ConcurrentHashMap<>();
+
+	private volatile boolean owesRestart;
+
 	private final Set<String> removed = ConcurrentHashMap.newKeySet();
 
 	DeployRollback(Deploy.Journal journal, List<ContainerSummary> rows, EngineClient client, Lifecycle lifecycle,
@@ -77,6 +87,11 @@ final class DeployRollback {
 
 	boolean isComplete() {
 		return this.refused.isEmpty();
+	}
+
+	/** Whether a container may still run with what it has read from the new files. */
+	boolean owesRestart() {
+		return this.owesRestart;
 	}
 
 	List<String> faults() {
@@ -97,9 +112,9 @@ final class DeployRollback {
 	/**
 	 * Removes the new containers, and brings the old ones back.
 	 * @param files gives the files back to the retired containers, before they start
-	 * @param hasReadNewFiles selects the other containers that must read them again
+	 * @param mustRestart selects the other containers that must restart
 	 */
-	void run(List<ContainerDetails> all, Runnable files, Predicate<ContainerDetails> hasReadNewFiles) {
+	void run(List<ContainerDetails> all, Runnable files, Predicate<ContainerDetails> mustRestart) {
 		List<ContainerDetails> retired = all.stream().filter(this::isRetired).toList();
 		// keep a new container if the old one is out of reach, because its service would
 		// have none otherwise
@@ -108,6 +123,10 @@ final class DeployRollback {
 			.filter((one) -> findByName(one).isEmpty()
 					|| retired.stream().anyMatch((old) -> old.name().equals(this.journal.retiredName(one.name()))))
 			.toList();
+		all.stream()
+			.filter((one) -> this.journal.hasCreated(one) && !created.contains(one))
+			.forEach((one) -> this.unwell
+				.add(one.name() + ", which keeps the new version, since its old container is gone or out of reach"));
 		Set<String> overlapping = retired.stream()
 			.filter((one) -> replicaOf(one).overlaps())
 			.map(DeployRollback::serviceOf)
@@ -115,6 +134,9 @@ final class DeployRollback {
 		new Project(created).levels()
 			.reversed()
 			.forEach((level) -> remove(level.stream().filter((one) -> !overlapping.contains(serviceOf(one))).toList()));
+		created.stream()
+			.filter((one) -> !overlapping.contains(serviceOf(one)) && !this.removed.contains(one.id()))
+			.forEach((one) -> dataOf(one).forEach((source) -> this.writers.put(source, one.name())));
 		// without their files, the old containers start all the same, and once more later
 		boolean hasFiles = attempt("its files", files);
 		List<ContainerDetails> back = new CopyOnWriteArrayList<>();
@@ -131,9 +153,11 @@ final class DeployRollback {
 						.toList();
 					back.addAll(bringBack(service.getValue(), serving, hasFiles));
 				});
-			level.stream()
-				.filter((one) -> !isRetired(one))
-				.forEach((one) -> attempt(one.name(), () -> follow(one, back, hasReadNewFiles)));
+			for (ContainerDetails one : level) {
+				if (!isRetired(one) && !attempt(one.name(), () -> follow(one, back, mustRestart))) {
+					this.owesRestart = true;
+				}
+			}
 		}
 		Concurrently.forEach(this.late, (one) -> attempt(one.name(), () -> checkAgain(one)));
 	}
@@ -149,6 +173,9 @@ final class DeployRollback {
 		Concurrently.forEach(old.stream().filter((one) -> hasFiles || !one.isRunning()).toList(),
 				(one) -> attempt(replicaOf(one).name(), () -> {
 					Deploy.Replica replica = replicaOf(one);
+					dataOf(one).filter(this.writers::containsKey).findAny().ifPresent((source) -> {
+						throw new DeployFailure(this.writers.get(source) + " may still write to its data");
+					});
 					this.retirement.resume(
 							new Retirement.Retiree(one.id(), replica.name(), replica.runs(), replica.policy()),
 							replica.overlaps(),
@@ -168,14 +195,13 @@ final class DeployRollback {
 	 * Restarts a container with those that it depends on, or starts one that the deploy
 	 * has brought down.
 	 */
-	private void follow(ContainerDetails listed, List<ContainerDetails> back,
-			Predicate<ContainerDetails> hasReadNewFiles) {
+	private void follow(ContainerDetails listed, List<ContainerDetails> back, Predicate<ContainerDetails> mustRestart) {
 		ContainerDetails one = this.client.inspect(listed.id());
 		if (one.isRunning()
 				&& back.stream().anyMatch((other) -> Project.restartsWith(one, other) || Sharing.isTied(one, other))) {
 			this.lifecycle.restart(one, this.lifecycle.hooks().find(one), this.client);
 		}
-		else if (one.isRunningOrRestarting() && hasReadNewFiles.test(one)) {
+		else if (one.isRunningOrRestarting() && mustRestart.test(one)) {
 			this.client.restart(one.id());
 		}
 		else if (!one.isRunningOrRestarting() && findByName(one).filter(Deploy.Replica::runs).isPresent()) {
@@ -252,6 +278,12 @@ final class DeployRollback {
 			.stream()
 			.filter((replica) -> replica.name().equals(container.name()))
 			.findFirst();
+	}
+
+	private static Stream<String> dataOf(ContainerDetails container) {
+		return container.mounts()
+			.filter(MountPoint::isWritable)
+			.map((mount) -> mount.isVolume() ? mount.name() : mount.source());
 	}
 
 	private static String serviceOf(ContainerDetails container) {

@@ -36,8 +36,9 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	Deploy begin(DeployRun run) {
 		Caller caller = run.context().caller();
 		DeployPlanner.Goal goal = run.draft().goal();
-		Deploy deploy = new Deploy(run.project(), this.history.lastNumber(run.project()) + 1, Deploy.State.RUNNING, 0,
-				this.history.now(), caller.name(), run.order().rollbackTo(), run.draft().layout(), goal.files(),
+		Deploy deploy = new Deploy(run.project(),
+				this.history.nextNumber(run.project(), !this.places.unavailableHosts().isEmpty()), Deploy.State.RUNNING,
+				0, this.history.now(), caller.name(), run.order().rollbackTo(), run.draft().layout(), goal.files(),
 				Map.of(), goal.versions(), Map.of(), List.of(),
 				new Deploy.Journal(RequestId.random().value(), caller.toText(), List.of(), this.places.self().value(),
 						List.of(), this.files.describe(run), null));
@@ -70,18 +71,17 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			run.progress().add(Map.of("plan", plan));
 			List<ContainerSummary> rows = existing.values().stream().flatMap(List::stream).toList();
 			if (rows.isEmpty() || run.draft().goal().changesNetwork()) {
-				deploy = this.history
-					.record(begun.with(journal.with(new Deploy.Whole(rows.stream().map(DockerObject::id).toList(),
-							run.order().images().pinned()))));
+				deploy = advance(begun.with(journal.with(new Deploy.Whole(rows.stream().map(DockerObject::id).toList(),
+						run.order().images().pinned()))));
 			}
 			else {
 				List<ContainerDetails> before = new ArrayList<>();
 				journal = journal.with(describe(run, plan, rows, before), this.places.unavailableHosts());
-				deploy = this.history.record(begun.with(journal));
+				deploy = advance(begun.with(journal));
 				new Rollout(run, new Project(before), journal, this.compose, this.containers, this.images,
 						this.lifecycle)
-					.run(plan);
-				deploy = this.history.record(succeeded(run, deploy, plan));
+					.run(plan, () -> checkOwn(begun));
+				deploy = advance(succeeded(run, deploy, plan));
 			}
 		}
 		catch (DaemonError | EngineException ex) {
@@ -108,6 +108,23 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 					ex.getMessage() + "\nThis deploy has no rollback, so what it has created of the new version stays.",
 					List.of());
 		}
+	}
+
+	private Deploy advance(Deploy next) {
+		checkOwn(next);
+		return this.history.record(next);
+	}
+
+	private void checkOwn(Deploy deploy) {
+		if (this.history.isTakenOver(deploy)) {
+			throw takenOver();
+		}
+	}
+
+	private DeployFailure takenOver() {
+		return DeployFailure.partial(this.places.self()
+				+ " was cut off, and another node has taken over the project meanwhile: 'dockermod rollback --list' shows which version runs.",
+				List.of());
 	}
 
 	private Map<String, List<ContainerSummary>> list(DeployRun run) {
@@ -138,6 +155,9 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	}
 
 	private DeployFailure rollBack(DeployRun run, Deploy deploy, RuntimeException cause) {
+		if (this.history.isTakenOver(deploy)) {
+			return takenOver();
+		}
 		boolean hasBegun = !Objects.requireNonNull(deploy.journal()).replicas().isEmpty();
 		run.progress().print(hasBegun ? "Rolling back" : "");
 		// the nodes can have a later record that the disk has refused
@@ -185,7 +205,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		List<String> waiting = plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList();
 		Map<String, List<ContainerSummary>> now = list(run);
 		waiting.forEach(now::remove);
-		// a waiting service still has its former files, so the next deploy must see a
+		// a waiting service has not read its new files, so the next deploy must see a
 		// change
 		Map<String, Map<String, String>> versions = new TreeMap<>(running.versions());
 		for (String service : waiting) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,8 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 			containers.run(staysNew.getOrDefault(false, List.of()),
 					() -> hasFiles
 						.set(this.files.rollBack(deploy, staysNew.getOrDefault(false, List.of()), context, progress)),
-					(one) -> hasFiles.get() && this.files.hasReadNewFiles(deploy, one));
+					(one) -> (hasFiles.get() && this.files.hasReadNewFiles(deploy, one))
+							|| hasMissedRestart(deploy, one, staysNew.getOrDefault(false, List.of())));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());
 		if (containers.isComplete() && !hasFiles.get()) {
@@ -87,17 +89,34 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		}
 		boolean isOver = containers.isComplete() && missing.isEmpty();
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));
-		store(deploy, isOver ? null : rest(hasFiles.get() ? journal.withoutFiles(deploy.runner()) : journal,
-				(host) -> containers.isComplete() && !missing.contains(host)));
+		store(deploy, isOver ? null : rest(deploy, containers, hasFiles.get(), missing));
 		return new Outcome(isOver, faults);
 	}
 
+	/**
+	 * Whether an earlier attempt has brought back a container with which another one must
+	 * restart.
+	 */
+	private static boolean hasMissedRestart(Deploy deploy, ContainerDetails dependent, List<ContainerDetails> all) {
+		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
+		return journal.replicas().stream().anyMatch((one) -> one.runs() && one.name().equals(dependent.name()))
+				&& all.stream()
+					.filter((other) -> !journal.hasCreated(other) && Project.restartsWith(dependent, other))
+					.map((other) -> Instant.parse(other.startedAt()))
+					.anyMatch((start) -> start.toEpochMilli() >= deploy.began()
+							&& start.isAfter(Instant.parse(dependent.startedAt())));
+	}
+
 	/** A later attempt must not start what somebody stops until then. */
-	private static Deploy.Journal rest(Deploy.Journal journal, Predicate<NodeName> isSettled) {
-		return journal.with(journal.replicas()
-			.stream()
-			.map((replica) -> isSettled.test(new NodeName(replica.node())) ? replica.settled() : replica)
-			.toList(), journal.absent());
+	private static Deploy.Journal rest(Deploy deploy, DeployRollback containers, boolean hasFiles,
+			Set<NodeName> missing) {
+		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
+		return ((hasFiles && !containers.owesRestart()) ? journal.withoutFiles(deploy.runner()) : journal)
+			.with(journal.replicas()
+				.stream()
+				.map((one) -> (containers.isComplete() && !missing.contains(new NodeName(one.node()))) ? one.settled()
+						: one)
+				.toList(), journal.absent());
 	}
 
 	private void store(Deploy deploy, Deploy.@Nullable Journal rest) {

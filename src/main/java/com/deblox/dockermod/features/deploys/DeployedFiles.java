@@ -26,6 +26,7 @@ import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
 
 /**
  * Saves the files of a deploy, and gives the former ones back after a failure.
@@ -110,7 +111,8 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
 			this.store.revert(deploy.project(), deploy.files(), former.stored());
 		}
-		if (!deploy.layout().hasFilesOnHost() || !deploy.runner().equals(deploy.project().node())) {
+		if (!deploy.layout().hasFilesOnHost() || !deploy.runner().equals(deploy.project().node())
+				|| isOverwritten(deploy)) {
 			return true;
 		}
 		if (!this.files.isHome(deploy.project())) {
@@ -129,6 +131,13 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		texts.putAll(former.onHost());
 		this.files.rollBack(deploy.layout(), failed, texts, nameOf(deploy), context).forEach(progress::print);
 		return true;
+	}
+
+	/** Whether a later deploy has written the folder, perhaps with the same texts. */
+	private boolean isOverwritten(Deploy deploy) {
+		StoredProject stored = this.store.find(deploy.project());
+		return stored != null && stored.inFolder() == null
+				&& this.history.of(deploy.project()).stream().anyMatch((later) -> later.number() > deploy.number());
 	}
 
 	/**

@@ -110,6 +110,7 @@ final class DraftChecker {
 		SentFiles sent = order.sent();
 		if (sent != null) {
 			sent.check(project, loaded.model(), loaded.findings());
+			checkWaitingFiles(project, loaded, sent);
 			if (order.rollbackTo() == null) {
 				checkLostValues(project, loaded, references.emptyVariables(layout), context);
 			}
@@ -155,6 +156,25 @@ final class DraftChecker {
 				}
 			});
 		}
+	}
+
+	/**
+	 * Objects if the folder would get new files for a service that keeps its old
+	 * container.
+	 */
+	private void checkWaitingFiles(ProjectId project, Loaded loaded, SentFiles sent) {
+		Map<String, String> replaced = this.files.isHome(project) ? sent.replaced(loaded.model()) : Map.of();
+		loaded.steps()
+			.stream()
+			.filter((step) -> step.is(Action.WAIT))
+			.forEach((step) -> loaded.model()
+				.versions(step.service(), replaced)
+				.keySet()
+				.stream()
+				.filter(replaced::containsKey)
+				.forEach((name) -> loaded.findings()
+					.add(true, "The service " + step.service() + " must wait, and its old container would get the new "
+							+ name + ": leave that file as it was, or deploy when all hosts are back.")));
 	}
 
 	/**

@@ -61,6 +61,11 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 							context.caller(), UnaryOperator.identity(), progress::print);
 					this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
 					this.files.unmount(project);
+					// no rollback may bring back the containers of a host that returns
+					// later
+					this.history.unfinished(project)
+						.forEach((left) -> this.history
+							.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
 					this.images.release(this.history.of(project),
 							this.history.all().filter((other) -> !other.project().equals(project)));
 				});

@@ -212,6 +212,10 @@ public final class Projects {
 	 */
 	void deleteFiles(Target target) {
 		ProjectId project = find(target);
+		if (!this.history.unfinished(project).isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "A deploy of " + project.name()
+					+ " has not ended, and needs these files: wait for its end, or remove the project first");
+		}
 		StoredProject stored = this.store.find(project);
 		if (stored != null) {
 			if (!stored.mountedFiles().isEmpty() && this.containers.hasContainers(project, target.context())) {

@@ -98,6 +98,9 @@ final class Rollout {
 
 	private final Lifecycle lifecycle;
 
+	private Runnable checkOwn = () -> {
+	};
+
 	/** The image that each name meant when the rollout began. */
 	private final Map<String, ImageDetails> planned = new ConcurrentHashMap<>();
 
@@ -116,9 +119,11 @@ final class Rollout {
 
 	/**
 	 * Executes the steps of a plan.
+	 * @param checkOwn throws if the deploy must change nothing more
 	 * @throws DeployFailure if a service does not run
 	 */
-	void run(List<DeployStep> plan) {
+	void run(List<DeployStep> plan, Runnable checkOwn) {
+		this.checkOwn = checkOwn;
 		Map<String, DeployStep> steps = plan.stream()
 			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
 		this.model
@@ -171,6 +176,7 @@ final class Rollout {
 	}
 
 	private void checkWanted() {
+		this.checkOwn.run();
 		RuntimeException first = this.failure.get();
 		if (first != null) {
 			throw first;

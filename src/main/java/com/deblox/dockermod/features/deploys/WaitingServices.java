@@ -49,6 +49,11 @@ record WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Rep
 	 * @throws EngineException if no service is left
 	 */
 	void mark(Map<String, DeployStep> steps, ComposeModel model, Set<String> outdated) {
+		List<String> added = steps.values()
+			.stream()
+			.filter((step) -> step.is(Action.CREATE) && !withLost(Set.of()).contains(step.service()))
+			.map(DeployStep::service)
+			.toList();
 		for (LostReplicas.Replica replica : this.lost) {
 			DeployStep step = steps.getOrDefault(replica.service(),
 					new DeployStep(replica.service(), Action.REMOVE, "", 0, null, null));
@@ -70,6 +75,12 @@ record WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Rep
 				.map((other) -> step.with(Action.WAIT, null, "It changes only together with " + other.service() + "."))
 				.orElse(step));
 		}
+		// a new service may be a dropped one under another name
+		waiting(steps).map(DeployStep::service)
+			.filter(added::contains)
+			.findFirst()
+			.ifPresent((next) -> steps.replaceAll((name, step) -> step.is(Action.REMOVE)
+					? step.with(Action.WAIT, null, "It stays until " + next + " can start.") : step));
 		if (waiting(steps).count() == steps.size()) {
 			throw refusal("all its services must wait.\n" + describe(waiting(steps).toList()));
 		}

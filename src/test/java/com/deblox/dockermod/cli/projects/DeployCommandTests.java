@@ -267,7 +267,8 @@ class DeployCommandTests {
 
 	@Test
 	void deployWhenTheNodeIgnoresThatTheFolderHasMovedIsRefused() {
-		assertThat(this.user.deploy("--folder-moved", "--force").err()).contains("lacks --folder-moved");
+		this.user.node.json(PATH + "deploy/preview", "{\"dockerInstance\": \"node2\"}");
+		assertThat(this.user.deploy("--folder-moved", "--force").err()).contains("cannot deploy with --folder-moved");
 		assertThat(this.user.deploy("--folder-moved", "--from-checkout").status()).isEqualTo(2);
 		assertThat(this.user.deploys).isEmpty();
 	}

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.function.ThrowingSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -295,8 +296,12 @@ class BackupJournalsTests {
 		void restore() {
 			this.daemon.manifest = MANIFEST;
 			byte[] manifest = Requests.bytes(MANIFEST);
-			InputStream tar = TarHeaders.archive(TarHeaders.file("manifest.json", manifest.length, 0, 0, 0, 0),
-					new ByteArrayInputStream(manifest));
+			// the fake helper answers before it has read the stream, so one thread closes
+			// it while another reads
+			InputStream tar = new ByteArrayInputStream(ThrowingSupplier
+				.of(TarHeaders.archive(TarHeaders.file("manifest.json", manifest.length, 0, 0, 0, 0),
+						new ByteArrayInputStream(manifest))::readAllBytes)
+				.get());
 			JsonNode result = new HostRestore(this.services).run(tar, new RestoreSelection(true, List.of(), true),
 					RequestContext.ofNode());
 			assertThat(this.hasFailed || result.path("started").asBoolean()).as(result.toString()).isTrue();

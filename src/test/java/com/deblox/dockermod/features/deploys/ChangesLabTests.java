@@ -129,6 +129,7 @@ class ChangesLabTests extends LabTests {
 			.contains("The deploy of shop", "node3 is lost");
 		assertOnlyDatabaseWaits(checkout("laptop", node1, "3").tryDeploy(), "3");
 
+		laptop.run("update", "shop-web-1", "--keep-image", "--env", "MORE=1");
 		awaitHome("3");
 		laptop.deploy("--from-checkout");
 		assertThat(versions()).hasSize(4).allMatch((line) -> line.endsWith(" 3"));

@@ -10,8 +10,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
@@ -162,6 +165,84 @@ class DeployCrashTests {
 			.containsEntry("compose.yaml", FILE.formatted("1", "1"));
 	}
 
+	@Test
+	void deployThatAnotherNodeHasTakenOverWritesNothingMore() {
+		Shop shop = Shop.running();
+		List<String> before = shop.host.containers().stream().map(DockerObject::name).toList();
+		shop.host.refuses = (request) -> {
+			shop.history.unfinished()
+				.forEach((running) -> shop.history
+					.put(running.succeeded(Map.of(), Map.of(), List.of(), Map.of()).with(null)));
+			return false;
+		};
+		assertThat(shop.deploy("2")).startsWith("partial").contains("another node has taken over");
+		assertThat(shop.host.containers()).map(DockerObject::name).isEqualTo(before);
+		assertThat(shop.history.of(SHOP)).map(Deploy::number).containsExactly(2L, 1L);
+	}
+
+	@Test
+	void rollbackWhoseOldContainerIsPrunedSaysThatTheNewOneStays() {
+		Shop shop = Shop.running();
+		shop.host.refuses = (request) -> {
+			if (request.path().toString().contains("shop-web-1")) {
+				shop.host.daemon.containers()
+					.removeIf((one) -> TemporaryName.isRetired(new ContainerDetails(one).name()));
+			}
+			return false;
+		};
+		assertThat(shop.deploy("BAD")).startsWith("partial").contains("shop-db-1, which keeps the new version");
+	}
+
+	@Test
+	void rollbackStartsNoContainerOnTheVolumeOfARenamedService() {
+		Shop shop = Shop.running();
+		shop.host.refuses = (request) -> {
+			shop.host.daemon.containers()
+				.forEach((one) -> one.putArray("Mounts")
+					.addObject()
+					.put("Type", "volume")
+					.put("Name", "data")
+					.put("RW", true));
+			return request.path().segments().getLast().equals("stop")
+					&& shop.host.containers().stream().anyMatch((one) -> one.name().equals("shop-pg-1"));
+		};
+		assertThat(shop
+			.deploy(Map.of("site.conf", "1", "compose.yaml", FILE.formatted("2", "BAD").replace("\"db\"", "\"pg\""))))
+			.startsWith("partial");
+		String pg = shop.host.containers()
+			.stream()
+			.filter((one) -> one.name().equals("shop-pg-1"))
+			.findAny()
+			.orElseThrow()
+			.id();
+		shop.host.refuses = (request) -> request.path().segments().equals(List.of("containers", pg, "stop"));
+		shop.recover();
+		assertThat(shop.host.containers().getFirst().isRunning()).isFalse();
+		shop.host.refuses = (request) -> false;
+		shop.recover();
+		assertThat(shop.checkWhole("")).isEqualTo("1");
+	}
+
+	@Test
+	void restartThatIsRefusedAfterARebootIsRepeated() {
+		Shop shop = Shop.running();
+		shop.host.refuses = (request) -> {
+			if (shop.host.folder.getOrDefault("site.conf", "").equals("2")) {
+				shop.host.failAt(0, true);
+			}
+			return false;
+		};
+		shop.deploy("2");
+		shop.host.heal();
+		shop.host.reboot();
+		assertThat(shop.orders.findPrevious(SHOP)).as("the target of a rollback").isEqualTo("1");
+		shop.host.refuses = (request) -> request.path().segments().getLast().equals("restart");
+		shop.recover();
+		shop.host.refuses = (request) -> false;
+		shop.recover();
+		assertThat(shop.checkWhole("")).isEqualTo("1");
+	}
+
 	/** Returns a project whose old database the daemon does not start. */
 	private static Shop stuck() {
 		Shop shop = Shop.running();
@@ -245,8 +326,12 @@ class DeployCrashTests {
 
 		/** Returns the error, or an empty string. */
 		String deploy(String version) {
+			return deploy(files(version));
+		}
+
+		String deploy(Map<String, String> files) {
 			byte[] body = JsonMapper.shared()
-				.writeValueAsBytes(Map.of("files", files(version), "folder", DeployHost.FOLDER, "options",
+				.writeValueAsBytes(Map.of("files", files, "folder", DeployHost.FOLDER, "options",
 						Map.of("composeFiles", List.of("compose.yaml"))));
 			Throwable failure = catchThrowable(() -> this.deployer
 				.start(SHOP, ProjectChange.Kind.DEPLOY, null, () -> this.orders.deploy(SHOP, body, Requests.ORIGIN),

@@ -196,6 +196,9 @@ final class DeployHost implements Engine {
 	static ComposeProgram program() {
 		return fake(ComposeProgram.class, (call) -> {
 			ComposeProgram.Command command = call.getArgument(1);
+			if (command.arguments().contains("--services")) {
+				return new ComposeProgram.Output(true, "", "");
+			}
 			return new ComposeProgram.Output(true,
 					command.input().isEmpty()
 							? Files.readString(Path.of(command.variables().getOrDefault("PWD", ""), "compose.yaml"))

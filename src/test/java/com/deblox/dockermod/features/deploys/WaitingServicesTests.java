@@ -41,6 +41,15 @@ class WaitingServicesTests {
 	}
 
 	@Test
+	void markKeepsADroppedServiceWhileANewOneWaits() {
+		Map<String, DeployStep> steps = new TreeMap<>();
+		Map.of("db", Action.KEEP, "proxy", Action.CREATE, "front", Action.REMOVE)
+			.forEach((name, action) -> steps.put(name, new DeployStep(name, action, "", 1, null, null)));
+		new WaitingServices(SHOP, false, List.of()).mark(steps, MODEL, Set.of());
+		assertThat(steps.values()).map(DeployStep::action).containsExactly(Action.KEEP, Action.WAIT, Action.WAIT);
+	}
+
+	@Test
 	void markWhenNoServiceIsLeftRefusesWithTheWayOut() {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> mark("db", Action.CREATE))
 			.withMessageContainingAll("all its services", "dockermod unregister home");
