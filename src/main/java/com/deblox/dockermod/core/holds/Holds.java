@@ -78,9 +78,11 @@ public final class Holds {
 
 	/** Refuses as {@link #take} would, and takes nothing. */
 	public void checkFree(ProjectChange change) {
-		blockers(change).filter((other) -> patience(other, change).isZero()).findFirst().ifPresent((other) -> {
-			throw refusal(other, change);
-		});
+		all().filter((other) -> blocks(other, change) && patience(other, change).isZero())
+			.findFirst()
+			.ifPresent((other) -> {
+				throw refusal(other, change);
+			});
 	}
 
 	/** Returns the changes that their nodes have tried to end, in vain so far. */
@@ -125,18 +127,20 @@ public final class Holds {
 		}
 	}
 
+	/** Reads each record once, because one that waits can begin to run at any moment. */
 	private List<HoldRecord> obstacles(Hold hold, HoldRecord.State idle) {
-		Stream<HoldRecord> earlier = this.store.all()
-			.filter((other) -> other.state() == idle && other.since() < hold.since() && isPresent(other)
-					&& other.change().overlaps(hold.change()));
-		return Stream.concat(blockers(hold.change()), earlier)
-			.filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
+		return all().filter((other) -> !this.store.isOwn(other) || other.slot() != hold.slot())
+			.filter((other) -> blocks(other, hold.change()) || (other.state() == idle && other.since() < hold.since()
+					&& isPresent(other) && other.change().overlaps(hold.change())))
 			.toList();
 	}
 
-	private Stream<HoldRecord> blockers(ProjectChange change) {
-		return Stream.concat(this.store.all(), this.ofOlderNodes.get())
-			.filter((other) -> stateOf(other).filter((host) -> other.blocks(change, host)).isPresent());
+	private Stream<HoldRecord> all() {
+		return Stream.concat(this.store.all(), this.ofOlderNodes.get());
+	}
+
+	private boolean blocks(HoldRecord other, ProjectChange change) {
+		return stateOf(other).filter((host) -> other.blocks(change, host)).isPresent();
 	}
 
 	private Duration patience(HoldRecord other, ProjectChange change) {
