@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -51,14 +52,15 @@ final class HostBackup extends ProducedStream {
 
 	private @Nullable IOException failure;
 
-	private boolean isOver;
+	private volatile boolean isOver;
 
-	private HostBackup(String subject, Supplier<Copy> begin, Supplier<List<String>> end) {
+	private HostBackup(String subject, Supplier<Copy> begin, Function<Boolean, List<String>> end) {
 		this.subject = subject;
 		// Stop the containers in the background, because that can take long. close()
 		// waits for it, so that a late stop cannot undo the restart.
 		this.copy = CompletableFuture.supplyAsync(begin, Thread::startVirtualThread);
-		this.end = SingletonSupplier.of(end);
+		// Only the client of a whole archive learns the result of the check.
+		this.end = SingletonSupplier.of(() -> end.apply(this.isOver));
 		// Start the containers again if the client stops reading.
 		this.copy.thenAccept((copy) -> copy.tar().onAbort(this::release));
 	}
@@ -109,7 +111,8 @@ final class HostBackup extends ProducedStream {
 							}
 							return helper.open(List.of(), "faults").text().lines().toList();
 						});
-			}, () -> end(services, work, hold, () -> StoppedContainers.check(self, running, project)));
+			}, (checks) -> end(services, work, hold,
+					() -> checks ? StoppedContainers.check(self, running, project) : List.of()));
 		}
 		catch (RuntimeException ex) {
 			end(services, work, taken, List::of);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.lab.Docker;
 import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabDaemon;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.LabTests;
@@ -79,7 +80,8 @@ record DeployLab(Path folder, LabNode node) {
 	void clean() {
 		Dockermod.run(this.node, "projects", "remove", "shop");
 		LabTests.lab.engines().forEach(LabDaemon::clear);
-		this.node.send("DELETE", "/cluster/projects/shop/files");
+		// a home that was given up can have returned
+		Lab.NODES.forEach((home) -> this.node.send("DELETE", "/cluster/projects/shop/files?node=" + home));
 	}
 
 	/** Returns the texts that the node has kept of a file. */
