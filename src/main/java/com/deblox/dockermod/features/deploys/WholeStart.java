@@ -1,7 +1,11 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -10,6 +14,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -33,6 +38,9 @@ final class WholeStart {
 	private final ComposeCalls compose;
 
 	private final ProjectContainers containers;
+
+	/** The hosts of the new containers, which the index may not show yet. */
+	private final Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean isRefused;
 
@@ -76,7 +84,17 @@ final class WholeStart {
 		}
 		this.isRefused = false;
 		this.isCutOff = false;
-		health.await(this.run.current(list()), this.run.progress());
+		// compose has succeeded also if its own list has missed a container that it has
+		// created
+		Map<String, ContainerSummary> all = new LinkedHashMap<>();
+		Stream.concat(this.run.current(list()).stream(),
+				this.containers.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context(), (host) -> {
+					if (this.hosts.contains(host)) {
+						throw new DeployFailure(host + " has got a container, and does not answer: deploy again");
+					}
+				}).stream().filter(this.journal::hasCreated))
+			.forEach((row) -> all.putIfAbsent(row.id(), row));
+		health.await(List.copyOf(all.values()), this.run.progress());
 	}
 
 	private Map<String, List<ContainerSummary>> list() {
@@ -100,9 +118,13 @@ final class WholeStart {
 	 */
 	private EngineResponse pass(EngineRequest request, Engine next) {
 		try {
-			EngineResponse response = next.execute(request.operation().name().equals("POST /containers/create")
+			boolean isCreate = request.operation().name().equals("POST /containers/create");
+			EngineResponse response = next.execute(isCreate
 					? request.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id())))
 					: request);
+			if (isCreate && !response.isError()) {
+				this.hosts.add(response.node());
+			}
 			if (response.status() >= ErrorCode.INTERNAL.status()) {
 				this.isRefused = true;
 			}
