@@ -61,6 +61,10 @@ public enum TemporaryName {
 		return OLD_ID.matcher(name).replaceFirst("");
 	}
 
+	public static boolean hasComposePrefix(String name) {
+		return OLD_ID.matcher(name).find();
+	}
+
 	/**
 	 * Returns the name that a deploy gives to a container that it replaces or removes.
 	 */

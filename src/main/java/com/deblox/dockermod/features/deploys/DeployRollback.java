@@ -101,8 +101,8 @@ final class DeployRollback {
 	/** Removes what the deploy has left of services that keep a newer version. */
 	void discard(List<ContainerDetails> containers) {
 		Concurrently.forEach(containers.stream()
-			.filter((one) -> isRetired(one) || (this.journal.hasCreated(one)
-					&& !TemporaryName.withoutComposePrefix(one.name()).equals(one.name())))
+			.filter((one) -> isRetired(one)
+					|| (this.journal.hasCreated(one) && TemporaryName.hasComposePrefix(one.name())))
 			.toList(), (one) -> attempt(one.name(), () -> {
 				this.retirement.discard(one.id());
 				this.removed.add(one.id());

@@ -77,11 +77,10 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		containers.discard(staysNew.getOrDefault(true, List.of()));
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {
-			containers.run(staysNew.getOrDefault(false, List.of()),
-					() -> hasFiles
-						.set(this.files.rollBack(deploy, staysNew.getOrDefault(false, List.of()), context, progress)),
+			List<ContainerDetails> toRollBack = staysNew.getOrDefault(false, List.of());
+			containers.run(toRollBack, () -> hasFiles.set(this.files.rollBack(deploy, toRollBack, context, progress)),
 					(one) -> (hasFiles.get() && this.files.hasReadNewFiles(deploy, one))
-							|| hasMissedRestart(deploy, one, staysNew.getOrDefault(false, List.of())));
+							|| hasMissedRestart(deploy, one, toRollBack));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());
 		if (containers.isComplete() && !hasFiles.get()) {

@@ -68,8 +68,7 @@ final class WholeStart {
 		});
 		boolean recreates = this.run.current(existing)
 			.stream()
-			.anyMatch((row) -> !this.journal.hasCreated(row)
-					|| !TemporaryName.withoutComposePrefix(row.name()).equals(row.name()));
+			.anyMatch((row) -> !this.journal.hasCreated(row) || TemporaryName.hasComposePrefix(row.name()));
 		ServiceHealth health = this.containers.health(this.run.project(), existing, this.run.context());
 		try {
 			this.compose.call(
