@@ -1,12 +1,15 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A request to bring a project to the state of some files: an apply, a deploy or a
@@ -18,7 +21,29 @@ import tools.jackson.databind.JsonNode;
  * @param rollbackTo the number of the deploy whose files these are, or {@code null}
  */
 record DeployOrder(ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
-		@Nullable Long rollbackTo) {
+		@Nullable Long rollbackTo, Extras extras) {
+
+	DeployOrder(ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
+			@Nullable Long rollbackTo) {
+		this(draft, layout, images, sent, rollbackTo, Extras.of(MissingNode.getInstance()));
+	}
+
+	/**
+	 * The fields of a request that no later deploy inherits.
+	 *
+	 * @param commit the git commit of the client's folder, or an empty string
+	 * @param sparesData whether an unchanged database keeps its image
+	 * @param skipped the jobs that do not run
+	 */
+	record Extras(String commit, boolean sparesData, List<String> skipped) {
+
+		static Extras of(JsonNode request) {
+			String commit = request.at("/options/commit").asString("");
+			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
+					request.at("/options/sparesData").asBoolean(false), DockerFormat.texts(request.path("skip")));
+		}
+
+	}
 
 	/**
 	 * Where the images come from.

@@ -99,7 +99,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	 * @param to its number, or {@code null} if {@link #findPrevious} has found none
 	 */
 	DeployOrder rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
-		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept"));
+		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept", "skip"));
 		Deploy earlier = this.history.of(project)
 			.stream()
 			.filter((one) -> String.valueOf(one.number()).equals(to))
@@ -132,7 +132,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
 				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings),
-				Optional.ofNullable(earlier).map(Deploy::number).orElse(null));
+				Optional.ofNullable(earlier).map(Deploy::number).orElse(null), DeployOrder.Extras.of(json));
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
