@@ -16,16 +16,19 @@
 
 <ul aria-label="Plan">
   {#each steps as step (step.service)}
-    {@const { service, action, image, containers, order, reason } = step}
+    {@const { service, action, image, containers, order, reason, changes } = step}
     <li>
       <span class="badge {TONES[action]}">{WORDS[action]}</span>
       <div>
         <strong>{service}</strong>
         <span class="mono soft">{containers > 1 || action === 'scale' ? `${containers} × ` : ''}{image}</span>
+        {#if changes}<div class="soft">Changes: {changes.join(', ')}</div>{/if}
         {#if below}
           {@render below(step)}
+        {:else if reason && !order}
+          <div class="soft">{reason}</div>
         {:else if reason}
-          <details class="soft"><summary>{order === 'stop-first' ? 'The old replicas stop first' : 'Requests can be lost'}</summary>{reason}</details>
+          <details class="soft" open={reason.includes('withdrawn')}><summary>{order === 'stop-first' ? 'The old replicas stop first' : 'The new replicas start first, with a note'}</summary>{reason}</details>
         {:else if order === 'start-first'}
           <div class="soft">The new replicas start first</div>
         {/if}

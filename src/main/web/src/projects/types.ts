@@ -8,6 +8,7 @@ export interface Step {
   order?: 'start-first' | 'stop-first';
   /** Why its clients can lose requests. */
   reason?: string;
+  changes?: string[];
 }
 
 export interface Checked {

@@ -38,8 +38,8 @@ final class Bench {
 			FailureMeasurements.cutNode(), FailureMeasurements.deadHost(), FailureMeasurements.engine(),
 			NetworkMeasurements.speed(), NetworkMeasurements.names(), NetworkMeasurements.outages(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
-			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(), BuildMeasurement.create(),
-			FailoverMeasurement.create());
+			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
+			DeploySpeedMeasurement.create(), BuildMeasurement.create(), FailoverMeasurement.create());
 
 	private Bench() {
 	}

@@ -64,6 +64,11 @@ public final class Labels {
 	 */
 	public static final String REPLACES = "dockermod.replaces";
 
+	/**
+	 * Marks a container whose settings an update has made differ from its compose file.
+	 */
+	public static final String EDITED = "dockermod.edited";
+
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 

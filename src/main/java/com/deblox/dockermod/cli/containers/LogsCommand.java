@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -77,12 +78,19 @@ public final class LogsCommand implements Callable<Integer> {
 	@Option(names = { "-t", "--timestamps" }, description = "Print the time of each line")
 	private boolean timestamps;
 
+	@Option(names = "--replaced",
+			description = "Print the last lines of the replicas that a project's last deploy has replaced")
+	private boolean replaced;
+
 	private int failures;
 
 	private boolean lacksNodes;
 
 	@Override
 	public Integer call() {
+		if (this.replaced) {
+			return printReplaced();
+		}
 		String since = (this.since != null)
 				? TextFormat.epochSeconds("--since", this.since, this.parent.environment().clock()) : null;
 		Map<String, Source> sources = new LinkedHashMap<>();
@@ -106,6 +114,29 @@ public final class LogsCommand implements Callable<Integer> {
 			return ExitStatus.FAILED;
 		}
 		return this.lacksNodes ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
+	}
+
+	private int printReplaced() {
+		List<String> names = Stream.concat(Stream.ofNullable(this.project), this.containers.stream()).toList();
+		if (names.size() != 1 || this.follow || this.since != null || this.timestamps) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--replaced reads the history of a project: name one project, and no other option than --tail");
+		}
+		DockerPath path = DockerPath.of("cluster", "projects", names.getFirst(), "deploys");
+		JsonNode logs = this.parent.node()
+			.get(path.with("logs", this.parent.node().get(path).at("/deploys/0/number").asInt(0)))
+			.at("/deploys/0/replaced");
+		if (logs.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED, "The cluster has no logs from the last deploy of "
+					+ names.getFirst() + ": 'dockermod rollback --list' shows what it has replaced");
+		}
+		logs.forEachEntry((name, log) -> {
+			List<String> lines = log.asString("").lines().toList();
+			lines.stream()
+				.skip((this.tail != null) ? Math.max(0, lines.size() - this.tail) : 0)
+				.forEach((line) -> this.parent.out().printNow(name + " | " + line));
+		});
+		return ExitStatus.SUCCESS;
 	}
 
 	private List<Source> findAll() {

@@ -1,12 +1,18 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -55,8 +61,8 @@ public final class DeployCommand implements Callable<Integer> {
 	private @Nullable String node;
 
 	@Option(names = "--pull", paramLabel = "WHEN",
-			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always)")
-	private Pull pull = Pull.ALWAYS;
+			description = "When to pull the images: ${COMPLETION-CANDIDATES} (default: always, but not for an unchanged service whose image declares a volume)")
+	private @Nullable Pull pull;
 
 	@Option(names = "--no-build", description = "Do not build the services that have 'build'")
 	private boolean noBuild;
@@ -100,7 +106,14 @@ public final class DeployCommand implements Callable<Integer> {
 		if (this.checkout) {
 			request.remove("folder");
 		}
-		request.put("pull", this.pull.toString()).put("recreate", this.recreate).put("accept", this.force);
+		if (this.pull == null) {
+			request.withObjectProperty("options").put("sparesData", true);
+		}
+		findCommit(project.directory())
+			.ifPresent((commit) -> request.withObjectProperty("options").put("commit", commit));
+		request.put("pull", Objects.requireNonNullElse(this.pull, Pull.ALWAYS).toString())
+			.put("recreate", this.recreate)
+			.put("accept", this.force);
 		built.forEach(request.putArray("built")::add);
 		request.set("logins", new DockerLogins(this.parent.environment(), this.parent.err()::printNow)
 			.of(project.imagesWithout(built)));
@@ -203,6 +216,22 @@ public final class DeployCommand implements Callable<Integer> {
 								+ "', because of settings that only " + text(preview, "dockerInstance")
 								+ " has: give this command the same variables");
 			}
+		}
+	}
+
+	private Optional<String> findCommit(Path folder) {
+		Path git = this.parent.environment().program("git");
+		try {
+			return (git == null) ? Optional.empty()
+					: Optional
+						.of(ProgramRun.of(new ProcessBuilder(git.toString(), "-C", folder.toString(), "rev-parse",
+								"--short=12", "HEAD"), "", Duration.ofSeconds(5)))
+						.filter(ProgramRun::succeeded)
+						.map((run) -> run.text().strip());
+		}
+		catch (IOException ex) {
+			// the commit only describes the deploy
+			return Optional.empty();
 		}
 	}
 

@@ -1,8 +1,12 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
+import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.Table;
 import tools.jackson.databind.JsonNode;
@@ -14,8 +18,11 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  */
 final class ProjectPlan {
 
+	/** A sentence with a remedy belongs to the one before it. */
+	private static final Pattern NEXT_ADVICE = Pattern.compile("(?<=\\.) (?=(?:Its?|A|The|One|Compose) )");
+
 	/** The empty first column indents the rows. */
-	private final Table rows = Table.withoutHeadings(6);
+	private final Table rows = Table.withoutHeadings(7);
 
 	private final String heading;
 
@@ -30,13 +37,16 @@ final class ProjectPlan {
 	void print(JsonNode services, LinePrinter out) {
 		out.print(this.heading);
 		services.forEach((step) -> this.rows.row("", "service", text(step, "service"), text(step, "action"),
-				text(step, "image"), text(step, "order")));
+				text(step, "image"), text(step, "order"), String.join(", ", CliJson.texts(step, "changes"))));
 		this.rows.print(out);
-		services.valueStream()
-			.filter((step) -> !text(step, "reason").isEmpty())
-			.collect(Collectors.groupingBy((step) -> text(step, "reason"), LinkedHashMap::new,
-					Collectors.mapping((step) -> text(step, "service"), Collectors.joining(", "))))
-			.forEach((reason, names) -> out.printNow(names + ": " + reason));
+		Map<String, List<String>> advice = new LinkedHashMap<>();
+		for (JsonNode step : services) {
+			NEXT_ADVICE.splitAsStream(text(step, "reason"))
+				.filter((piece) -> !piece.isEmpty())
+				.forEach((piece) -> advice.computeIfAbsent(piece, (key) -> new ArrayList<>())
+					.add(text(step, "service")));
+		}
+		advice.forEach((piece, names) -> out.printNow(String.join(", ", names) + ": " + piece));
 	}
 
 }

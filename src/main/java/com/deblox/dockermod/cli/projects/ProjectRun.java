@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -56,6 +57,11 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 		return ask("GET", path("deploys", node), null).path("deploys");
 	}
 
+	/** Also returns the failed deploys, and the logs of one deploy. */
+	JsonNode history(@Nullable String node, @Nullable Integer withLogs) {
+		return ask("GET", path("deploys", node).with("all", true).with("logs", withLogs), null).path("deploys");
+	}
+
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
 		return this.command.node()
 			.exchangeIfKnown(method, path, body, MoveCommand.PLANNING_TIME, "lacks deploys: upgrade it first");
@@ -100,13 +106,17 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 
 	/** Prints the output until a line has a field, and returns its value. */
 	JsonNode printUntil(String field, BufferedReader lines, String home) throws IOException {
+		CliEnvironment environment = this.command.environment();
+		RunProgress progress = new RunProgress(this.name, this.command.out(),
+				environment.terminal() && !"dumb".equals(environment.variable("TERM")));
 		for (String next = lines.readLine(); next != null; next = lines.readLine()) {
 			JsonNode line = CliJson.read(next.isBlank() ? "{}" : next);
 			if (line.has("plan")) {
+				progress.end();
 				new ProjectPlan(this.name, home).print(line.path("plan"), this.command.out());
 			}
 			if (line.has("line")) {
-				this.command.out().printNow(text(line, "line"));
+				progress.print(text(line, "line"));
 			}
 			if (line.has("error")) {
 				throw new CommandException(line.has("partial") ? ExitStatus.PARTIAL : ExitStatus.FAILED,

@@ -1,8 +1,10 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -46,11 +48,19 @@ public final class RollbackCommand implements Callable<Integer> {
 	private @Nullable String name;
 
 	@Option(names = "--to", paramLabel = "NUMBER",
-			description = "The deploy to return to (default: the one before the current one)")
+			description = "The deploy to return to (default: the one before the current one, or the current one after an update)")
 	private @Nullable Integer to;
 
-	@Option(names = "--list", description = "Only list the deploys, the current one first")
+	@Option(names = "--list", description = "Only list the deploys, also the failed ones, the newest first")
 	private boolean list;
+
+	@Option(names = "--show", paramLabel = "NUMBER",
+			description = "Only print what a deploy has changed, and the output of a failed one")
+	private @Nullable Integer show;
+
+	@Option(names = "--skip", paramLabel = "JOB",
+			description = "Do not run this job, such as a migration that refuses a newer schema")
+	private List<String> skipped = new ArrayList<>();
 
 	@Mixin
 	private ListOptions output = new ListOptions();
@@ -75,8 +85,12 @@ public final class RollbackCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE, "--list and --to exclude each other: use one of them");
 		}
 		ProjectRun run = new ProjectRun(this.parent, (this.name != null) ? this.name : projectOfFolder());
+		if (this.show != null) {
+			show(run.history(this.node, this.show), this.show);
+			return ExitStatus.SUCCESS;
+		}
 		if (this.list) {
-			print(run.deploys(this.node));
+			print(run.history(this.node, null));
 			return ExitStatus.SUCCESS;
 		}
 		return this.dryRun ? rollBack(run) : this.turn.during(run, this.node, true, this::rollBack);
@@ -87,6 +101,7 @@ public final class RollbackCommand implements Callable<Integer> {
 		ObjectNode request = JsonNodeFactory.instance.objectNode().put("accept", this.force);
 		request.set("logins",
 				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));
+		this.skipped.forEach((job) -> request.withArrayProperty("skip").add(job));
 		JsonNode preview = run.preview("rollback", this.node, this.to, request);
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {
@@ -112,23 +127,50 @@ public final class RollbackCommand implements Callable<Integer> {
 
 	/** Returns none if there is no such deploy, which the node then explains. */
 	private List<String> imagesOfTarget(JsonNode deploys) {
-		int number = (this.to != null) ? this.to : deploys.path(1).path("number").asInt(-1);
 		return deploys.valueStream()
-			.filter((deploy) -> deploy.path("number").asInt(0) == number)
+			.filter((deploy) -> this.to == null || deploy.path("number").asInt(0) == this.to)
+			.limit(2)
 			.flatMap((deploy) -> deploy.path("images").valueStream())
 			.map((image) -> image.asString(""))
 			.toList();
 	}
 
 	private void print(JsonNode deploys) {
-		Listing listing = this.output.listing(false, "Number", List.of("Number", "Deployed", "By", "Images", "Note"));
+		Listing listing = this.output.listing(false, "Number",
+				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
 		Instant now = this.parent.environment().clock().instant();
 		for (JsonNode deploy : deploys) {
 			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now), text(deploy, "by"),
-					TextFormat.labels(deploy.path("images")),
-					deploy.hasNonNull("rollbackTo") ? "rollback to " + text(deploy, "rollbackTo") : "");
+					TextFormat.labels(deploy.path("images")), note(deploy), text(deploy, "commit"),
+					String.join("; ", changes(deploy)));
 		}
 		listing.print(this.parent.out());
+	}
+
+	private static String note(JsonNode deploy) {
+		return ((deploy.path("failed").asBoolean(false) ? "failed " : deploy.has("error") ? "incomplete " : "")
+				+ (deploy.hasNonNull("rollbackTo") ? "rollback to " + text(deploy, "rollbackTo") : ""))
+			.strip();
+	}
+
+	private static List<String> changes(JsonNode deploy) {
+		return deploy.path("changes")
+			.propertyStream()
+			.map((change) -> change.getKey() + ": " + change.getValue().asString(""))
+			.toList();
+	}
+
+	private void show(JsonNode deploys, int number) {
+		JsonNode deploy = deploys.valueStream()
+			.filter((one) -> one.path("number").asInt(0) == number)
+			.findFirst()
+			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
+					"The cluster has no deploy " + number + " of this project: --list shows those that it has"));
+		Stream.of("Deploy " + number + " by " + text(deploy, "by") + " at " + text(deploy, "time")
+				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
+				String.join("\n", changes(deploy)), text(deploy, "log"), text(deploy, "error"))
+			.filter((part) -> !part.isEmpty())
+			.forEach(this.parent.out()::printNow);
 	}
 
 }

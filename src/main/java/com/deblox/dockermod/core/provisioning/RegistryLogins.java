@@ -146,22 +146,6 @@ public record RegistryLogins(@Nullable Path file, NodeName self, JsonNode sent, 
 		return null;
 	}
 
-	/**
-	 * Writes a {@code config.json} with only the credentials for some images.
-	 * @throws EngineException if the file cannot be used
-	 */
-	public String configFor(List<String> images) {
-		ObjectNode config = JsonNodeFactory.instance.objectNode();
-		for (String image : images) {
-			String found = find(image);
-			if (found != null) {
-				JsonNode login = JsonMapper.shared().readTree(Base64.getUrlDecoder().decode(found));
-				config.withObjectProperty("auths").set(text(login, "serveraddress"), login);
-			}
-		}
-		return config.toString();
-	}
-
 	/** An address can be a URL, as in {@code https://index.docker.io/v1/}. */
 	private static boolean isAddressOf(String registry, String address) {
 		// docker keeps the tokens of its own login to Docker Hub under such addresses

@@ -7,6 +7,7 @@ import java.util.StringJoiner;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.UserWaits;
 import com.deblox.dockermod.base.docker.LogReader;
@@ -129,8 +130,10 @@ public final class StartupCheck {
 			return failed(container);
 		}
 		if (UserWaits.applyTo(container) && waited.compareTo(this.limitOfUsers) > 0) {
-			return new Failure(container, "it is not healthy after " + this.limitOfUsers.toMinutes()
-					+ " minutes, the longest that a node waits for a user's container", lastLines(container));
+			return new Failure(container,
+					"it is not healthy after " + this.limitOfUsers.toMinutes()
+							+ " minutes, the longest that a node waits for a user's container",
+					lastLines(container, LAST_LINES));
 		}
 		return null;
 	}
@@ -151,12 +154,12 @@ public final class StartupCheck {
 	}
 
 	/** Returns the last lines that a container wrote, as far as its daemon has them. */
-	private String lastLines(ContainerDetails container) {
+	public String lastLines(DockerObject container, int count) {
 		DockerPath path = DockerPath.of("containers", container.id(), "logs")
 			.with("stdout", 1)
 			.with("stderr", 1)
 			.with("timestamps", 1)
-			.with("tail", LAST_LINES);
+			.with("tail", count);
 		StringJoiner text = new StringJoiner("\n");
 		try (EngineResponse response = this.client.open("GET", path, null)) {
 			LogReader log = new LogReader(response.body());
@@ -173,7 +176,7 @@ public final class StartupCheck {
 	}
 
 	private Failure failed(ContainerDetails container) {
-		String lines = lastLines(container);
+		String lines = lastLines(container, LAST_LINES);
 		if (failsCheck(container)) {
 			String output = container.healthOutput().strip();
 			return new Failure(container, "its health check fails" + (output.isEmpty() ? "" : ": " + output), lines);

@@ -221,4 +221,13 @@ final class ContainerSpec {
 		return value;
 	}
 
+	/**
+	 * Checks a host configuration that names no container and no network, and creates
+	 * nothing.
+	 */
+	void check(JsonNode hostConfig) {
+		hostConfig(new MountSpec(this.settings.folders(), this.request.caller().defaultOwner())).write(hostConfig,
+				"HostConfig.");
+	}
+
 }

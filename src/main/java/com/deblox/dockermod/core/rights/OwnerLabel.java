@@ -25,7 +25,7 @@ final class OwnerLabel {
 	 * the user. The last three count only between containers of the same owner.
 	 */
 	private static final Set<String> OF_NODES = Set.of(RequestId.LABEL, Labels.HOME, Labels.NETWORK_ID,
-			Labels.PLACEMENT, Labels.OVERLAY, Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
+			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
 
 	private OwnerLabel() {
 	}

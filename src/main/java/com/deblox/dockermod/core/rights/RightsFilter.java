@@ -1,15 +1,21 @@
 package com.deblox.dockermod.core.rights;
 
+import java.time.Duration;
 import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.engine.RequestContext;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Enforces the rights of each caller. All requests pass it at their host, those of this
@@ -98,6 +104,18 @@ public final class RightsFilter implements EngineFilter {
 				release.run();
 			}
 		}
+	}
+
+	/**
+	 * Refuses what this host would refuse in a user's new container.
+	 * @param hostConfig a part of its host configuration, which names no container and no
+	 * network
+	 */
+	public void preview(JsonNode hostConfig, RequestContext context) {
+		Engine none = (request) -> EngineResponse.error(this.self, ErrorCode.NOT_FOUND.status(), "This is a preview");
+		new ContainerSpec(new UserObjects(none, this.self, this.owners), this.ports, this.settings,
+				EngineRequest.of("POST", DockerPath.of("containers", "create"), context, Deadline.in(Duration.ZERO)))
+			.check(hostConfig);
 	}
 
 }

@@ -65,7 +65,9 @@ public final class ComposeFilter implements EngineFilter {
 		// deploy
 		String named = request.path().parameter("to");
 		String to = (named != null) ? named : services.orders().findPrevious(project);
-		Supplier<DeployOrder> rollback = () -> services.orders().rollback(project, to, request.body(), context);
+		Supplier<DeployOrder> rollback = () -> services.orders()
+			.rollback(project, (named != null) ? named : deployer.findUpdated(project, context).orElse(to),
+					request.body(), context);
 		try {
 			return new NodeEndpoint(this.self).onIoError("could not run compose")
 				.verb("open", () -> json(this.self, projects.open(project, request.path().values("file"), context)))
@@ -82,7 +84,11 @@ public final class ComposeFilter implements EngineFilter {
 						() -> lines(context,
 								() -> deployer.start(project, ProjectChange.Kind.ROLLBACK, turn, rollback, context)))
 				.verb(ProjectHooks.VERB, () -> json(this.self, projects.hooks(project, context)))
-				.verb("down", () -> lines(context, () -> projects.down(project, context)))
+				.verb("down", () -> lines(context, () -> {
+					RunOutput removal = projects.down(project, context);
+					deployer.closeFailures(project);
+					return removal;
+				}))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))
 				// released nodes ask this to learn whether a node can mount files

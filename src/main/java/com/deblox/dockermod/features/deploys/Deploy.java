@@ -15,6 +15,7 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -34,11 +35,13 @@ import tools.jackson.databind.JsonNode;
  * @param waiting the services that it has left alone, because they needed an unavailable
  * host
  * @param journal what is left to finish or to roll back, or {@code null}
+ * @param report older nodes write none
  */
 record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
 		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
 		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
-		@Nullable Journal journal) implements DurableMap.Value {
+		@Nullable Journal journal,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report) implements DurableMap.Value {
 
 	/**
 	 * Accepts the records of older nodes, which lack {@code overlapping} and
@@ -58,12 +61,13 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping, List<String> waiting,
 			Map<String, Map<String, String>> versions) {
 		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, images, versions, overlapping, waiting, this.journal);
+				this.layout, this.files, images, versions, overlapping, waiting, this.journal, this.report);
 	}
 
 	Deploy with(@Nullable Journal journal) {
 		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, journal);
+				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, journal,
+				this.report);
 	}
 
 	/** Returns the node that has run this deploy, while it has a journal. */
@@ -83,12 +87,34 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 
 	Deploy forgotten() {
 		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, "", null, this.layout,
-				Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null);
+				Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	/** Keeps only the report. To an older node, such a deploy is forgotten. */
+	Deploy failed() {
+		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, this.by,
+				this.rollbackTo, this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null,
+				(failure() != null) ? this.report
+						: described().with(new DeployReport.Failure("The deploy was interrupted.", "", true)));
+	}
+
+	DeployReport described() {
+		return Objects.requireNonNullElse(this.report, DeployReport.NONE);
+	}
+
+	DeployReport.@Nullable Failure failure() {
+		return described().failure();
+	}
+
+	Deploy withReport(DeployReport report) {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal,
+				report);
 	}
 
 	Deploy at(ProjectId project, long changed) {
 		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
-				this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal);
+				this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report);
 	}
 
 	/** Leaves out the files, which can hold secrets. */
@@ -97,7 +123,9 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		return "Deploy[" + key() + "]";
 	}
 
-	/** How far a deploy is. A forgotten one keeps only its number. */
+	/**
+	 * How far a deploy is. A forgotten one keeps only its number, and why it has failed.
+	 */
 	enum State {
 
 		RUNNING, DONE, FORGOTTEN
@@ -150,6 +178,14 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 
 		boolean hasCreated(ContainerView container) {
 			return container.label(RequestId.LABEL).equals(this.id);
+		}
+
+		/**
+		 * Whether the container of this name ran before the deploy, and must run after
+		 * it.
+		 */
+		boolean hasRun(ContainerView container) {
+			return this.replicas.stream().anyMatch((one) -> one.runs() && one.name().equals(container.name()));
 		}
 
 		/** Finds the entry of a container that the deploy has retired. */

@@ -17,6 +17,10 @@ final class DeployHistory {
 
 	private static final int KEPT = 5;
 
+	private static final int FAILED_OF_OWNER = 30;
+
+	private static final int LONGEST_ERROR = 6000;
+
 	/**
 	 * If an owner's deploys exceed these sizes, the history drops the oldest ones, but
 	 * never the last one of a project.
@@ -50,6 +54,55 @@ final class DeployHistory {
 			.toList();
 	}
 
+	Stream<Deploy> withFailed() {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN || deploy.failure() != null);
+	}
+
+	/** Returns the successful and the failed deploys of a project, the newest first. */
+	List<Deploy> ended(ProjectId project) {
+		return withFailed()
+			.filter((deploy) -> deploy.project().equals(project)
+					&& (deploy.state() == Deploy.State.DONE || deploy.failure() != null))
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/**
+	 * Notes why a deploy has failed, and forgets the failures for which there is no room.
+	 */
+	void noteFailure(Deploy begun, String error, String log) {
+		Deploy stored = this.map.copy().get(begun.key());
+		if (stored == null || stored.began() != begun.began()) {
+			return;
+		}
+		Deploy noted = (stored.report() != null || stored.state() != Deploy.State.FORGOTTEN) ? stored : begun.failed();
+		amend(noted.withReport(noted.described()
+			.with(new DeployReport.Failure(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), log, true))));
+		List<Deploy> failed = withFailed().filter(
+				(one) -> one.state() == Deploy.State.FORGOTTEN && one.project().owner().equals(begun.project().owner()))
+			.sorted(Comparator.comparingLong(Deploy::began).reversed())
+			.toList();
+		Stream
+			.concat(failed.stream().skip(FAILED_OF_OWNER),
+					failed.stream().filter((one) -> one.project().equals(begun.project())).skip(KEPT))
+			.forEach((one) -> put(one.forgotten()));
+	}
+
+	/** Ends the problem of a project's failed deploys. They stay in the history. */
+	void closeFailures(ProjectId project) {
+		for (Deploy deploy : ended(project)) {
+			DeployReport.Failure failure = deploy.failure();
+			if (failure != null && failure.open()) {
+				amend(deploy.withReport(
+						deploy.described().with(new DeployReport.Failure(failure.error(), failure.log(), false))));
+			}
+		}
+	}
+
 	/** Returns the deploys that run, or that something has interrupted. */
 	List<Deploy> unfinished() {
 		return all().filter((deploy) -> deploy.journal() != null).toList();
@@ -70,11 +123,11 @@ final class DeployHistory {
 
 	/**
 	 * Returns the number for a new deploy.
-	 * @param isFresh whether to avoid the numbers of failed deploys, too, because a node
-	 * that is only cut off may still write under one
+	 * @param isFresh whether to avoid the numbers of forgotten deploys, too, because a
+	 * node that is only cut off may still write under one
 	 */
 	long nextNumber(ProjectId project, boolean isFresh) {
-		return 1 + (isFresh ? this.map.copy().all().values().stream() : all())
+		return 1 + (isFresh ? this.map.copy().all().values().stream() : withFailed())
 			.filter((deploy) -> deploy.project().equals(project))
 			.mapToLong(Deploy::number)
 			.max()
@@ -122,6 +175,26 @@ final class DeployHistory {
 		return this.map.put(deploy.at(deploy.project(), Math.max(now(), (before != null) ? before.changed() + 1 : 0)));
 	}
 
+	/**
+	 * Forgets a deploy that only repeats the last one, which gets its volumes and logs.
+	 * It stays if it tells an unfinished one that it is superseded.
+	 */
+	void mergeRepeated(Deploy deploy) {
+		DeployReport report = deploy.described();
+		of(deploy.project()).stream()
+			.skip(1)
+			.findFirst()
+			.filter((last) -> deploy.repeats(last) && unfinished(deploy.project()).isEmpty())
+			.ifPresent((last) -> {
+				DeployReport merged = last.described()
+					.ended(report.services(), report.logs().isEmpty() ? last.described().logs() : report.logs());
+				if (!merged.equals(last.report())) {
+					put(last.withReport(merged));
+				}
+				put(deploy.forgotten());
+			});
+	}
+
 	/** Forgets the deploys for which there is no room, and returns them. */
 	List<Deploy> trim(ProjectId project) {
 		List<Deploy> dropped = new ArrayList<>(
@@ -143,12 +216,12 @@ final class DeployHistory {
 	}
 
 	void forget(ProjectId project) {
-		of(project).forEach((deploy) -> put(deploy.forgotten()));
+		ended(project).forEach((deploy) -> put(deploy.forgotten()));
 	}
 
 	/** Moves the deploys of a project to its new home. */
 	void moved(ProjectId from, ProjectId to) {
-		List<Deploy> moving = all().filter((deploy) -> deploy.project().equals(from)).toList();
+		List<Deploy> moving = withFailed().filter((deploy) -> deploy.project().equals(from)).toList();
 		if (!moving.isEmpty()) {
 			forget(to);
 		}

@@ -1,14 +1,13 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,23 +23,15 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.labels.TemporaryName;
-import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.compose.ComposeCalls;
-import com.deblox.dockermod.features.compose.ComposeFailure;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.updates.Registries;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Pulls the images of a deploy, and finds those of an earlier one again.
+ * Finds the images of a deploy, and those of an earlier one again.
  */
-record DeployImages(Cluster cluster, ComposeCalls compose, Registries registries, RegistryLogins logins,
-		ImageResolver names) {
+record DeployImages(Cluster cluster, Registries registries, ImageResolver names) {
 
 	/**
 	 * The prefix of a second tag that keeps a built image for a rollback. Without it, the
@@ -62,64 +53,19 @@ record DeployImages(Cluster cluster, ComposeCalls compose, Registries registries
 			.orElse(new ImageDetails(MissingNode.getInstance()));
 	}
 
+	/** Returns a function that asks only once for each name. */
+	Function<String, ImageDetails> finder(RequestContext context) {
+		Map<String, ImageDetails> found = new HashMap<>();
+		return (name) -> found.computeIfAbsent(name, (same) -> find(name, context));
+	}
+
 	private List<NodeResponse> send(String method, DockerPath path, RequestContext context) {
 		return this.cluster.executeOnAll(EngineRequest.of(method, path, context, Deadline.in(TIME)));
 	}
 
-	/**
-	 * Pulls on all hosts, before any container changes.
-	 * @throws DeployFailure if an image is missing afterwards
-	 */
-	void pull(ComposeModel model, DeployOrder.Images order, RequestContext context, RunOutput progress) {
-		List<String> words = new ArrayList<>(List.of("pull", "--policy=always", "--quiet"));
-		ComposeModel pulled = model.copy();
-		pulled.services().forEach((name, service) -> {
-			if (ComposeModel.replicas(service) > 0 && !order.built().contains(name)
-					&& needsPull(model.imageOf(name), service, order.pull(), context)) {
-				service.remove(List.of("pull_policy", "build"));
-				words.add(name);
-				progress.print("Image " + model.imageOf(name) + "  Pulling");
-			}
-		});
-		if (words.size() == 3) {
-			return;
-		}
-		try {
-			this.compose.call(pulled.command(words.toArray(String[]::new)).withConfig(config(model, order, context)),
-					context.caller(), UnaryOperator.identity(), progress::print);
-		}
-		catch (ComposeFailure ex) {
-			throw new DeployFailure(ex.getMessage() + (order.pull().equals("always")
-					? "\nNothing has changed. To deploy the images that the cluster has, add --pull missing." : ""));
-		}
-	}
-
-	private boolean needsPull(String image, JsonNode service, String pull, RequestContext context) {
-		String policy = service.path("pull_policy").asString(pull);
-		if (pull.equals("never") || List.of("never", "build").contains(policy) || !service.has("image")) {
-			return false;
-		}
-		if (find(image, context).isMissing()) {
-			return true;
-		}
-		return !List.of("missing", "if_not_present").contains(policy) && !image.contains("@")
-				&& !isLocal(image, context);
-	}
-
-	private boolean isLocal(String image, RequestContext context) {
+	boolean isLocal(String image, RequestContext context) {
 		String tag = ImageReference.toTag(this.names.resolve(image, context.caller()));
 		return tag != null && this.registries.isLocal(tag, context);
-	}
-
-	/**
-	 * Returns compose's {@code config.json} with the client's logins. Administrators also
-	 * get those of this host, for the other registries.
-	 */
-	private String config(ComposeModel model, DeployOrder.Images order, RequestContext context) {
-		ObjectNode config = JsonMapper.shared()
-			.readValue(context.caller().isAdmin() ? this.logins.configFor(model.images()) : "{}", ObjectNode.class);
-		order.logins().forEachEntry(config.withObjectProperty("auths")::set);
-		return config.toString();
 	}
 
 	/**

@@ -8,33 +8,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.client.ContainerView;
-import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.projects.Dependency;
-import com.deblox.dockermod.features.compose.ComposeCalls;
-import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.server.web.BadRequests;
 
 /**
  * Decides how each service of a project changes, beyond what {@link ComposePlan} tells:
  * whether new replicas start first, which jobs run, and what restarts.
  */
-record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployImages images, DeployHistory history,
-		FileHosts hosts) {
+record DeployPlanner(NetworkChanges networks, ProjectContainers containers, DeployImages images, DeployHistory history,
+		FileHosts hosts, DeployAdmission admission) {
 
 	private static final String AT_ONCE = "It has downtime, and no rollback, because a network of the project changes. "
 			+ "To avoid that, give the changed network another name.";
@@ -67,103 +61,65 @@ record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployI
 			}
 			versions.put(name, now);
 		});
-		Set<String> networks = existing.values()
-			.stream()
-			.flatMap(List::stream)
-			.flatMap(ContainerView::networks)
-			.collect(Collectors.toSet());
-		boolean changesNetwork = changes(model.onlyNetworks(networks), context);
-		if (changesNetwork) {
-			networks.stream()
-				.filter((name) -> changes(model.onlyNetworks(Set.of(name)), context))
-				.forEach((name) -> checkAlone(name, project, model, existing, context));
-		}
-		return new Goal(model, files, hashes, versions, outdated, changesNetwork, waiting);
+		return new Goal(project, order, model, files, hashes, versions, outdated,
+				this.networks.find(project, model, existing, context), waiting);
 	}
 
 	/**
-	 * Refuses to change a network that another container uses, because compose would stop
-	 * the project, and then fail to remove the network.
+	 * Plans the steps with the images that the cluster has now.
+	 * @throws EngineException if the rights or the limits of the client do not allow them
 	 */
-	private void checkAlone(String network, ProjectId project, ComposeModel model,
-			Map<String, List<ContainerSummary>> existing, RequestContext context) {
-		Set<String> own = existing.entrySet()
-			.stream()
-			.filter((service) -> !model.keeps(service.getKey()))
-			.flatMap((service) -> service.getValue().stream())
-			.map(DockerObject::id)
-			.collect(Collectors.toSet());
-		List<String> others = this.containers.listIn(network, this.hosts.spans(model), project, context)
-			.filter((row) -> !own.contains(row.id()))
-			.map(DockerObject::name)
-			.sorted()
-			.toList();
-		if (!others.isEmpty()) {
-			throw new EngineException(ErrorCode.CONFLICT, null,
-					"The settings of the network " + network + " change, and Docker cannot create it again while "
-							+ String.join(", ", others)
-							+ " uses it: stop or disconnect that container, or give the changed network another name");
-		}
-	}
-
-	/**
-	 * Whether compose would create some networks again. Only compose knows that, so the
-	 * planner runs it on the networks alone, and notes and refuses each request that
-	 * would change something.
-	 */
-	private boolean changes(ComposeModel networks, RequestContext context) {
-		AtomicBoolean changes = new AtomicBoolean();
-		if (networks.all("networks").anyMatch((network) -> !network.path("external").asBoolean(false))) {
-			try {
-				this.compose.call(networks.command("create", "--no-build", "--pull=never"), context.caller(),
-						(next) -> (request) -> {
-							if (List.of("GET", "HEAD").contains(request.method())) {
-								return next.execute(request);
-							}
-							changes.set(true);
-							throw new EngineException(ErrorCode.CONFLICT, null, "This is only a check of the networks");
-						}, (line) -> {
-						});
-			}
-			catch (ComposeFailure ex) {
-				// compose fails at the first request that is refused
-			}
-		}
-		return changes.get();
-	}
-
-	/** Plans the steps with the images that the cluster has now. */
 	List<DeployStep> plan(Goal goal, Map<String, List<ContainerSummary>> existing, RequestContext context) {
 		ComposeModel model = goal.model();
-		Map<String, ImageDetails> found = new HashMap<>();
-		Function<String, ImageDetails> image = (name) -> found.computeIfAbsent(name,
-				(same) -> this.images.find(name, context));
+		Function<String, ImageDetails> image = this.images.finder(context);
+		ServiceChanges changes = changes(goal, existing, image);
 		ComposePlan plan = new ComposePlan(model, existing);
 		Map<String, DeployStep> steps = new LinkedHashMap<>();
-		plan.steps(goal.hashes(), (name) -> image.apply(name).id(), goal.outdated())
+		plan.steps(changes.hashes(), changes.imageIds(), goal.outdated())
 			.forEach((step) -> steps.put(step.service(), step));
 		goal.waiting().checkRollsOut(existing.isEmpty(), goal.changesNetwork());
-		if (goal.changesNetwork()) {
-			return steps.values()
-				.stream()
-				.map((step) -> step.is(Action.CREATE, Action.REMOVE) ? step
-						: step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, AT_ONCE))
-				.toList();
-		}
 		planJobs(model, existing, steps);
-		goal.waiting().mark(steps, model, goal.outdated());
-		return steps.values().stream().map((step) -> {
-			List<ContainerSummary> replicas = existing.getOrDefault(step.service(), List.of());
-			if (replicas.stream().noneMatch((row) -> row.status().equals("running"))) {
+		skipJobs(goal, !existing.isEmpty() && !goal.changesNetwork(), steps);
+		if (!goal.changesNetwork()) {
+			goal.waiting().mark(steps, model, goal.outdated());
+		}
+		Proxies proxies = new Proxies(this.containers.client(context));
+		ReplacementOrder order = new ReplacementOrder(model, steps, existing, this.hosts.spans(model), proxies::kindOf);
+		return this.admission.admit(goal, steps.values().stream().map((step) -> {
+			if (goal.changesNetwork()) {
+				return step.is(Action.CREATE, Action.REMOVE) ? step
+						: step.with(Action.RECREATE, DeployStep.Order.STOP_FIRST, AT_ONCE);
+			}
+			if (existing.getOrDefault(step.service(), List.of())
+				.stream()
+				.noneMatch((row) -> row.status().equals("running"))) {
 				return step;
 			}
 			if (step.is(Action.RECREATE)) {
-				return new ReplacementOrder(model, steps, existing, this.hosts.spans(model)).choose(step,
-						image.apply(model.imageOf(step.service())), plan.shares(step.service()));
+				return order.choose(step, image.apply(model.imageOf(step.service())), plan.shares(step.service()));
 			}
 			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
 					? step.with(Action.RESTART, null, null) : step;
-		}).toList();
+		}).map(changes::explain).toList(), existing, image, context);
+	}
+
+	ServiceChanges changes(Goal goal, Map<String, List<ContainerSummary>> existing,
+			Function<String, ImageDetails> image) {
+		return new ServiceChanges(goal, this.history.ended(goal.project()), existing, (name) -> image.apply(name).id());
+	}
+
+	private static void skipJobs(Goal goal, boolean rollsOut, Map<String, DeployStep> steps) {
+		for (String job : goal.order().extras().skipped()) {
+			if (!goal.model().isNeeded(job, Dependency.COMPLETED)) {
+				throw BadRequests.badRequest(BadRequests.shown(job)
+						+ " is no job of that deploy: skip only a service that another one needs with service_completed_successfully");
+			}
+			if (!rollsOut) {
+				throw BadRequests.badRequest("This rollback starts the whole project, so it cannot skip " + job
+						+ ": deploy the old files without that job");
+			}
+			steps.computeIfPresent(job, (name, step) -> step.with(Action.KEEP, null, "It is skipped."));
+		}
 	}
 
 	/**
@@ -211,9 +167,9 @@ record DeployPlanner(ComposeCalls compose, ProjectContainers containers, DeployI
 	 * @param changesNetwork whether compose must stop all containers to create a network
 	 * again
 	 */
-	record Goal(ComposeModel model, Map<String, String> files, Map<String, String> hashes,
-			Map<String, Map<String, String>> versions, Set<String> outdated, boolean changesNetwork,
-			WaitingServices waiting) {
+	record Goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> files,
+			Map<String, String> hashes, Map<String, Map<String, String>> versions, Set<String> outdated,
+			boolean changesNetwork, WaitingServices waiting) {
 
 	}
 

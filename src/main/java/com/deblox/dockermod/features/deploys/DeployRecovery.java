@@ -110,15 +110,11 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 		RequestContext context = journal.context(RequestId.random());
 		ProjectId project = deploy.project();
 		StoredProject stored = findFiles(deploy);
-		List<ContainerSummary> rows = this.containers.list(project, context)
-			.values()
-			.stream()
-			.flatMap(List::stream)
-			.toList();
+		List<ContainerSummary> rows = ProjectContainers.rowsOf(this.containers.list(project, context));
 		if (stored == null || rows.isEmpty()
 
 				|| rows.stream().anyMatch((row) -> !journal.hasCreated(row) && !whole.before().contains(row.id()))) {
-			this.history.amend(deploy.forgotten());
+			this.history.amend(deploy.failed());
 			throw new DeployFailure("The deploy was interrupted: deploy the project again");
 		}
 		DeployOrder order = new DeployOrder(
@@ -128,8 +124,7 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 				deploy.rollbackTo());
 		try {
 			this.sequence.startWhole(
-					new DeployRun(project, order, this.checks.load(project, order, context), context, progress), deploy,
-					true);
+					this.sequence.prepare(this.checks.load(project, order, context), context, progress), deploy, true);
 		}
 		catch (IOException ex) {
 			throw new DeployFailure("Compose could not run: " + ex.getMessage());

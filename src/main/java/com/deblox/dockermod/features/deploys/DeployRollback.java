@@ -204,7 +204,7 @@ final class DeployRollback {
 		else if (one.isRunningOrRestarting() && mustRestart.test(one)) {
 			this.client.restart(one.id());
 		}
-		else if (!one.isRunningOrRestarting() && findByName(one).filter(Deploy.Replica::runs).isPresent()) {
+		else if (!one.isRunningOrRestarting() && this.journal.hasRun(one)) {
 			// one that has ended well by itself must not do its work again
 			if (one.exitCode(0) == 0 && Dependency.allOf(one).isEmpty()) {
 				this.unwell.add(one.name() + ", which has ended meanwhile");

@@ -14,9 +14,10 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
  *
  * @param draft its checked files
  * @param context has the rights of its client
+ * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
  */
 record DeployRun(ProjectId project, DeployOrder order, DraftChecker.Loaded draft, RequestContext context,
-		RunOutput progress) {
+		RunOutput progress, Map<String, Map<String, String>> formerVolumes) {
 
 	ComposeModel model() {
 		return this.draft.model();

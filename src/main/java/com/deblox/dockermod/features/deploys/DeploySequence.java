@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -14,6 +15,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -30,7 +32,23 @@ import com.deblox.dockermod.features.projectfiles.ProjectDraft;
  */
 record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages images, DeployPlanner planner,
 		ProjectContainers containers, ProjectPlaces places, ComposeCalls compose, Lifecycle lifecycle,
-		DeploySettlement settlement) {
+		DeploySettlement settlement, DeployPulls pulls) {
+
+	DeployRun prepare(DraftChecker.Loaded draft, RequestContext context, RunOutput progress) {
+		return new DeployRun(draft.goal().project(), draft.goal().order(), draft, context, progress,
+				findFormerVolumes(draft, context));
+	}
+
+	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
+	Map<String, Map<String, String>> findFormerVolumes(DraftChecker.Loaded draft, RequestContext context) {
+		return this.history.of(draft.goal().project())
+			.stream()
+			.filter((one) -> Objects.equals(one.number(), draft.goal().order().rollbackTo()))
+			.findFirst()
+			.map((earlier) -> AnonymousVolumes.findFormer(earlier, draft,
+					(name) -> this.containers.hasVolume(name, context)))
+			.orElse(Map.of());
+	}
 
 	/** Writes the journal, and then the files. */
 	Deploy begin(DeployRun run) {
@@ -41,7 +59,13 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 				0, this.history.now(), caller.name(), run.order().rollbackTo(), run.draft().layout(), goal.files(),
 				Map.of(), goal.versions(), Map.of(), List.of(),
 				new Deploy.Journal(RequestId.random().value(), caller.toText(), List.of(), this.places.self().value(),
-						List.of(), this.files.describe(run), null));
+						List.of(), this.files.describe(run), null),
+				DeployReport.of(this.history.of(run.project())
+					.stream()
+					.filter((one) -> Objects.equals(one.number(), run.order().rollbackTo()))
+					.map((one) -> one.described().commit())
+					.findFirst()
+					.orElse(run.order().extras().commit())));
 		try {
 			this.history.record(deploy);
 			run.draft().findings().objections().forEach(run.progress()::print);
@@ -49,6 +73,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		}
 		catch (DaemonError | EngineException ex) {
 			this.settlement.settle(deploy, run.context(), run.progress());
+			this.history.noteFailure(deploy, String.valueOf(ex.getMessage()), "");
 			throw ex;
 		}
 		run.draft().findings().warnings().forEach(run.progress()::print);
@@ -61,27 +86,51 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	 * @throws DeployFailure unless all services run in their new version
 	 */
 	void run(DeployRun run, Deploy begun) {
+		try {
+			change(run, begun);
+		}
+		catch (DeployFailure ex) {
+			this.history.noteFailure(begun, String.valueOf(ex.getMessage()), run.progress().tail());
+			throw ex;
+		}
+	}
+
+	private void change(DeployRun run, Deploy begun) {
 		Deploy.Journal journal = Objects.requireNonNull(begun.journal());
 		Deploy deploy = begun;
 		List<DeployStep> plan;
 		try {
-			this.images.pull(run.model(), run.order().images(), run.context(), run.progress());
-			Map<String, List<ContainerSummary>> existing = list(run);
-			plan = this.planner.plan(run.draft().goal(), existing, run.context());
+			boolean hasPulled = this.pulls.pull(run);
+			Map<String, List<ContainerSummary>> existing = hasPulled ? list(run) : run.draft().containers();
+			plan = hasPulled ? this.planner.plan(run.draft().goal(), existing, run.context()) : run.draft().steps();
+			ServiceChanges changes = changes(run, existing);
+			deploy = begun.withReport(begun.described()
+				.planned(plan,
+						plan.stream()
+							.filter((step) -> step.is(Action.RECREATE))
+							.flatMap((step) -> changes.newImage(step.service()).stream())
+							.distinct()
+							.toList()));
 			run.progress().add(Map.of("plan", plan));
-			List<ContainerSummary> rows = existing.values().stream().flatMap(List::stream).toList();
+			List<ContainerSummary> rows = ProjectContainers.rowsOf(existing);
 			if (rows.isEmpty() || run.draft().goal().changesNetwork()) {
-				deploy = advance(begun.with(journal.with(new Deploy.Whole(rows.stream().map(DockerObject::id).toList(),
+				deploy = advance(deploy.with(journal.with(new Deploy.Whole(rows.stream().map(DockerObject::id).toList(),
 						run.order().images().pinned()))));
+			}
+			else if (plan.stream().allMatch((step) -> step.is(Action.KEEP)) && rows.stream()
+				.noneMatch((row) -> !row.status().equals("exited")
+						&& run.model().isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED))) {
+				deploy = advance(succeeded(run, deploy, plan, Map.of()));
 			}
 			else {
 				List<ContainerDetails> before = new ArrayList<>();
 				journal = journal.with(describe(run, plan, rows, before), this.places.unavailableHosts());
-				deploy = advance(begun.with(journal));
-				new Rollout(run, new Project(before), journal, this.compose, this.containers, this.images,
-						this.lifecycle)
-					.run(plan, () -> checkOwn(begun));
-				deploy = advance(succeeded(run, deploy, plan));
+				deploy = advance(deploy.with(journal));
+				Rollout rollout = new Rollout(run, new Project(before), journal, this.compose, this.containers,
+						this.images, this.lifecycle);
+				rollout.run(plan, () -> checkOwn(begun));
+				deploy = advance(succeeded(run, deploy, plan, ReplacedLogs.read(run.project(),
+						before.stream().filter((one) -> rollout.retired().contains(one.id())), rollout.client())));
 			}
 		}
 		catch (DaemonError | EngineException ex) {
@@ -108,6 +157,10 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 					ex.getMessage() + "\nThis deploy has no rollback, so what it has created of the new version stays.",
 					List.of());
 		}
+	}
+
+	private ServiceChanges changes(DeployRun run, Map<String, List<ContainerSummary>> listed) {
+		return this.planner.changes(run.draft().goal(), listed, this.images.finder(run.context()));
 	}
 
 	private Deploy advance(Deploy next) {
@@ -148,8 +201,8 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			inspected.add(one);
 			replicas.add(new Deploy.Replica(one.name(), ProjectContainers.nodeOf(row).value(),
 					one.isRunningOrRestarting() && !run.model().isNeeded(service, Dependency.COMPLETED),
-					one.restartPolicy(),
-					plan.stream().anyMatch((step) -> step.service().equals(service) && step.startsFirst())));
+					one.restartPolicy(), plan.stream()
+						.anyMatch((step) -> step.service().equals(service) && step.startsFirst() && !step.limited())));
 		}
 		return replicas;
 	}
@@ -164,6 +217,19 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		this.history.put(deploy);
 		DeploySettlement.Outcome outcome = this.settlement.settle(deploy, run.context(), run.progress());
 		List<String> lines = new ArrayList<>(List.of(String.valueOf(cause.getMessage())));
+		if (run.order().rollbackTo() != null) {
+			deploy.described()
+				.changes()
+				.keySet()
+				.stream()
+				.filter((name) -> run.model().isNeeded(name, Dependency.COMPLETED))
+				.forEach((job) -> run.progress()
+					.print("If the job " + job + " refuses the newer data, add --skip " + job + "."));
+		}
+		else if (hasBegun && !deploy.described().newImages().isEmpty()) {
+			run.progress()
+				.print("The tags still mean the new images, so the next deploy or 'docker compose up' can start those again.");
+		}
 		if (!outcome.faults().isEmpty()) {
 			lines.add("The rollback to the former version is not complete, because of " + outcome.faults().getFirst()
 					+ ". " + (outcome.isOver() ? "" : "The node keeps trying. ")
@@ -192,16 +258,16 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		}
 		catch (DeployFailure ex) {
 			if (!start.isWorthRepeating(isRepeated)) {
-				this.history.put(deploy.forgotten());
+				this.history.put(deploy.failed());
 			}
 			throw ex;
 		}
-		Deploy done = succeeded(run, deploy, List.of()).with(null);
+		Deploy done = succeeded(run, deploy, List.of(), Map.of()).with(null);
 		this.history.put(done);
 		finish(run, done);
 	}
 
-	private Deploy succeeded(DeployRun run, Deploy running, List<DeployStep> plan) {
+	private Deploy succeeded(DeployRun run, Deploy running, List<DeployStep> plan, Map<String, String> logs) {
 		List<String> waiting = plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList();
 		Map<String, List<ContainerSummary>> now = list(run);
 		waiting.forEach(now::remove);
@@ -216,9 +282,16 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 						.map((last) -> last.versions().get(service))
 						.orElse(Map.of()));
 		}
-		return running.succeeded(
-				this.images.describe(run.draft().images(), now, run.order().sent() != null, run.context()),
-				findOverlapping(run, now), waiting, versions);
+		ServiceChanges changes = changes(run, now);
+		Map<String, DeployReport.Service> services = run.model()
+			.services()
+			.keySet()
+			.stream()
+			.filter((name) -> now.containsKey(name) && !run.order().extras().skipped().contains(name))
+			.collect(Collectors.toMap(Function.identity(), changes::describe));
+		return running.withReport(running.described().ended(services, logs))
+			.succeeded(this.images.describe(run.draft().images(), now, run.order().sent() != null, run.context()),
+					findOverlapping(run, now), waiting, versions);
 	}
 
 	/**
@@ -243,17 +316,15 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	}
 
 	/**
-	 * Removes the old containers. The history does not keep a deploy that only repeats
-	 * the last one, unless it tells an unfinished one that it is superseded.
+	 * Removes the old containers, and what the history no longer needs.
 	 */
 	private void finish(DeployRun run, Deploy deploy) {
-		List<String> faults = (deploy.journal() != null)
-				? this.settlement.settle(deploy, run.context(), run.progress()).faults() : List.of();
+		DeploySettlement.Outcome outcome = (deploy.journal() != null)
+				? this.settlement.settle(deploy, run.context(), run.progress())
+				: new DeploySettlement.Outcome(true, List.of());
 		this.settlement.settleEarlier(run.project(), run.context(), run.progress());
-		if (this.history.unfinished(run.project()).isEmpty()
-				&& this.history.of(run.project()).stream().skip(1).limit(1).anyMatch(deploy::repeats)) {
-			this.history.put(deploy.forgotten());
-		}
+		this.history.closeFailures(run.project());
+		this.history.mergeRepeated(deploy);
 		this.images.release(this.history.trim(run.project()), this.history.all());
 		this.files.confirm(run);
 		run.order().images().pinned().forEach((service, image) -> {
@@ -264,9 +335,10 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 							+ " runs now. The next deploy or 'docker compose up' brings that one back, unless you build or push a new one.");
 			}
 		});
-		if (!faults.isEmpty()) {
-			throw new DeployFailure(
-					"The node keeps trying to remove the old containers, because of " + faults.getFirst());
+		if (!outcome.faults().isEmpty()) {
+			throw new DeployFailure((outcome.isOver() ? "The deploy is not complete"
+					: "The node keeps trying to remove the old containers") + ", because of "
+					+ outcome.faults().getFirst());
 		}
 	}
 
@@ -288,8 +360,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		this.containers.health(run.project(), now, run.context()).await(unwell, run.progress());
 		for (ContainerSummary row : unwell) {
 			String stopped = Project.describeStopped(row.name(), client.find(row.id()));
-			if (stopped != null && !journal.hasCreated(row)
-					&& journal.replicas().stream().anyMatch((one) -> one.runs() && one.name().equals(row.name()))) {
+			if (stopped != null && !journal.hasCreated(row) && journal.hasRun(row)) {
 				throw new DeployFailure(stopped);
 			}
 		}

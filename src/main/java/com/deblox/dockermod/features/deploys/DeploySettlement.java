@@ -42,7 +42,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 						.print("Deploy " + deploy.number() + " has not ended well, because of " + fault));
 			}
 			else if (this.history.lastNumber(project) > deploy.number()) {
-				this.history.amend(deploy.forgotten());
+				this.history.amend(deploy.failed());
 			}
 		}
 	}
@@ -83,6 +83,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 							|| hasMissedRestart(deploy, one, toRollBack));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());
+		faults.addAll(reloadProxies(journal, rows, client));
 		if (containers.isComplete() && !hasFiles.get()) {
 			missing.add(new NodeName(deploy.project().node()));
 		}
@@ -98,12 +99,24 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 	 */
 	private static boolean hasMissedRestart(Deploy deploy, ContainerDetails dependent, List<ContainerDetails> all) {
 		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
-		return journal.replicas().stream().anyMatch((one) -> one.runs() && one.name().equals(dependent.name()))
-				&& all.stream()
-					.filter((other) -> !journal.hasCreated(other) && Project.restartsWith(dependent, other))
-					.map((other) -> Instant.parse(other.startedAt()))
-					.anyMatch((start) -> start.toEpochMilli() >= deploy.began()
-							&& start.isAfter(Instant.parse(dependent.startedAt())));
+		return journal.hasRun(dependent) && all.stream()
+			.filter((other) -> !journal.hasCreated(other) && Project.restartsWith(dependent, other))
+			.map((other) -> Instant.parse(other.startedAt()))
+			.anyMatch((start) -> start.toEpochMilli() >= deploy.began()
+					&& start.isAfter(Instant.parse(dependent.startedAt())));
+	}
+
+	/**
+	 * Reloads the proxies that are left, if another service has got or lost a container.
+	 */
+	private static List<String> reloadProxies(Deploy.Journal journal, List<ContainerSummary> rows,
+			EngineClient client) {
+		Set<String> changed = rows.stream()
+			.filter((row) -> journal.hasCreated(row) || journal.findRetired(row).isPresent())
+			.map((row) -> row.label(Labels.SERVICE))
+			.collect(Collectors.toSet());
+		return new Proxies(client)
+			.reload(rows.stream().filter((row) -> !Set.of(row.label(Labels.SERVICE)).containsAll(changed)).toList());
 	}
 
 	/** A later attempt must not start what somebody stops until then. */
@@ -121,7 +134,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 	private void store(Deploy deploy, Deploy.@Nullable Journal rest) {
 		if (!Objects.equals(rest, deploy.journal())) {
 			this.history
-				.amend((rest == null && deploy.state() != Deploy.State.DONE) ? deploy.forgotten() : deploy.with(rest));
+				.amend((rest == null && deploy.state() != Deploy.State.DONE) ? deploy.failed() : deploy.with(rest));
 		}
 	}
 

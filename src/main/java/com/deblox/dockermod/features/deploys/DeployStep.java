@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.util.List;
 import java.util.Locale;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,36 @@ import org.jspecify.annotations.Nullable;
  * @param order how running replicas are replaced, or {@code null} if none is
  * @param reason why its clients can lose requests or why it waits, and what would avoid
  * that
+ * @param changes why it is recreated, without any value
+ * @param limited whether the limits of its owner allow only one replica at a time
  */
 record DeployStep(String service, Action action, String image, long containers,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Order order,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes, @JsonIgnore boolean limited) {
+
+	DeployStep(String service, Action action, String image, long containers, @Nullable Order order,
+			@Nullable String reason) {
+		this(service, action, image, containers, order, reason, List.of(), false);
+	}
+
+	DeployStep because(List<String> changes) {
+		return new DeployStep(this.service, this.action, this.image, this.containers, this.order, this.reason, changes,
+				this.limited);
+	}
+
+	DeployStep withNote(String note) {
+		return with(this.action, this.order, (this.reason != null) ? this.reason + " " + note : note);
+	}
+
+	DeployStep oneAtATime(Order order) {
+		return new DeployStep(this.service, this.action, this.image, this.containers, order, this.reason, this.changes,
+				true);
+	}
 
 	DeployStep with(Action action, @Nullable Order order, @Nullable String reason) {
-		return new DeployStep(this.service, action, this.image, this.containers, order, reason);
+		return new DeployStep(this.service, action, this.image, this.containers, order, reason, this.changes,
+				this.limited);
 	}
 
 	boolean is(Action... actions) {

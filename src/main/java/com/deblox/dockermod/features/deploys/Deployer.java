@@ -2,12 +2,14 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -25,6 +27,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	Checked check(ProjectId project, DeployOrder order, RequestContext context)
 			throws IOException, InterruptedException {
 		DraftChecker.Loaded loaded = this.checks.load(project, order, context);
+		this.sequence.findFormerVolumes(loaded, context);
 		SentFiles sent = order.sent();
 		return new Checked(project.node(), loaded.layout().folder(), order.draft().onHost(),
 				sent != null && sent.isSameFolder(), loaded.steps(), loaded.findings().warnings(),
@@ -40,11 +43,34 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 		return this.runs.start(project, context, this.holds.take(project, kind, turn, context), (progress) -> {
 			this.settlement.settleEarlier(project, context, progress);
 			DeployOrder order = reader.get();
-			DeployRun run = new DeployRun(project, order, this.checks.load(project, order, context), context, progress);
+			DeployRun run = this.sequence.prepare(this.checks.load(project, order, context), context, progress);
 			checkAccepted(run);
 			Deploy deploy = this.sequence.begin(run);
 			return () -> this.sequence.run(run, deploy);
 		});
+	}
+
+	/**
+	 * Returns the number of the last deploy, if an update has changed its containers
+	 * since.
+	 */
+	Optional<String> findUpdated(ProjectId project, RequestContext context) {
+		return this.sequence.history()
+			.of(project)
+			.stream()
+			.findFirst()
+			.filter((last) -> ProjectContainers.rowsOf(this.sequence.containers().list(project, context))
+				.stream()
+				.anyMatch((row) -> {
+					Deploy.Image had = last.images().get(row.label(Labels.SERVICE));
+					return had != null && (row.hasLabel(Labels.EDITED)
+							|| (row.hasLabel(Labels.REPLACES) && !row.imageId().equals(had.id())));
+				}))
+			.map((last) -> String.valueOf(last.number()));
+	}
+
+	void closeFailures(ProjectId project) {
+		this.sequence.history().closeFailures(project);
 	}
 
 	private void checkAccepted(DeployRun run) {

@@ -15,7 +15,8 @@ import org.springframework.context.annotation.Import;
 		ProjectBackups.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
 		DeployImages.class, DeployPlanner.class, Deployer.class, DeployHolds.class, DeployTurns.class,
 		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,
-		LastDeploys.class, ComposeFilter.Services.class })
+		LastDeploys.class, FailedDeploys.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
+		ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A reason why the new replica of a service does not start while the old one runs.
  *
  * @param reason a clause about the service
- * @param remedy what would avoid it
+ * @param remedy what would avoid it, or an empty string
  */
 record Obstacle(String reason, String remedy) {
 
@@ -82,7 +82,8 @@ record Obstacle(String reason, String remedy) {
 			.filter(Map.Entry::getValue)
 			.findFirst()
 			.flatMap((mount) -> of("it writes to " + mount.getKey(),
-					"mount that read-only" + OVERRIDE + " (they ruin the files of a database)"));
+					image.volumePaths().stream().map(UnixPaths::clean).anyMatch(mount.getKey()::equals) ? ""
+							: "add :ro if it only reads there" + OVERRIDE + " (they ruin the files of a database)"));
 	}
 
 	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
@@ -166,7 +167,7 @@ record Obstacle(String reason, String remedy) {
 	 */
 	String describe(boolean isDown) {
 		return (isDown ? "It has downtime" : "Its old replicas stop first") + ", because " + this.reason
-				+ ". To avoid that, " + this.remedy + ".";
+				+ (this.remedy.isEmpty() ? "." : ". To avoid that, " + this.remedy + ".");
 	}
 
 }

@@ -230,6 +230,17 @@ final class ProjectContainers {
 		return EngineRequest.of("GET", path, context, Deadline.in(PATIENCE));
 	}
 
+	static List<ContainerSummary> rowsOf(Map<String, List<ContainerSummary>> byService) {
+		return byService.values().stream().flatMap(List::stream).toList();
+	}
+
+	/** Whether any host has a volume that the client may use. */
+	boolean hasVolume(String name, RequestContext context) {
+		return this.cluster.executeOnAll(get(DockerPath.of("volumes", name), context))
+			.stream()
+			.anyMatch((response) -> !response.isError());
+	}
+
 	/** A container and its image. Either is missing if Docker does not show it. */
 	record Inspected(ContainerDetails container, ImageDetails image) {
 	}

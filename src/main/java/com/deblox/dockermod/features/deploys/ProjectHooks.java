@@ -37,7 +37,9 @@ record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) i
 
 	static final String VERB = "hooks";
 
-	private static final List<String> KEYS = List.of("post_start", "pre_stop");
+	static final String PRE_START = "pre_start";
+
+	private static final List<String> KEYS = List.of("post_start", PRE_START, "pre_stop");
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
@@ -102,7 +104,8 @@ record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) i
 
 	/** Reads the hooks of one service in a compose model. */
 	static Hooks of(JsonNode service) {
-		return new Hooks(execs(service.path(KEYS.getFirst())), execs(service.path(KEYS.getLast())));
+		return new Hooks(execs(service.path(KEYS.getFirst())), execs(service.path(KEYS.getLast())),
+				service.has(PRE_START) ? Boolean.TRUE : null);
 	}
 
 	private static List<JsonNode> execs(JsonNode hooks) {

@@ -127,15 +127,28 @@ public final class Projects {
 
 	/**
 	 * Lists the deploys of a project that a rollback can return to, the newest first.
+	 * @param all whether to add the failed ones
 	 * @param withFiles the number of the one deploy whose files to add, or {@code null}
+	 * @param withLogs the number of the one whose logs to add, or {@code null}
 	 */
-	List<Deployed> deploys(Target target, @Nullable Long withFiles) {
-		return this.history.of(find(target)).stream().map((deploy) -> {
-			Map<String, String> images = new TreeMap<>();
-			deploy.images().forEach((service, image) -> images.put(service, image.name()));
-			return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), images,
-					deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null);
-		}).toList();
+	List<Deployed> deploys(Target target, boolean all, @Nullable Long withFiles, @Nullable Long withLogs) {
+		return this.history.ended(find(target))
+			.stream()
+			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
+			.map((deploy) -> {
+				Map<String, String> images = new TreeMap<>();
+				deploy.images().forEach((service, image) -> images.put(service, image.name()));
+				DeployReport report = deploy.described();
+				DeployReport.Failure failure = report.failure();
+				boolean hasLogs = withLogs != null && withLogs == deploy.number();
+				return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(),
+						images, deploy.rollbackTo(),
+						(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
+						report.changes(), deploy.state() != Deploy.State.DONE,
+						(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
+						hasLogs ? report.logs() : null);
+			})
+			.toList();
 	}
 
 	/**
@@ -318,15 +331,16 @@ public final class Projects {
 	}
 
 	/**
-	 * A successful deploy.
+	 * A deploy that has ended, with the parts of its {@link DeployReport}.
 	 *
 	 * @param images the image of each service, as the files name it
 	 * @param rollbackTo the number of the deploy that it has repeated
 	 * @param files the text of each of its files, if the client has asked for them
 	 */
-	record Deployed(long number, String time, String by, Map<String, String> images,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> files) {
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Deployed(long number, String time, String by, Map<String, String> images, @Nullable Long rollbackTo,
+			@Nullable Map<String, String> files, String commit, Map<String, String> changes, boolean failed,
+			@Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced) {
 
 	}
 

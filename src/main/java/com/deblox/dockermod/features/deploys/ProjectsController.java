@@ -114,11 +114,12 @@ class ProjectsController {
 	@GetMapping("/cluster/projects/{name}/deploys")
 	Map<String, List<Projects.Deployed>> deploys(@PathVariable String name,
 			@RequestParam(required = false) @Nullable String node, @RequestParam(required = false) @Nullable Long files,
+			@RequestParam(required = false) @Nullable Long logs, @RequestParam(defaultValue = "false") boolean all,
 			HttpServletRequest request) {
-		if (files != null) {
+		if (files != null || logs != null) {
 			ObservedRequests.audit(request, null);
 		}
-		return Map.of("deploys", this.projects.deploys(target(name, node, request), files));
+		return Map.of("deploys", this.projects.deploys(target(name, node, request), all, files, logs));
 	}
 
 	@PostMapping("/cluster/projects/{name}/down")

@@ -7,8 +7,10 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -24,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param spans whether the networks of the project span hosts
  */
 record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<String, List<ContainerSummary>> existing,
-		boolean spans) {
+		boolean spans, Function<ContainerView, Proxies.Kind> programs) {
 
 	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
 			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
@@ -38,6 +40,14 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 	 * @param shares whether it shares a namespace or all volumes with another service
 	 */
 	DeployStep choose(DeployStep step, ImageDetails image, boolean shares) {
+		DeployStep chosen = findOrder(step, image, shares);
+		String reloaded = staying(step.service()).filter((other) -> kindOf(other) == Proxies.Kind.RELOADED)
+			.collect(Collectors.joining(" and "));
+		return reloaded.isEmpty() ? chosen
+				: chosen.withNote("The deploy reloads nginx in " + reloaded + ", so that it finds the new replicas.");
+	}
+
+	private DeployStep findOrder(DeployStep step, ImageDetails image, boolean shares) {
 		JsonNode service = this.model.entry("services", step.service());
 		List<ContainerSummary> replicas = this.existing.getOrDefault(step.service(), List.of());
 		UpdateConfig config = UpdateConfig.of(service);
@@ -49,7 +59,7 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 		// Docker gives a new container the address that has just become free, as after
 		// compose's own recreate
 		if (obstacle.isEmpty() && !clients.isEmpty() && !this.spans && config.order() == null) {
-			obstacle = Optional.of(new Obstacle(clients + " may look its address up only once, as nginx does",
+			obstacle = Optional.of(new Obstacle(clients + " may look its address up only once",
 					"let that service look it up for each request, and set deploy.update_config.order to start-first")
 				.describe(isDown));
 		}
@@ -59,32 +69,54 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 		StringJoiner notes = new StringJoiner(" ");
 		if (!clients.isEmpty() && config.order() == null) {
 			notes.add("It gets another address. If " + clients
-					+ " looks that up only once, as nginx does, add 'restart: true' to its depends_on.");
+					+ " looks that up only once, add 'restart: true' to its depends_on.");
 		}
 		if (replicas.stream().anyMatch((row) -> changesRouter(row, service))) {
 			notes.add(ROUTER);
 		}
-		if (!this.spans) {
+		if (!this.spans && (service.has("expose") || !image.config().path("ExposedPorts").isEmpty()
+				|| this.steps.keySet().stream().anyMatch((other) -> needs(other, step.service())))) {
 			notes.add(BRIDGE);
 		}
 		return step.with(Action.RECREATE, Order.START_FIRST, (notes.length() > 0) ? notes.toString() : null);
 	}
 
 	/**
-	 * Names the services that depend on one, and that neither restart nor are replaced
-	 * after it.
+	 * Names the services that may keep the old address of one. Only in a network that
+	 * spans hosts does a reload come in time, because Docker names an old replica until
+	 * it has stopped.
 	 */
 	private String findClients(String name) {
+		return staying(name).filter((other) -> !DeployPlanner.restarts(other, this.model, this.steps))
+			.filter((other) -> switch (kindOf(other)) {
+				case STATIC -> true;
+				case RELOADED -> !this.spans && needs(other, name);
+				case UNKNOWN -> needs(other, name);
+			})
+			.collect(Collectors.joining(" or "));
+	}
+
+	private Stream<String> staying(String name) {
 		return this.steps.values()
 			.stream()
 			.filter((other) -> !other.is(Action.RECREATE, Action.REMOVE))
 			.map(DeployStep::service)
-			.filter((other) -> this.existing.getOrDefault(other, List.of())
-				.stream()
-				.anyMatch((row) -> row.status().equals("running")))
-			.filter((other) -> this.model.dependencies(other).stream().anyMatch((one) -> one.service().equals(name))
-					&& !DeployPlanner.restarts(other, this.model, this.steps))
-			.collect(Collectors.joining(" or "));
+			.filter((other) -> !other.equals(name) && running(other).isPresent());
+	}
+
+	private Optional<ContainerSummary> running(String name) {
+		return this.existing.getOrDefault(name, List.of())
+			.stream()
+			.filter((row) -> row.status().equals("running"))
+			.findFirst();
+	}
+
+	private Proxies.Kind kindOf(String name) {
+		return this.programs.apply(running(name).orElseThrow());
+	}
+
+	private boolean needs(String client, String name) {
+		return this.model.dependencies(client).stream().anyMatch((one) -> one.service().equals(name));
 	}
 
 	/** Whether something that both versions define under one name differs. */

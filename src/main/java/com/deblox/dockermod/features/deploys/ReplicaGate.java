@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,16 +8,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.ImageDetails;
-import com.deblox.dockermod.base.client.MountPoint;
-import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -29,9 +24,7 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.LostReplicas;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +95,10 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	private EngineResponse create(EngineRequest request, Engine next) {
 		ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
 		ObjectNode labels = spec.withObjectProperty("Labels");
+		if (!labels.has(Labels.NUMBER)) {
+			// compose runs pre_start in a container that is no replica
+			return next.execute(request);
+		}
 		int index = labels.path(Labels.NUMBER).asInt(0) - 1;
 		if (index < 0 || index >= this.slots.size()) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -128,8 +125,9 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 		}
 		ContainerDetails old = slot.old();
 		if (old != null) {
-			inheritVolumes(old, spec);
+			AnonymousVolumes.inherit(old, this.template.image(), spec);
 		}
+		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
 		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))
@@ -141,35 +139,6 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 			this.created.add(new Created(id, response.node(), name, old));
 		}
 		return response.toResponse();
-	}
-
-	/**
-	 * Gives a new replica the anonymous volumes of the old one, as compose's own recreate
-	 * does.
-	 */
-	private void inheritVolumes(ContainerDetails old, ObjectNode spec) {
-		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");
-		CreateRequest request = new CreateRequest(spec);
-		Set<String> open = Stream.concat(this.template.image().volumePaths().stream(), request.volumePaths().stream())
-			.map(UnixPaths::clean)
-			.collect(Collectors.toSet());
-		request.settings().tmpfsPaths().forEach((path) -> open.remove(UnixPaths.clean(path)));
-		request.settings().binds().forEach((bind) -> open.remove(UnixPaths.clean((bind + ":").split(":", -1)[1])));
-		Map<String, ObjectNode> mounts = new LinkedHashMap<>();
-		request.settings()
-			.mounts()
-			.forEach((mount) -> mounts.put(UnixPaths.clean(mount.target()), (ObjectNode) mount.json()));
-		for (MountPoint had : old.mounts().filter((one) -> one.isVolume() && !FileVolume.isName(one.name())).toList()) {
-			if (open.contains(had.destination())) {
-				mounts.putIfAbsent(had.destination(),
-						spec.objectNode().put("Type", "volume").put("Target", had.destination()));
-			}
-			ObjectNode mount = mounts.get(had.destination());
-			if (mount != null && new MountRequest(mount).isAnonymousVolume()) {
-				mount.put("Source", had.name());
-			}
-		}
-		hostConfig.putArray("Mounts").addAll(mounts.values());
 	}
 
 	private EngineResponse start(EngineRequest request, Engine next) {
@@ -194,7 +163,7 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 	 * @param hasFixedName whether the service has {@code container_name}
 	 */
 	record Template(String deploy, List<Dependency> dependencies, ImageDetails image, BooleanSupplier hasTagMoved,
-			@Nullable String hash, boolean hasFixedName) {
+			@Nullable String hash, boolean hasFixedName, Map<String, Map<String, String>> formerVolumes) {
 
 	}
 

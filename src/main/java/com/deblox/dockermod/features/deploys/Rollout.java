@@ -40,6 +40,8 @@ import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Brings the containers of a project to its model, service by service in the order of
@@ -98,6 +100,11 @@ final class Rollout {
 
 	private final Lifecycle lifecycle;
 
+	private final Proxies proxies;
+
+	/** The running containers of the services that the plan does not replace. */
+	private List<ContainerDetails> staying = List.of();
+
 	private Runnable checkOwn = () -> {
 	};
 
@@ -115,6 +122,7 @@ final class Rollout {
 		this.journal = journal;
 		this.before = before;
 		this.client = containers.client(run.context());
+		this.proxies = new Proxies(this.client);
 	}
 
 	/**
@@ -126,6 +134,11 @@ final class Rollout {
 		this.checkOwn = checkOwn;
 		Map<String, DeployStep> steps = plan.stream()
 			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
+		this.staying = plan.stream()
+			.filter((step) -> !step.is(Action.RECREATE, Action.REMOVE))
+			.flatMap((step) -> replicas(step.service()).stream())
+			.filter(ContainerDetails::isRunning)
+			.toList();
 		this.model
 			.dropVolumesOf(plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList());
 		plan.stream()
@@ -197,8 +210,9 @@ final class Rollout {
 		return new ReplicaGate.Template(this.journal.id(), this.model.dependencies(service), image,
 				() -> !image.isMissing()
 						&& !this.images.find(this.model.imageOf(service), this.run.context()).id().equals(image.id()),
-				this.model.dependencies(service).isEmpty() ? null : hashOf(service),
-				this.model.entry("services", service).has("container_name"));
+				(this.model.dependencies(service).isEmpty()
+						&& !this.model.entry("services", service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
+				this.model.entry("services", service).has("container_name"), this.run.formerVolumes());
 	}
 
 	/**
@@ -258,16 +272,22 @@ final class Rollout {
 	/**
 	 * Lets compose scale one service. Compose counts only the containers that the gate
 	 * shows.
+	 * @param isFirstStart whether to run {@code pre_start}
 	 */
-	void up(String service, int scale, ReplicaGate gate) {
+	void up(String service, int scale, ReplicaGate gate, boolean isFirstStart) {
+		ObjectNode settings = this.model.entry("services", service).asObject();
+		JsonNode skipped = isFirstStart ? null : settings.get(ProjectHooks.PRE_START);
 		this.turn.lock();
 		try {
+			if (skipped != null) {
+				settings.putArray(ProjectHooks.PRE_START);
+			}
 			checkWanted();
 			this.compose.call(this.model.command("up", "--detach", "--no-build", "--pull=never", "--no-deps",
 					"--no-recreate", "--scale=" + service + "=" + scale, service), this.run.context().caller(), gate,
 					(line) -> {
 						if (!PROGRESS.matcher(line).matches()) {
-							this.run.progress().print(line);
+							this.run.progress().printOfCompose(line);
 						}
 					});
 		}
@@ -275,6 +295,9 @@ final class Rollout {
 			throw new DeployFailure("The service " + service + " does not start: " + ex.getMessage());
 		}
 		finally {
+			if (skipped != null) {
+				settings.set(ProjectHooks.PRE_START, skipped);
+			}
 			this.turn.unlock();
 		}
 	}
@@ -305,7 +328,12 @@ final class Rollout {
 		Concurrently.forEach(successors, (one) -> this.client.rename(one.id(), one.name()));
 		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopping the old one"));
-		Runnable stop = () -> Concurrently.forEach(old, (one) -> new Retirement(this.client).retire(one.id()));
+		Runnable stop = () -> {
+			if (isReplaced) {
+				reloadProxies();
+			}
+			Concurrently.forEach(old, (one) -> new Retirement(this.client).retire(one.id()));
+		};
 		Traffic traffic = this.lifecycle.traffic();
 		if (isReplaced) {
 			traffic.without(running, stop);
@@ -314,6 +342,14 @@ final class Rollout {
 			traffic.withoutReplicas(running, stop);
 		}
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopped the old one"));
+	}
+
+	/**
+	 * A reload can fail while another service is stopped, so only that of the settlement
+	 * counts.
+	 */
+	void reloadProxies() {
+		this.proxies.reload(this.staying);
 	}
 
 	/** Waits until containers are healthy, have run for a while, or have ended well. */

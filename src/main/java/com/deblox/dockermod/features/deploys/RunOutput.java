@@ -26,6 +26,8 @@ final class RunOutput {
 
 	private static final int LONGEST_LINE = 1000;
 
+	private static final int LONGEST_TAIL = 6000;
+
 	/** An empty line after this time keeps proxies from closing the connection. */
 	private static final Duration SILENCE = Duration.ofSeconds(10);
 
@@ -90,6 +92,24 @@ final class RunOutput {
 		}
 		if (this.failure != null) {
 			throw this.failure;
+		}
+	}
+
+	/** Returns the end of the printed text. */
+	synchronized String tail() {
+		return ReplacedLogs.end(this.lines.stream()
+			.map((line) -> JsonMapper.shared().readTree(line).path("line").asString(""))
+			.filter((line) -> !line.isEmpty())
+			.collect(Collectors.joining("\n")), LONGEST_TAIL);
+	}
+
+	/**
+	 * Leaves out the errors that compose repeats in its last line, and thus in the
+	 * failure.
+	 */
+	void printOfCompose(String line) {
+		if (!line.contains("Error response from daemon")) {
+			print(line);
 		}
 	}
 

@@ -38,6 +38,9 @@ final class ServiceRollout {
 
 	private final boolean isJob;
 
+	/** Whether a replica of the new version runs, so that {@code pre_start} is done. */
+	private boolean hasStarted;
+
 	/** The ids of all containers that the service has had until now. */
 	private final Set<String> known = new HashSet<>();
 
@@ -71,6 +74,7 @@ final class ServiceRollout {
 			.toList();
 		List<ContainerDetails> surplus = all.stream().filter((one) -> !staying.contains(one)).toList();
 		boolean startsFirst = this.step.startsFirst();
+		this.hasStarted = !this.step.is(Action.RECREATE) && staying.stream().anyMatch(ContainerDetails::isRunning);
 		if (!startsFirst) {
 			this.rollout.retire(surplus, List.of(), false);
 		}
@@ -94,8 +98,8 @@ final class ServiceRollout {
 		UpdateConfig config = UpdateConfig.of(this.service);
 		boolean isFirst = true;
 		for (List<ContainerDetails> old : replicas.stream()
-			.gather(Gatherers
-				.windowFixed(Math.min(replicas.size() + 1, config.groupSize(startsFirst || this.step.order() == null))))
+			.gather(Gatherers.windowFixed(Math.min(replicas.size() + 1,
+					this.step.limited() ? 1 : config.groupSize(startsFirst || this.step.order() == null))))
 			.toList()) {
 			this.client.pause(isFirst ? Duration.ZERO : config.delay());
 			isFirst = false;
@@ -110,6 +114,9 @@ final class ServiceRollout {
 			monitor(created, config.monitor());
 			if (startsFirst) {
 				this.rollout.retire(old, created, true);
+			}
+			if (!this.isJob) {
+				this.rollout.reloadProxies();
 			}
 		}
 	}
@@ -146,7 +153,8 @@ final class ServiceRollout {
 	private List<ReplicaGate.Created> create(List<ReplicaGate.Slot> slots,
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
 		ReplicaGate gate = gate(this.known, slots, beforeStart);
-		this.rollout.up(this.name, slots.size(), gate);
+		this.rollout.up(this.name, slots.size(), gate, !this.hasStarted);
+		this.hasStarted = true;
 		for (ReplicaGate.Created created : gate.created()) {
 			this.known.add(created.id());
 			this.rollout.started(created.id(), created.host(), created.name());
@@ -179,7 +187,8 @@ final class ServiceRollout {
 		}
 		if (!stopped.isEmpty()) {
 			this.rollout.up(this.name, replicas.size(), gate(Set.of(), List.of(), (created) -> {
-			}));
+			}), !this.hasStarted);
+			this.hasStarted = true;
 			stopped.forEach((one) -> this.rollout.started(one.id(), null, one.name()));
 			awaitIfNeeded(stopped.stream().map(DockerObject::id).toList());
 		}

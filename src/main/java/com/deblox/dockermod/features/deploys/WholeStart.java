@@ -23,6 +23,8 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One {@code compose up} for a whole project that has no containers yet, or whose network
@@ -59,7 +61,7 @@ final class WholeStart {
 	 */
 	void run() {
 		Map<String, List<ContainerSummary>> existing = list();
-		List<ContainerSummary> rows = existing.values().stream().flatMap(List::stream).toList();
+		List<ContainerSummary> rows = ProjectContainers.rowsOf(existing);
 		EngineClient client = this.containers.client(this.run.context());
 		Concurrently.forEach(rows.stream().filter((row) -> isInTheWay(row, rows)).toList(), (row) -> {
 			client.stop(client.inspect(row.id()));
@@ -76,7 +78,7 @@ final class WholeStart {
 						.command("up", "--detach", "--no-build", "--pull=never", "--remove-orphans",
 								"--force-recreate=" + recreates),
 					this.run.context().caller(), (next) -> (request) -> pass(request, next),
-					this.run.progress()::print);
+					this.run.progress()::printOfCompose);
 		}
 		catch (ComposeFailure ex) {
 			throw new DeployFailure(health.explain(ex.getMessage(), this.run.current(list())));
@@ -118,9 +120,8 @@ final class WholeStart {
 	private EngineResponse pass(EngineRequest request, Engine next) {
 		try {
 			boolean isCreate = request.operation().name().equals("POST /containers/create");
-			EngineResponse response = next.execute(isCreate
-					? request.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id())))
-					: request);
+			EngineResponse response = next.execute(isCreate ? withVolumes(request)
+				.withContext(new RequestContext(request.caller(), new RequestId(this.journal.id()))) : request);
 			if (isCreate && !response.isError()) {
 				this.hosts.add(response.node());
 			}
@@ -143,6 +144,12 @@ final class WholeStart {
 	 */
 	boolean isWorthRepeating(boolean isAfterCrash) {
 		return this.isCutOff || (isAfterCrash && this.isRefused);
+	}
+
+	private EngineRequest withVolumes(EngineRequest create) {
+		ObjectNode spec = JsonMapper.shared().readValue(create.body(), ObjectNode.class);
+		AnonymousVolumes.restore(this.run.formerVolumes(), spec);
+		return create.withBody(JsonMapper.shared().writeValueAsBytes(spec));
 	}
 
 }

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.Caller;
@@ -137,6 +140,35 @@ public final class ClusterUsage {
 	 */
 	boolean differs(Member member) {
 		return !this.limits.digest().equals(Objects.requireNonNullElse(member.getAttribute(ATTRIBUTE), ""));
+	}
+
+	/**
+	 * Describes the limit that a change of an owner's containers would exceed.
+	 * @param removed the ids of the containers that no longer count
+	 */
+	public Optional<String> findExcess(String owner, Set<String> removed, List<Planned> added) {
+		OwnerUsage now = of(owner, (key, use) -> !ResourceUse.isClaim(key, use));
+		OwnerUsage after = new OwnerUsage(now.limits(), Stream
+			.concat(now.uses().stream().filter((use) -> !removed.contains(use.id())), added.stream()
+				.map((one) -> new ResourceUse(owner, Limit.CONTAINERS, one.id(), one.name(), new NodeName("planned"),
+						one.runs() ? new ResourceUse.Size(one.memory(), Math.round(one.cpus() * Limit.PROCESSOR),
+								one.ports()) : null)))
+			.toList());
+		return Limit.SUMS.stream()
+			.filter((limit) -> after.sum(limit) > Math.max(now.sum(limit),
+					now.limits().getOrDefault(limit, Long.MAX_VALUE)))
+			.findFirst()
+			.map((limit) -> "The limit '" + limit.key() + "' of " + owner + " is "
+					+ limit.show(now.limits().getOrDefault(limit, 0L)) + ", and this needs "
+					+ limit.show(after.sum(limit)) + " (" + after.largest(limit) + "): " + limit.remedy()
+					+ ", or ask an administrator for a higher limit");
+	}
+
+	/**
+	 * A future container. If one with its id and its name exists, the larger of the two
+	 * counts.
+	 */
+	public record Planned(String id, String name, boolean runs, long memory, double cpus, int ports) {
 	}
 
 	/** One limit of one owner. Only a limit of a sum has a use. */

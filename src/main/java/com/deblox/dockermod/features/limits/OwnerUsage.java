@@ -36,8 +36,8 @@ record OwnerUsage(Map<Limit, Long> limits, List<ResourceUse> uses) {
 		Limit kind = (limit == Limit.NETWORKS || limit == Limit.VOLUMES) ? limit : Limit.CONTAINERS;
 		Map<String, List<ResourceUse>> named = this.uses.stream()
 			.filter((use) -> use.kind() == kind)
-			.collect(Collectors.groupingBy((use) -> (kind != Limit.CONTAINERS) ? use.name()
-					: TemporaryName.withoutComposePrefix(TemporaryName.original(use.name()))));
+			.collect(Collectors.groupingBy((use) -> (kind != Limit.CONTAINERS) ? use.name() : TemporaryName
+				.withoutComposePrefix(TemporaryName.withoutRetiredSuffix(TemporaryName.original(use.name())))));
 		Map<String, Long> parts = new TreeMap<>();
 		named.forEach((name, uses) -> parts.put(name, (limit == kind) ? count(uses) : amount(limit, uses)));
 		parts.values().removeIf((amount) -> amount == 0);
@@ -45,8 +45,8 @@ record OwnerUsage(Map<Limit, Long> limits, List<ResourceUse> uses) {
 	}
 
 	/**
-	 * Compose and updates create the new container before they remove the old one. So two
-	 * containers for one name count as one, unless both run.
+	 * Compose, deploys and updates create the new container before they remove the old
+	 * one. So two containers for one name count as one, unless both run.
 	 */
 	private static long count(List<ResourceUse> uses) {
 		List<ResourceUse> real = uses.stream().filter((use) -> !use.isReservation()).toList();

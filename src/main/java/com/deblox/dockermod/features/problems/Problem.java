@@ -15,6 +15,7 @@ import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.features.deploys.FailedDeploys;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -71,6 +72,14 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				"");
 	}
 
+	static Problem of(FailedDeploys.Failed deploy) {
+		return new Problem(Kind.DEPLOY_FAILED, deploy.home(), "", deploy.project() + " on " + deploy.home(),
+				deploy.owner().isEmpty() ? null : deploy.owner(), deploy.began().getEpochSecond(), 0,
+				"'dockermod rollback " + deploy.project() + " --show " + deploy.number()
+						+ "' says why, and which version runs",
+				shortened(deploy.error(), MAX_TEXT));
+	}
+
 	static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason, String output) {
 		return new Problem(kind, container.node(), container.id(), shortened(container.name(), MAX_TEXT),
 				container.owner(), since, restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
@@ -92,6 +101,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		return this.node + "/" + switch (this.kind) {
 			case DISK_FULL -> "disk";
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
+			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> NOTICES.contains(this.kind) ? this.kind.label() + "/" + this.name : this.containerId;
 		};
@@ -143,7 +153,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
 		ADDRESS_CHANGED("has another address"), CHANGE_UNFINISHED("has a change that cannot end"),
 		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed"), UPDATE_FAILED("could not get its newer image");
+		FAILED("has failed"), UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy");
 
 		private final String words;
 

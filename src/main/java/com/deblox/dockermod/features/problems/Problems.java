@@ -40,7 +40,10 @@ public final class Problems {
 
 	private final ContainerIndex index;
 
-	/** The failed updates, the changes that cannot end, and the notices of hosts. */
+	/**
+	 * The failed updates and deploys, the changes that cannot end, and the notices of
+	 * hosts.
+	 */
 	private final Supplier<List<Problem>> others;
 
 	private final Clock clock;
@@ -62,8 +65,8 @@ public final class Problems {
 	 */
 	Page describe(Caller caller, @Nullable String id, int limit) {
 		List<Problem> seen = all().stream()
-			.filter((problem) -> (!problem.isOfContainer() && problem.kind() != Kind.CHANGE_UNFINISHED)
-					|| caller.sees(problem.owner(), projectOf(problem)))
+			.filter((problem) -> (!problem.isOfContainer() && problem.kind() != Kind.CHANGE_UNFINISHED
+					&& problem.kind() != Kind.DEPLOY_FAILED) || caller.sees(problem.owner(), projectOf(problem)))
 			.filter((problem) -> id == null || id.equals(problem.containerId()))
 			.sorted(Problem.ORDER)
 			.toList();

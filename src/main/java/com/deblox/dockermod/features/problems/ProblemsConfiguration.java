@@ -30,6 +30,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.deploys.FailedDeploys;
 import com.deblox.dockermod.features.updates.FailedUpdates;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +61,11 @@ class ProblemsConfiguration {
 
 	@Bean
 	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, FailedUpdates updates,
-			HostNotices notices, Holds holds, Clock clock) {
+			HostNotices notices, Holds holds, FailedDeploys deploys, Clock clock) {
 		return new Problems(nodes, reported, index,
 				() -> Stream
 					.of(problemsOf(updates).stream(), notices.all().stream().map(Problem::of),
-							holds.troubled().stream().map(Problem::of))
+							holds.troubled().stream().map(Problem::of), deploys.open().stream().map(Problem::of))
 					.flatMap(Function.identity())
 					.toList(),
 				clock);

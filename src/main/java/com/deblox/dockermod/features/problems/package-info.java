@@ -8,7 +8,8 @@
  */
 @ApplicationModule(id = "problems",
 		allowedDependencies = { "updates", "index", "membership", "replication", "rest", "security", "web", "client",
-				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds" })
+				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds",
+				"deploys" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

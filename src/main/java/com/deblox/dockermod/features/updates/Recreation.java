@@ -64,6 +64,10 @@ final class Recreation {
 		group.stream()
 			.filter(ContainerDetails::isRunningOrRestarting)
 			.forEach((one) -> hooks.put(one.id(), this.lifecycle.hooks().find(one)));
+		if (hooks.values().stream().anyMatch((one) -> one.preStart() != null)) {
+			throw new DaemonError(CONFLICT, "An update of " + old.name()
+					+ " cannot run the pre_start of its compose file: use 'dockermod deploy' instead");
+		}
 		List<ContainerDetails> tied = followers.tiedTo(old);
 		Replacement replacement = new Replacement(this.client, old, change);
 		List<Pair> pairs = new ArrayList<>(

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -166,6 +167,9 @@ final class Replacement {
 		ReplacesLabel record = new ReplacesLabel(this.old.id(), this.name, runs, this.old.restartPolicy(),
 				hostConfig.path(RESTART_POLICY).deepCopy(), followers);
 		record.write(spec);
+		if (this.old.hasLabel(Labels.CONFIG_HASH) && !(this.change.env().isEmpty() && this.change.spec().isEmpty())) {
+			spec.withObjectProperty(SpecValue.LABELS).put(Labels.EDITED, "true");
+		}
 		spec.withObjectProperty(SpecValue.LABELS).put(RequestId.LABEL, this.client.context().id().value());
 		if (!this.client.context().caller().isAdmin()) {
 			removeDefaults(hostConfig);

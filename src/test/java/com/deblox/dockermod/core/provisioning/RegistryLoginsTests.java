@@ -94,7 +94,7 @@ class RegistryLoginsTests {
 			.withSent(Base64.getUrlEncoder().encodeToString(sent.getBytes(StandardCharsets.UTF_8)));
 		assertThat(List.of("a.io/x", "ada/x", "c.io/x"))
 			.map((image) -> JsonMapper.shared()
-				.readTree(logins.configFor(List.of(image)))
+				.readTree(Base64.getUrlDecoder().decode(logins.find(image)))
 				.findValuesAsString("username")
 				.getFirst())
 			.containsExactly("file", "client", "cluster");

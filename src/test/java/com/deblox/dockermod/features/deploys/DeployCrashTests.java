@@ -17,7 +17,6 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
-import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
 import com.deblox.dockermod.core.traffic.NoTraffic;
@@ -287,15 +286,15 @@ class DeployCrashTests {
 			ProjectContainers containers = new ProjectContainers(cluster, places);
 			ProjectFiles files = new ProjectFiles(this.store, host.folders(), "/srv", DeployHost.NAME);
 			FileHosts hosts = new FileHosts(cluster, mock(), false);
-			DeployImages images = new DeployImages(cluster, compose, mock(), new RegistryLogins(null, DeployHost.NAME),
-					(name, caller) -> name);
-			DeployPlanner planner = new DeployPlanner(compose, containers, images, this.history, hosts);
+			DeployImages images = new DeployImages(cluster, mock(), (name, caller) -> name);
+			DeployPlanner planner = new DeployPlanner(new NetworkChanges(compose, containers, hosts), containers,
+					images, this.history, hosts, new DeployAdmission(mock(), mock(), mock()));
 			DraftChecker checks = new DraftChecker(DeployHost.program(), containers, places, files, hosts, mock(),
 					planner, (project, home, context) -> List.of());
 			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history);
 			DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
 			DeploySequence sequence = new DeploySequence(this.history, deployed, images, planner, containers, places,
-					compose, NoTraffic.LIFECYCLE, settlement);
+					compose, NoTraffic.LIFECYCLE, settlement, mock());
 			DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 			ComposeRuns runs = new ComposeRuns();
 			this.orders = new DeployOrders(containers, files, this.history, images);

@@ -65,7 +65,22 @@ class DeployHistoryTests {
 
 	private static Deploy deploy(ProjectId project, long number, String text) {
 		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
-				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null);
+				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	@Test
+	void failedDeploysAreBoundedAndAProblemUntilALaterOneSucceeds() {
+		for (int i = 0; i < 7; i++) {
+			Deploy failed = deploy(SHOP, this.history.nextNumber(SHOP, false), "secret").failed();
+			this.history.put(failed);
+			this.history.noteFailure(failed, "no database", "");
+		}
+		assertThat(this.history.ended(SHOP)).allMatch((one) -> one.files().isEmpty())
+			.map(Deploy::number)
+			.containsExactly(7L, 6L, 5L, 4L, 3L);
+		assertThat(new FailedDeploys(this.history).open()).map(FailedDeploys.Failed::number).containsExactly(7L);
+		this.history.put(deploy(SHOP, 8, "x"));
+		assertThat(new FailedDeploys(this.history).open()).isEmpty();
 	}
 
 }

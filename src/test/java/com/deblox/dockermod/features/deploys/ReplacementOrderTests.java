@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +39,7 @@ class ReplacementOrderTests {
 			.of(new ContainerSummary(json("{'State':'running','Labels':{'traefik.http.routers.a.rule':'old'}}")));
 		DeployStep step = new ReplacementOrder(model,
 				Map.of("web", web, "proxy", new DeployStep("proxy", proxy, "", 1, null, null)),
-				Map.of("web", running, "proxy", running), spans)
+				Map.of("web", running, "proxy", running), spans, (container) -> Proxies.Kind.UNKNOWN)
 			.choose(web, new ImageDetails(json("{}")), false);
 		assertThat(step.order()).isEqualTo(order);
 		assertThat(String.valueOf(step.reason())).contains(reason);
@@ -46,6 +47,13 @@ class ReplacementOrderTests {
 
 	private static ObjectNode json(String text) {
 		return JsonMapper.shared().readValue(text.replace('\'', '"'), ObjectNode.class);
+	}
+
+	@Test
+	void reloadHasTheOptionsOfTheMaster() {
+		assertThat(Proxies.reloadOf("nginx: master process /bin/openresty -g daemon off; pid /p; -c /a.conf")
+			.orElseThrow())
+			.isEqualTo(json("{'Cmd':['/bin/openresty','-s','reload','-g','daemon off; pid /p;','-c','/a.conf']}"));
 	}
 
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -142,6 +144,39 @@ class RolloutLabTests extends LabTests {
 			this.shop.clean();
 			lab.docker("node1", "rmi", "shop-app");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "networks: {default: {labels: {dockermod.placement: spread}}}" })
+	void nginxWithoutDependsOnFollowsADeployAndItsFailure(String networks) throws IOException {
+		Lab.execute(List.of("docker", "-H", lab.engineSocket("node1"), "load", "--quiet", "--input", lab.standIns()));
+		this.shop.write("nginx.conf",
+				"user root; events {} http { access_log off; server { listen 80; location / { proxy_pass http://web; } } }");
+		this.shop.write("compose.yaml", """
+				services:
+				  web:
+				    WEB
+				    environment: {V: v$V}
+				  last:
+				    WEB
+				    environment: [V]
+				    depends_on: [web]
+				  proxy:
+				    image: nginx:1.29-alpine
+				    restart: always
+				    volumes: [./nginx.conf:/etc/nginx/nginx.conf:ro]
+				    healthcheck: {test: 'true', interval: 1s}
+				""" + networks);
+		succeed("1");
+		String out = succeed("2");
+		assertThat(out).containsPattern("web +recreate .*start-first +variable V")
+			.containsOnlyOnce("reloads nginx in proxy")
+			.doesNotContain("v2");
+		assertThat(out.lines()).hasSizeLessThan(20);
+		assertThat(DeployLab.docker("exec", "shop-web-1", "timeout", "2", "wget", "-qO-", "proxy")).isEqualTo("v2");
+		Dockermod bad = deploy("bad");
+		assertThat(bad.status()).as(bad.toString()).isEqualTo(1);
+		assertThat(DeployLab.docker("exec", "shop-web-1", "timeout", "2", "wget", "-qO-", "proxy")).isEqualTo("v2");
 	}
 
 }

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.updates;
 
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.lab.Http;
@@ -49,7 +50,7 @@ public final class Releases {
 	 * Gives the tag to a new image with the label "version". It is healthy when its
 	 * script has created the file /ready.
 	 */
-	public void publish(String version, String script) {
+	public void publish(String version, String script, String... volumes) {
 		ObjectNode manifest = (ObjectNode) Http.send("GET", this.uri + "/manifests/base", null, "Accept", MANIFEST)
 			.json();
 		ObjectNode image = (ObjectNode) Http
@@ -57,6 +58,7 @@ public final class Releases {
 			.json();
 		ObjectNode config = image.putObject("config");
 		config.putObject("Labels").put("version", version).put("release", this.name);
+		Stream.of(volumes).forEach((path) -> config.withObjectProperty("Volumes").putObject(path));
 		config.putArray("Cmd").add("sh").add("-c").add(script);
 		config.putObject("Healthcheck")
 			.put("Interval", 1_000_000_000)
