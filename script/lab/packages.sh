@@ -78,6 +78,7 @@ need_clients() {
   has sshd || missing+=(openssh-server)
   install_packages "${missing[@]}"
   need_newest_compose
+  need_oldest_compose
   need_from_conda docker docker 'docker-cli>=29' 'docker-buildx>=0.34'
   need_npm dockerode
   need_npm stompjs
@@ -88,6 +89,11 @@ need_clients() {
 # Debian has no compose 5, and conda-forge has. Without it, the tests skip this version.
 need_newest_compose() {
   need_from_conda compose docker-compose 'docker-compose>=5'
+}
+
+# The oldest compose that a node supports, which Debian 13 has.
+need_oldest_compose() {
+  need_from_conda oldest-compose docker-compose 'docker-compose=2.26'
 }
 
 need_traefik() {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.lab.OverlayLab.docker;
@@ -241,10 +243,12 @@ class TourLabTests extends LabTests {
 			.contains("\npiped\n", "\nbuilt\n", "A /tmp/copy", "container start");
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(strings = { "oldest-compose", "compose" })
 	@Order(9)
-	void nodeWithTheNewestComposeDeploysAndRollsBack() throws IOException {
-		assumeInstalled(COMPOSE);
+	void nodeWithTheOldestOrTheNewestComposeDeploysAndRollsBack(String version) throws IOException {
+		Path program = NEWEST.resolveSibling(version).resolve("bin/docker-compose");
+		assumeInstalled(program);
 		String file = """
 				services:
 				  job: {image: busybox, command: 'true', environment: {V: '1'}}
@@ -260,7 +264,7 @@ class TourLabTests extends LabTests {
 		Path site = MoveLab.project(this.folder, "site", file);
 		breaks("stop", "node2");
 		try {
-			lab.run("start", "node2", "--dockermod.compose.program=" + COMPOSE);
+			lab.run("start", "node2", "--dockermod.compose.program=" + program);
 			awaitWhole();
 			succeed("deploy", "--project-directory", site.toString());
 			Files.writeString(site.resolve("compose.yaml"), file.replace("'1'", "'2'"));
@@ -276,13 +280,53 @@ class TourLabTests extends LabTests {
 			succeed("rollback", "site");
 			assertThat(exec("site-web-1", "cat /page")).isEqualTo("1");
 			Files.writeString(site.resolve("compose.yaml"), file.replace("first", "second"));
+			// compose 2.26 never changes a network
 			assertThat(Dockermod.run(node2, "deploy", "--project-directory", site.toString(), "--dry-run").out())
-				.contains("a network of the project changes");
+				.containsPattern(program.equals(COMPOSE) ? "a network of the project changes" : "web +keep");
 		}
 		finally {
 			Dockermod.run(node2, "projects", "remove", "site");
 			node2.send("DELETE", "/cluster/projects/site/files");
 			lab.run("stop", "node2");
+		}
+	}
+
+	@Test
+	@Order(10)
+	void newestComposeRunsPreStartOnceAndFollowsAMountedImage() throws IOException {
+		assumeInstalled(COMPOSE);
+		Path site = MoveLab.project(this.folder, "site", """
+				services:
+				  web:
+				    <<: {%s}
+				    command: sleep 100000
+				    scale: 2
+				    volumes: ['data:/data', {type: image, source: pages, target: /pages}]
+				    pre_start: [{command: [sh, -c, 'echo hook >>/data/log']}]
+				volumes: {data: {}}
+				""".formatted(SERVICE));
+		breaks("stop", "node3");
+		try {
+			lab.run("start", "node3", "--dockermod.compose.program=" + COMPOSE);
+			awaitWhole();
+			docker("tag busybox pages");
+			succeed("projects", "apply", "site", site + "/compose.yaml", "--on=node3");
+			assertThat(Dockermod.run(node2, "projects", "apply", "site", "--dry-run").out())
+				.containsPattern("web +keep");
+			exec("site-web-1", "echo new >/page");
+			docker("commit site-web-1 pages");
+			succeed("projects", "apply", "site");
+			assertThat(exec("site-web-2", "cat /pages/page /data/log").lines()).containsExactly("new", "hook", "hook");
+			assertThat(Dockermod.run(node2, "projects", "apply", "site", "--dry-run").out())
+				.containsPattern("web +keep");
+			assertThat(Dockermod.run(node2, "update", "site-web-1", "-e", "A=1").toString())
+				.contains("cannot run the pre_start");
+		}
+		finally {
+			Dockermod.run(node2, "projects", "remove", "site");
+			node2.send("DELETE", "/cluster/projects/site/files");
+			lab.docker("node1", "rmi", "pages");
+			lab.run("stop", "node3");
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -51,15 +52,21 @@ final class AnonymousVolumes {
 		earlier.described()
 			.services()
 			.forEach((name, service) -> service.volumes().forEach((number, paths) -> paths.forEach((path, volume) -> {
-				if (draft.containers()
+				Optional<MountPoint> now = draft.containers()
 					.getOrDefault(name, List.of())
 					.stream()
 					.filter((row) -> row.label(Labels.NUMBER).equals(number))
 					.flatMap(ContainerView::mounts)
-					.anyMatch((mount) -> mount.isVolume() && mount.destination().equals(path))) {
-					return;
+					.filter((mount) -> mount.isVolume() && mount.destination().equals(path))
+					.findFirst();
+				if (now.isPresent()) {
+					if (!now.get().name().equals(volume) && exists.test(volume)) {
+						draft.findings()
+							.add(false, "The service " + name + " keeps its current " + path + ". Its data of deploy "
+									+ earlier.number() + " is in the volume " + volume + ".");
+					}
 				}
-				if (exists.test(volume)) {
+				else if (exists.test(volume)) {
 					found.computeIfAbsent(name + "/" + number, (key) -> new HashMap<>()).put(path, volume);
 				}
 				else {

@@ -83,7 +83,7 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 		if (!goal.changesNetwork()) {
 			goal.waiting().mark(steps, model, goal.outdated());
 		}
-		Proxies proxies = new Proxies(this.containers.client(context));
+		StaticProxies proxies = new StaticProxies(this.containers.client(context));
 		ReplacementOrder order = new ReplacementOrder(model, steps, existing, this.hosts.spans(model), proxies::kindOf);
 		return this.admission.admit(goal, steps.values().stream().map((step) -> {
 			if (goal.changesNetwork()) {

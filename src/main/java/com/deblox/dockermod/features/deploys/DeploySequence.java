@@ -46,7 +46,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			.filter((one) -> Objects.equals(one.number(), draft.goal().order().rollbackTo()))
 			.findFirst()
 			.map((earlier) -> AnonymousVolumes.findFormer(earlier, draft,
-					(name) -> this.containers.hasVolume(name, context)))
+					(name) -> this.containers.has("volumes", name, context)))
 			.orElse(Map.of());
 	}
 
@@ -103,14 +103,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			boolean hasPulled = this.pulls.pull(run);
 			Map<String, List<ContainerSummary>> existing = hasPulled ? list(run) : run.draft().containers();
 			plan = hasPulled ? this.planner.plan(run.draft().goal(), existing, run.context()) : run.draft().steps();
-			ServiceChanges changes = changes(run, existing);
-			deploy = begun.withReport(begun.described()
-				.planned(plan,
-						plan.stream()
-							.filter((step) -> step.is(Action.RECREATE))
-							.flatMap((step) -> changes.newImage(step.service()).stream())
-							.distinct()
-							.toList()));
+			deploy = begun.withReport(begun.described().planned(plan, changes(run, existing).newImages(plan)));
 			run.progress().add(Map.of("plan", plan));
 			List<ContainerSummary> rows = ProjectContainers.rowsOf(existing);
 			if (rows.isEmpty() || run.draft().goal().changesNetwork()) {

@@ -115,7 +115,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 			.filter((row) -> journal.hasCreated(row) || journal.findRetired(row).isPresent())
 			.map((row) -> row.label(Labels.SERVICE))
 			.collect(Collectors.toSet());
-		return new Proxies(client)
+		return new StaticProxies(client)
 			.reload(rows.stream().filter((row) -> !Set.of(row.label(Labels.SERVICE)).containsAll(changed)).toList());
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -9,13 +10,16 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks and starts the deploys that this node runs. An apply of the web UI and a
@@ -29,9 +33,45 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 		DraftChecker.Loaded loaded = this.checks.load(project, order, context);
 		this.sequence.findFormerVolumes(loaded, context);
 		SentFiles sent = order.sent();
+		if (sent != null) {
+			findMissing(loaded, context);
+		}
 		return new Checked(project.node(), loaded.layout().folder(), order.draft().onHost(),
 				sent != null && sent.isSameFolder(), loaded.steps(), loaded.findings().warnings(),
 				loaded.findings().objections(), true);
+	}
+
+	/**
+	 * Objects to what the new containers need, and what the deploy neither creates nor
+	 * pulls.
+	 */
+	private void findMissing(DraftChecker.Loaded loaded, RequestContext context) {
+		ComposeModel model = loaded.model();
+		DeployOrder.Images images = loaded.goal().order().images();
+		for (DeployStep step : loaded.steps()
+			.stream()
+			.filter((one) -> one.is(DeployStep.Action.CREATE, DeployStep.Action.RECREATE))
+			.toList()) {
+			JsonNode service = model.entry("services", step.service());
+			Map.of("networks", service.path("networks").propertyNames(), "volumes",
+					service.path("volumes").findValuesAsString("source"))
+				.forEach((kind, keys) -> keys.stream()
+					.map((key) -> model.entry(kind, key))
+					.filter((one) -> one.path("external").asBoolean(false))
+					.map((one) -> ComposeModel.text(one.path("name")))
+					.filter((name) -> !FileVolume.isName(name) && !this.sequence.containers().has(kind, name, context))
+					.forEach((name) -> loaded.findings()
+						.add(true, "The file declares " + name + " as external, and it is not among the " + kind
+								+ " of any available host: create it first.")));
+			String image = model.imageOf(step.service());
+			if (images.built().stream().map(model::imageOf).noneMatch(image::equals)
+					&& (images.pull().equals("never") || !DeployPulls.allowsPull(service))
+					&& this.sequence.images().find(image, context).isMissing()) {
+				loaded.findings()
+					.add(true, "No available host has the image " + image
+							+ ", and this deploy neither builds nor pulls it: do that first.");
+			}
+		}
 	}
 
 	/**

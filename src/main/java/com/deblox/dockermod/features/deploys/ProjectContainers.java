@@ -234,9 +234,9 @@ final class ProjectContainers {
 		return byService.values().stream().flatMap(List::stream).toList();
 	}
 
-	/** Whether any host has a volume that the client may use. */
-	boolean hasVolume(String name, RequestContext context) {
-		return this.cluster.executeOnAll(get(DockerPath.of("volumes", name), context))
+	/** Whether any host has a volume or a network that the client may use. */
+	boolean has(String kind, String name, RequestContext context) {
+		return this.cluster.executeOnAll(get(DockerPath.of(kind, name), context))
 			.stream()
 			.anyMatch((response) -> !response.isError());
 	}

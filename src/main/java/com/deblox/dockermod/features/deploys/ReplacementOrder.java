@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param spans whether the networks of the project span hosts
  */
 record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<String, List<ContainerSummary>> existing,
-		boolean spans, Function<ContainerView, Proxies.Kind> programs) {
+		boolean spans, Function<ContainerView, StaticProxies.Kind> programs) {
 
 	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
 			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
@@ -41,7 +41,7 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 	 */
 	DeployStep choose(DeployStep step, ImageDetails image, boolean shares) {
 		DeployStep chosen = findOrder(step, image, shares);
-		String reloaded = staying(step.service()).filter((other) -> kindOf(other) == Proxies.Kind.RELOADED)
+		String reloaded = staying(step.service()).filter((other) -> kindOf(other) == StaticProxies.Kind.RELOADED)
 			.collect(Collectors.joining(" and "));
 		return reloaded.isEmpty() ? chosen
 				: chosen.withNote("The deploy reloads nginx in " + reloaded + ", so that it finds the new replicas.");
@@ -111,7 +111,7 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 			.findFirst();
 	}
 
-	private Proxies.Kind kindOf(String name) {
+	private StaticProxies.Kind kindOf(String name) {
 		return this.programs.apply(running(name).orElseThrow());
 	}
 

@@ -100,7 +100,7 @@ final class Rollout {
 
 	private final Lifecycle lifecycle;
 
-	private final Proxies proxies;
+	private final StaticProxies proxies;
 
 	/** The running containers of the services that the plan does not replace. */
 	private List<ContainerDetails> staying = List.of();
@@ -122,7 +122,7 @@ final class Rollout {
 		this.journal = journal;
 		this.before = before;
 		this.client = containers.client(run.context());
-		this.proxies = new Proxies(this.client);
+		this.proxies = new StaticProxies(this.client);
 	}
 
 	/**

@@ -111,8 +111,16 @@ record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String,
 		return hashes;
 	}
 
+	List<String> newImages(List<DeployStep> plan) {
+		return plan.stream()
+			.filter((step) -> step.is(DeployStep.Action.RECREATE))
+			.flatMap((step) -> newImage(step.service()).stream())
+			.distinct()
+			.toList();
+	}
+
 	/** Returns the id of a service's image, if one of its containers has another one. */
-	Optional<String> newImage(String name) {
+	private Optional<String> newImage(String name) {
 		return Optional.of(this.imageIds.apply(this.goal.model().imageOf(name)))
 			.filter((id) -> !id.isEmpty() && replicas(name).anyMatch((row) -> !row.imageId().equals(id)));
 	}

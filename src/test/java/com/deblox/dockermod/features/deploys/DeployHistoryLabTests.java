@@ -118,7 +118,9 @@ class DeployHistoryLabTests extends LabTests {
 		String file = SITE + "    mem_limit: " + limit / 3 + "\n    cpus: 0.2\n    %s\n";
 		for (Map.Entry<String, String> refused : Map
 			.of("volumes: [./data:/data]", "only administrators", "privileged: true", "privileged", "pid: host", "pid",
-					"scale: 4", "The limit 'memory'")
+					"volumes: [gone:/x]\nvolumes: {gone: {external: true}}", "declares gone as external",
+					"\n  other: {image: absent, pull_policy: never}", "neither builds nor pulls", "scale: 4",
+					"The limit 'memory'")
 			.entrySet()) {
 			this.shop.write("compose.yaml", file.formatted("1", refused.getKey()));
 			Dockermod dry = this.shop.tryDeploy("--dry-run");

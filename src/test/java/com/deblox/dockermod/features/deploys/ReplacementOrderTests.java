@@ -39,7 +39,7 @@ class ReplacementOrderTests {
 			.of(new ContainerSummary(json("{'State':'running','Labels':{'traefik.http.routers.a.rule':'old'}}")));
 		DeployStep step = new ReplacementOrder(model,
 				Map.of("web", web, "proxy", new DeployStep("proxy", proxy, "", 1, null, null)),
-				Map.of("web", running, "proxy", running), spans, (container) -> Proxies.Kind.UNKNOWN)
+				Map.of("web", running, "proxy", running), spans, (container) -> StaticProxies.Kind.UNKNOWN)
 			.choose(web, new ImageDetails(json("{}")), false);
 		assertThat(step.order()).isEqualTo(order);
 		assertThat(String.valueOf(step.reason())).contains(reason);
@@ -51,7 +51,7 @@ class ReplacementOrderTests {
 
 	@Test
 	void reloadHasTheOptionsOfTheMaster() {
-		assertThat(Proxies.reloadOf("nginx: master process /bin/openresty -g daemon off; pid /p; -c /a.conf")
+		assertThat(StaticProxies.reloadOf("nginx: master process /bin/openresty -g daemon off; pid /p; -c /a.conf")
 			.orElseThrow())
 			.isEqualTo(json("{'Cmd':['/bin/openresty','-s','reload','-g','daemon off; pid /p;','-c','/a.conf']}"));
 	}

@@ -10,7 +10,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -23,6 +22,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
  * goes by their processes, because such a proxy can have any image, and needs no
  * {@code depends_on}. Thread-safe.
  */
-final class Proxies {
+final class StaticProxies {
 
 	private static final Pattern MASTER = Pattern.compile("nginx: master process (\\S+)(.*)");
 
@@ -45,17 +45,18 @@ final class Proxies {
 
 	private final Map<String, List<String>> processes = new ConcurrentHashMap<>();
 
-	Proxies(EngineClient client) {
+	StaticProxies(EngineClient client) {
 		this.client = client.withDeadlines(() -> Deadline.in(Duration.ofSeconds(20)));
 	}
 
 	private List<String> processesOf(ContainerView container) {
-		return this.processes.computeIfAbsent(container.id(),
-				(id) -> Stream.ofNullable(this.client.tryGet(DockerPath.of("containers", id, "top")))
-					.flatMap((top) -> top.path("Processes").valueStream())
-					.map((row) -> row.path(row.size() - 1).asString(""))
-					.filter(MASTER.asMatchPredicate().or(OTHERS.asMatchPredicate()))
-					.toList());
+		return this.processes.computeIfAbsent(container.id(), (id) -> Objects
+			.requireNonNullElse(this.client.tryGet(DockerPath.of("containers", id, "top")), MissingNode.getInstance())
+			.path("Processes")
+			.valueStream()
+			.map((row) -> row.path(row.size() - 1).asString(""))
+			.filter(MASTER.asMatchPredicate().or(OTHERS.asMatchPredicate()))
+			.toList());
 	}
 
 	Kind kindOf(ContainerView container) {
