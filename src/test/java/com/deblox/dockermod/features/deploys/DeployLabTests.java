@@ -96,7 +96,7 @@ class DeployLabTests extends LabTests {
 				"bad", "1");
 		List<String> answers = DeployLab.docker("logs", "shop-client-1").lines().toList();
 		assertThat(answers).containsOnly("1", "2").hasSizeGreaterThan(100).endsWith("1");
-		assertThat(shop.run("rollback", "--list", "shop").lines()).hasSize(4);
+		assertThat(shop.run("rollback", "--list", "shop").lines()).as("with the failed one").hasSize(5);
 	}
 
 	@Test

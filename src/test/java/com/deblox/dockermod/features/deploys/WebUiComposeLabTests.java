@@ -287,6 +287,11 @@ class WebUiComposeLabTests extends LabTests {
 				"services: {a: {%1$s}, b: {%1$s, privileged: true, depends_on: [a]}}".formatted(SLEEPER))
 			.toString();
 		assertThat(ann.send(node1, "POST", PATH + "up?node=node2", draft).text()).contains("\"error\"", "--privileged");
+		assertThat(lab.engine("node2").get("/containers/paged-a-1/json").status()).isEqualTo(404);
+		// the plan does not look at this setting, so the host refuses it
+		assertThat(ann
+			.send(node1, "POST", PATH + "up?node=node2", draft.replace("privileged: true", "ulimits: {rtprio: 1}"))
+			.text()).contains("\"error\"", "rtprio");
 		assertThat(lab.engine("node2")
 			.get("/containers/paged-a-1/json")
 			.json()
