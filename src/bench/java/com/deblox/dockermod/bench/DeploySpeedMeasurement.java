@@ -28,7 +28,7 @@ final class DeploySpeedMeasurement {
 			    command: sleep 100000
 			    stop_signal: SIGKILL
 			    deploy: {replicas: 3}
-			    environment: {VERSION: '%d'}
+			    environment: {VERSION: 'NUMBER'}
 			    healthcheck: {test: 'true', interval: 1s}
 			""";
 
@@ -61,7 +61,7 @@ final class DeploySpeedMeasurement {
 		double[][] seconds = new double[2][ROUNDS + 1];
 		for (int round = 0; round <= ROUNDS; round++) {
 			Files.writeString(Files.createDirectories(FOLDER).resolve("compose.yaml"),
-					COMPOSE.formatted(figure.equals(UNCHANGED) ? 0 : round + 1));
+					COMPOSE.replace("NUMBER", String.valueOf(figure.equals(UNCHANGED) ? 0 : round + 1)));
 			seconds[0][round] = time(both.getFirst());
 			seconds[1][round] = time(both.getLast());
 		}
