@@ -87,6 +87,12 @@
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-oauth2-jose</artifactId>
 		</dependency>
+		<!-- orders the certificates of domains -->
+		<dependency>
+			<groupId>org.shredzone.acme4j</groupId>
+			<artifactId>acme4j-client</artifactId>
+			<version>4.0.0</version>
+		</dependency>
 		<!-- regular expressions of clients: their time grows with the text, and never explodes -->
 		<dependency>
 			<groupId>com.google.re2j</groupId>

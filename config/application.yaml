@@ -119,6 +119,11 @@
 #      app=k3d, k3d, created_by.minikube.sigs.k8s.io, name.minikube.sigs.k8s.io]
 #  traffic:
 #    drain-time: 5s                # how long a replica runs on after it has left the names and the proxies
+#  ingress:                        # domains with HTTPS: see docs/domains.md
+#    image: traefik:v3.7
+#    acme-directory: https://acme-v02.api.letsencrypt.org/directory
+#    acme-ca-file: /etc/dockermod/acme-ca.pem  # only if the host does not trust that directory
+#    check-dns: true               # false: orders a certificate even if the domain seems to lead elsewhere
 #  networks:
 #    subnets: [198.18.0.0/15]      # for new networks, when the address pools of the daemon are used up
 #  overlay:                        # networks that span hosts: see docs/networks.md

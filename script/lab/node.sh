@@ -42,6 +42,8 @@ launch_node() {
   done
   local -x DOCKERMOD_RESTART_GUARDFOLDER=$folder/run/guard
   local -x DOCKERMOD_PLACEMENT_SHAREDFOLDERS=$STATE/shared
+  # The lab's own CA. The hosts have no name server.
+  local -x DOCKERMOD_INGRESS_ACMEDIRECTORY=https://$SUBNET.1:14000/dir DOCKERMOD_INGRESS_ACMECAFILE=$STATE/pebble.pem DOCKERMOD_INGRESS_CHECKDNS=false
   [[ -z ${DOCKERMOD_LAB_LEASE-} ]] || local -x DOCKERMOD_RESTART_LEASE=$DOCKERMOD_LAB_LEASE
   local names=(host-{a..t})
   local -x DOCKERMOD_TLS_NAMES=${names[${host#node} - 1]-$host}

@@ -96,6 +96,11 @@ need_oldest_compose() {
   need_from_conda oldest-compose docker-compose 'docker-compose=2.26'
 }
 
+# The CA of the lab.
+need_pebble() {
+  { has pebble && has openssl; } || install_packages pebble openssl
+}
+
 need_traefik() {
   need_from_conda traefik traefik traefik
 }

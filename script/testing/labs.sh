@@ -60,6 +60,8 @@ need_lab_programs() {
   need_clients
   need_prometheus
   need_restic
+  need_pebble
+  need_traefik
 }
 
 prepare_package() {

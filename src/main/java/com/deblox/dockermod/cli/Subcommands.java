@@ -13,6 +13,7 @@ import com.deblox.dockermod.cli.access.RegistryCommand;
 import com.deblox.dockermod.cli.access.ShareCommand;
 import com.deblox.dockermod.cli.access.TokenCommand;
 import com.deblox.dockermod.cli.containers.BackupCommand;
+import com.deblox.dockermod.cli.containers.DomainsCommand;
 import com.deblox.dockermod.cli.containers.EventsCommand;
 import com.deblox.dockermod.cli.containers.FailoverCommand;
 import com.deblox.dockermod.cli.containers.LogsCommand;
@@ -24,6 +25,7 @@ import com.deblox.dockermod.cli.containers.UpdateCommand;
 import com.deblox.dockermod.cli.nodes.ClusterCommand;
 import com.deblox.dockermod.cli.nodes.DoctorCommand;
 import com.deblox.dockermod.cli.nodes.DrainCommand;
+import com.deblox.dockermod.cli.nodes.IngressCommand;
 import com.deblox.dockermod.cli.nodes.NodeStateCommand;
 import com.deblox.dockermod.cli.nodes.NodesCommand;
 import com.deblox.dockermod.cli.nodes.RebalanceCommand;
@@ -45,6 +47,7 @@ final class Subcommands {
 					new Entry("deploy", "Deploy the compose project of this folder", DeployCommand::new),
 					new Entry("rollback", "Return a project to an earlier deploy", RollbackCommand::new),
 					new Entry("projects", "List, apply and remove compose projects", ProjectsCommand::new),
+					new Entry("domains", "List the domains, with their replicas and certificates", DomainsCommand::new),
 					new Entry("logs", "Print the logs of containers, merged by time", LogsCommand::new),
 					new Entry("events", "Follow the events of containers and nodes", EventsCommand::new),
 					new Entry("update", "Replace containers, with a newer image or other settings", UpdateCommand::new),
@@ -60,6 +63,7 @@ final class Subcommands {
 					new Entry("unregister", "Take a node out of use, or forget a lost one",
 							NodeStateCommand::unregister),
 					new Entry("register", "Take a node back into use", NodeStateCommand::register),
+					new Entry("ingress", "Choose the hosts that serve the domains", IngressCommand::new),
 					new Entry("cluster", "Create, join or leave a cluster", ClusterCommand::new),
 					new Entry("doctor", "Check this host and the cluster, and suggest fixes", DoctorCommand::new))),
 			new Group("Access",
@@ -97,6 +101,8 @@ final class Subcommands {
 
 	/** Adds the command with this name. For any other word, it adds all commands. */
 	static void addTo(CommandLine root, String word) {
+		// in a grant, @team is a group, and no file with arguments
+		root.setExpandAtFiles(!word.equals("domains"));
 		List<Entry> all = GROUPS.stream().flatMap((group) -> group.entries().stream()).toList();
 		List<Entry> named = all.stream().filter((entry) -> entry.name().equals(word)).toList();
 		for (Entry entry : named.isEmpty() ? all : named) {

@@ -41,6 +41,7 @@ class DryRunTests {
 				{"complete": true, "images": [{"image": "a:1", "status": "outdated", \
 				"containers": [{"name": "shop-web-1", "dockerInstance": "node1"}]}]}""")
 		.json("/images/a:2/json", "{}")
+		.json("/cluster/ingress", "{}")
 		.json("/cluster/nodes/node1/drain/preview", "{\"moves\": [{\"project\": \"shop\", \"from\": \"node1\"}]}");
 
 	@TempDir
@@ -79,6 +80,9 @@ class DryRunTests {
 			register node1                       | 0 | node1 is in the pool already.
 			unregister node1                     | 0 | node1 would leave the pool
 			unregister node2                     | 0 | the cluster would forget it
+			ingress add node1                    | 0 | would run a proxy on node1.
+			ingress add node9                    | 1 | Nothing is here
+			domains grant a.test @pom.xml        | 0 | a.test would be granted to @pom.xml.
 			token rm ann                         | 0 | ann:1 would be revoked.
 			token revoke ann:7                   | 1 | No such token
 			share --revoke ann:2                 | 0 | ann:2 would be revoked.
@@ -105,7 +109,8 @@ class DryRunTests {
 			.as("The commands without --dry-run. Give the option to one that changes something, or else list it here")
 			.containsExactlyInAnyOrder("ps", "problems", "projects", "projects list", "logs", "events", "nodes",
 					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "limits",
-					"audit", "authority", "help", "manual", "completion", "version");
+					"audit", "authority", "ingress", "domains", "domains grants", "domains authority", "help", "manual",
+					"completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

@@ -174,6 +174,31 @@ final class UpgradeRecords {
 
 	}
 
+	/** The grant of a domain stays on the disk of the node that stored it. */
+	static final class Grants implements UpgradeFeature {
+
+		private final Map<String, List<String>> names = new HashMap<>();
+
+		@Override
+		public void use(LabNode via, LabNode host, int round) {
+			String name = "round" + round + ".test";
+			// an older node lacks the route
+			if (via.send("PUT", "/cluster/domains/" + name + "/grant?owner=ada").status() == 200) {
+				this.names.computeIfAbsent(via.name(), (node) -> new ArrayList<>()).add(name);
+			}
+		}
+
+		@Override
+		public void checkStored(LabNode via) {
+			Answer stored = via.send("GET", "/cluster/domains");
+			if (stored.status() == 200) {
+				assertThat(stored.json().path("grants").findValuesAsString("name"))
+					.containsAll(this.names.getOrDefault(via.name(), List.of()));
+			}
+		}
+
+	}
+
 	/** A registry login stays on the disk of the node that stored it. */
 	static final class Logins implements UpgradeFeature {
 

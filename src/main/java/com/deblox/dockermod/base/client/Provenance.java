@@ -20,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Provenance {
 
+	/** The name of the proxy on an ingress host. */
+	public static final String INGRESS = "dockermod-ingress";
+
 	private static final String HOST_CONFIG = "HostConfig";
 
 	private static final String LABELS = "Labels";
@@ -66,7 +69,7 @@ public final class Provenance {
 
 	/** Whether only nodes may give this name to a container or a volume. */
 	public static boolean isReserved(String name) {
-		return RESERVED.matcher(name).matches();
+		return name.equals(INGRESS) || RESERVED.matcher(name).matches();
 	}
 
 	/**

@@ -72,6 +72,15 @@ public final class Labels {
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 
+	/** The domains of a container, each with an optional path, separated by commas. */
+	public static final String DOMAIN = "dockermod.domain";
+
+	/** The port of a container that gets the requests for its domains. */
+	public static final String PORT = "dockermod.port";
+
+	/** Marks the proxy of an ingress host, with a digest of its settings. */
+	public static final String INGRESS = "dockermod.ingress";
+
 	/** The journal of a move from this host, as JSON. */
 	public static final String MOVE = "dockermod.move";
 

@@ -155,7 +155,8 @@ public final class OutgoingHttp {
 			.build();
 	}
 
-	private synchronized SSLContext trust() throws OutgoingException {
+	/** Returns the CAs of this client, for a library that brings its own. */
+	public synchronized SSLContext trust() throws OutgoingException {
 		if (this.trust == null) {
 			this.trust = HostTrust.load(this.environment, HostTrust.BUNDLES);
 		}

@@ -34,7 +34,7 @@ public record ProxyVariables(Map<String, String> environment) {
 	private static final Pattern RANGE = Pattern.compile("(.+)/(\\d{1,3})");
 
 	/** Returns {@code null} for a direct connection. */
-	@Nullable Choice proxyFor(URI address) throws OutgoingException {
+	public @Nullable Choice proxyFor(URI address) throws OutgoingException {
 		boolean isSecure = "https".equalsIgnoreCase(address.getScheme());
 		String variable = isSecure ? "HTTPS_PROXY" : "HTTP_PROXY";
 		// Java's options were set for this program, and the variables for any

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
@@ -53,6 +54,7 @@ final class DrainPreview {
 			.stream()
 			.filter(IndexedContainers::isAlive)
 			.filter((container) -> !container.path("labels").has(Labels.RUNS_NODE))
+			.filter((container) -> !text(container, "name").equals(Provenance.INGRESS))
 			.forEach((container) -> this.dryRun.say(text(container, "name") + " ("
 					+ TextFormat.shortId(text(container, "containerId")) + ") would stop."));
 		return ExitStatus.SUCCESS;

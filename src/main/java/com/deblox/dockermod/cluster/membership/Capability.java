@@ -73,6 +73,9 @@ public enum Capability {
 	/** It can leave out a part of a folder in a restore. */
 	RESTORE_SUBFOLDERS,
 
+	/** It reports the domains of its containers, and can be an ingress host. */
+	INGRESS,
+
 	/** It takes holds for its changes, and lets another node deploy in its place. */
 	HOLDS;
 

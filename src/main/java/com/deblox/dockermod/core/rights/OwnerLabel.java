@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The labels of what a user creates. A user chooses the owner with the label
  * {@value Caller#OWNER}: the user, or one of the user's groups. A user may also set
- * {@value Labels#UPDATE}. The other labels of DockerMod come from the nodes.
+ * {@link #OF_USERS}. The other labels of DockerMod come from the nodes.
  */
 final class OwnerLabel {
 
@@ -26,6 +26,9 @@ final class OwnerLabel {
 	 */
 	private static final Set<String> OF_NODES = Set.of(RequestId.LABEL, Labels.HOME, Labels.NETWORK_ID,
 			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
+
+	/** A domain counts only if it is granted to the verified owner. */
+	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.DOMAIN, Labels.PORT);
 
 	private OwnerLabel() {
 	}
@@ -49,7 +52,7 @@ final class OwnerLabel {
 		labels.properties()
 			.stream()
 			.map(Map.Entry::getKey)
-			.filter((name) -> name.startsWith(PREFIX) && !OF_NODES.contains(name) && !name.equals(Labels.UPDATE))
+			.filter((name) -> name.startsWith(PREFIX) && !OF_NODES.contains(name) && !OF_USERS.contains(name))
 			.toList()
 			.forEach(labels::remove);
 		return labels.put(Caller.OWNER, owner);

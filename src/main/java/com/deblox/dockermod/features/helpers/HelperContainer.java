@@ -114,7 +114,7 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 	/** Whether a node has created a listed container for its own work. */
 	public static boolean isOfNode(ContainerSummary row) {
 		return Provenance.isOfNode(row.name(), DataHost.owner(row))
-				&& Stream.of(Labels.HELPER, Labels.MOVE, Labels.FILES).anyMatch(row::hasLabel);
+				&& Stream.of(Labels.HELPER, Labels.MOVE, Labels.FILES, Labels.INGRESS).anyMatch(row::hasLabel);
 	}
 
 	/** Starts a command. The caller reads or closes its output. */

@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.features.deploys.FailedDeploys;
+import com.deblox.dockermod.features.ingress.IngressProblem;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -46,6 +47,9 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK,
 			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED);
+
+	private static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE,
+			Kind.CERTIFICATE_NEEDED);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -80,6 +84,17 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				shortened(deploy.error(), MAX_TEXT));
 	}
 
+	static Problem of(IngressProblem problem) {
+		Kind kind = switch (problem.subject()) {
+			case HOST -> Kind.INGRESS_FAILING;
+			case SITE -> Kind.DOMAIN_UNREACHABLE;
+			case CERTIFICATE -> Kind.CERTIFICATE_NEEDED;
+		};
+		return new Problem(kind, new NodeName(problem.node()), "", problem.name(),
+				problem.owner().isEmpty() ? null : problem.owner(), problem.since(), 0,
+				shortened(problem.reason(), MAX_TEXT), "");
+	}
+
 	static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason, String output) {
 		return new Problem(kind, container.node(), container.id(), shortened(container.name(), MAX_TEXT),
 				container.owner(), since, restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
@@ -103,12 +118,19 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
-			default -> NOTICES.contains(this.kind) ? this.kind.label() + "/" + this.name : this.containerId;
+			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
+					? this.kind.label() + "/" + this.name : this.containerId;
 		};
 	}
 
 	boolean isOfContainer() {
 		return !this.containerId.isEmpty();
+	}
+
+	/** Whether each client may know of it, whoever its owner is. */
+	boolean isPublic() {
+		return !isOfContainer() && this.kind != Kind.CHANGE_UNFINISHED && this.kind != Kind.DEPLOY_FAILED
+				&& !OF_DOMAINS.contains(this.kind);
 	}
 
 	String statement() {
@@ -152,8 +174,10 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		STATE_UNSAVED("cannot write its state"), DISK_FULL("has a nearly full disk"),
 		ROLLED_BACK("is back in an earlier state"), CONTAINER_LOST("has lost containers"), CLONED("is a clone"),
 		ADDRESS_CHANGED("has another address"), CHANGE_UNFINISHED("has a change that cannot end"),
-		RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"), START_FAILED("could not start"),
-		FAILED("has failed"), UPDATE_FAILED("could not get its newer image"), DEPLOY_FAILED("has a failed deploy");
+		INGRESS_FAILING("fails as an ingress host"), DOMAIN_UNREACHABLE("misses requests"),
+		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
+		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
+		DEPLOY_FAILED("has a failed deploy");
 
 		private final String words;
 

@@ -42,7 +42,7 @@ public final class Problems {
 
 	/**
 	 * The failed updates and deploys, the changes that cannot end, and the notices of
-	 * hosts.
+	 * hosts and domains.
 	 */
 	private final Supplier<List<Problem>> others;
 
@@ -65,8 +65,7 @@ public final class Problems {
 	 */
 	Page describe(Caller caller, @Nullable String id, int limit) {
 		List<Problem> seen = all().stream()
-			.filter((problem) -> (!problem.isOfContainer() && problem.kind() != Kind.CHANGE_UNFINISHED
-					&& problem.kind() != Kind.DEPLOY_FAILED) || caller.sees(problem.owner(), projectOf(problem)))
+			.filter((problem) -> problem.isPublic() || caller.sees(problem.owner(), projectOf(problem)))
 			.filter((problem) -> id == null || id.equals(problem.containerId()))
 			.sorted(Problem.ORDER)
 			.toList();

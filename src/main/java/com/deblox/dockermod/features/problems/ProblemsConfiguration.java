@@ -31,6 +31,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.deploys.FailedDeploys;
+import com.deblox.dockermod.features.ingress.Sites;
 import com.deblox.dockermod.features.updates.FailedUpdates;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ import org.springframework.core.env.Environment;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(WebhookProperties.class)
-@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class })
+@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ProblemsConfiguration.Sources.class })
 class ProblemsConfiguration {
 
 	@Bean
@@ -60,15 +61,8 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, FailedUpdates updates,
-			HostNotices notices, Holds holds, FailedDeploys deploys, Clock clock) {
-		return new Problems(nodes, reported, index,
-				() -> Stream
-					.of(problemsOf(updates).stream(), notices.all().stream().map(Problem::of),
-							holds.troubled().stream().map(Problem::of), deploys.open().stream().map(Problem::of))
-					.flatMap(Function.identity())
-					.toList(),
-				clock);
+	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Sources sources, Clock clock) {
+		return new Problems(nodes, reported, index, sources::problems, clock);
 	}
 
 	@Bean
@@ -144,6 +138,19 @@ class ProblemsConfiguration {
 						+ ", and has the old image again. Update it when the tag is fixed, or accept the old image with 'dockermod update --keep-image'",
 				update.reason())));
 		return problems;
+	}
+
+	/** The other packages that know of problems. */
+	record Sources(FailedUpdates updates, HostNotices notices, Holds holds, FailedDeploys deploys, Sites sites) {
+
+		List<Problem> problems() {
+			return Stream
+				.of(problemsOf(this.updates).stream(), this.notices.all().stream().map(Problem::of),
+						this.holds.troubled().stream().map(Problem::of), this.deploys.open().stream().map(Problem::of),
+						this.sites.problems().stream().map(Problem::of))
+				.flatMap(Function.identity())
+				.toList();
+		}
 	}
 
 }

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.OwnContainer;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -106,6 +107,10 @@ final class Recreation {
 		if (old.hasAutoRemove()) {
 			throw new DaemonError(CONFLICT, name
 					+ " was started with --rm, so Docker removes it when it stops, and nothing could roll back an update: run it again instead");
+		}
+		if (name.equals(Provenance.INGRESS)) {
+			throw new DaemonError(CONFLICT,
+					"The node manages " + name + " itself: set dockermod.ingress.image to give it another image");
 		}
 		if (OwnContainer.read().is(old.id())) {
 			throw new DaemonError(CONFLICT, "The node itself runs in " + name

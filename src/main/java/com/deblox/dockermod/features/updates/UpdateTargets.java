@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -96,6 +97,7 @@ final class UpdateTargets {
 			}
 		}
 		return listed.stream()
+			.filter((target) -> !target.name().equals(Provenance.INGRESS))
 			.filter((target) -> choice.name() == null || target.name().contains(choice.name()))
 			.gather(Gatherers.mapConcurrent(AT_ONCE, (target) -> withNameOfImage(target, context, missing)))
 			.flatMap(Optional::stream)

@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.client.UserWaits;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -61,7 +62,8 @@ final class DrainedContainers {
 	}
 
 	/**
-	 * Lists the running containers, the oldest first, without that of the node itself.
+	 * Lists the running containers, the oldest first, without the node itself and its
+	 * proxy.
 	 */
 	List<Running> running(NodeName node, RequestContext context) {
 		NodeResponse response = execute(node, "GET", DockerPath.of("containers", "json"), context, Duration.ZERO);
@@ -74,16 +76,17 @@ final class DrainedContainers {
 		for (ContainerSummary container : ContainerSummary.allOf(list)) {
 			running.add(new Running(container.id(), container.firstName(), container.created()));
 		}
-		running.removeIf((container) -> runsNode(node, container.id()));
+		running.removeIf((container) -> isOfNode(node, container.id()));
 		// the daemon lists the newest first, also those of the same second
 		Collections.reverse(running);
 		running.sort(Comparator.comparingLong(Running::created));
 		return running;
 	}
 
-	private boolean runsNode(NodeName node, String id) {
+	private boolean isOfNode(NodeName node, String id) {
 		ContainerEntry entry = this.index.on(node, id);
-		return entry != null && entry.labels().containsKey(Labels.RUNS_NODE);
+		return entry != null && (entry.labels().containsKey(Labels.RUNS_NODE)
+				|| (entry.owner() == null && entry.name().equals(Provenance.INGRESS)));
 	}
 
 	/**

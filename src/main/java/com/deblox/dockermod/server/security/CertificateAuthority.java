@@ -121,7 +121,7 @@ public final class CertificateAuthority {
 	}
 
 	/** Whether this CA has signed a certificate. Java caches the result. */
-	boolean hasSigned(X509Certificate certificate) {
+	public boolean hasSigned(X509Certificate certificate) {
 		if (!certificate.getIssuerX500Principal().equals(this.certificate.getSubjectX500Principal())) {
 			return false;
 		}
@@ -152,6 +152,22 @@ public final class CertificateAuthority {
 		return sign(name(subject), key, begin, end, extension("2.5.29.19", true, Der.sequence()),
 				extension("2.5.29.15", true, SIGNS_DATA), extension("2.5.29.37", false, Der.sequence(Der.id(use))),
 				extension("2.5.29.17", false, Der.sequence(names.toArray(byte[][]::new))));
+	}
+
+	/**
+	 * Derives the CA of private domains. It must not be that of the nodes, whose
+	 * certificates clients trust under any name, because a proxy holds the keys.
+	 */
+	public static CertificateAuthority forSites(String secret) {
+		return new CertificateAuthority(
+				Sha256.newDigest().digest(("sites " + secret).getBytes(StandardCharsets.UTF_8)));
+	}
+
+	/** Signs the certificate of a site whose name no public CA signs. */
+	public X509Certificate issueForSite(String domain, PublicKey key, Instant now, Duration lifetime) {
+		return issue(domain, key, FOR_SERVERS,
+				List.of(alternativeName(DNS_NAME, domain.getBytes(StandardCharsets.US_ASCII))), now.minus(CLOCKS),
+				now.plus(lifetime));
 	}
 
 	/** The kind is {@link #DNS_NAME}, {@link #URI_NAME} or {@link #IP_ADDRESS}. */

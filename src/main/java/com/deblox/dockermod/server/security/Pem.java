@@ -68,7 +68,7 @@ public final class Pem {
 	}
 
 	/** Reads a public key of RSA or of an elliptic curve, or returns {@code null}. */
-	static @Nullable PublicKey publicKey(String text) {
+	public static @Nullable PublicKey publicKey(String text) {
 		Matcher found = PUBLIC_KEY.matcher(text);
 		if (!found.find()) {
 			return null;

@@ -104,6 +104,9 @@ class WrongSettingsTests {
 			dockermod.limits.log-size | 10% | is '10%': use a size of 6m or more, as in 512m or 8g, or unlimited
 			dockermod.limits.users | x | is x: use names, each with a value
 			dockermod.limits.groups | x | is x: use names, each with a value
+			dockermod.ingress.image | a b | is 'a b': use the name of an image, as in traefik:v3.7
+			dockermod.ingress.acme-directory | http://ca.invalid | is http://ca.invalid: use an address that starts with https://
+			dockermod.ingress.check-dns | some | is some: use true or false
 			dockermod.builders.image | a b | is 'a b': use the name of an image, as in moby/buildkit:rootless
 			dockermod.builders.memory | 2 | is 2B: use 64MB to 1TB
 			dockermod.builders.processors | 0 | is 0: use 1 to 1024
@@ -215,6 +218,8 @@ class WrongSettingsTests {
 		tried.addAll(Set.of("dockermod.members.interface", "dockermod.members.remembered", "dockermod.audit.folder"));
 		// each update reads this file, and names its mistakes
 		tried.add("dockermod.update.credentials");
+		// and each order this one
+		tried.add("dockermod.ingress.acme-ca-file");
 		assertThat(tried).isEqualTo(settings());
 	}
 

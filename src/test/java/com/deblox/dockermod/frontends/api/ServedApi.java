@@ -39,6 +39,7 @@ import com.deblox.dockermod.features.backups.Restores;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.failover.Failovers;
+import com.deblox.dockermod.features.ingress.IngressBeans;
 import com.deblox.dockermod.features.limits.ClusterUsage;
 import com.deblox.dockermod.features.moves.Evacuation;
 import com.deblox.dockermod.features.moves.Moves;
@@ -183,7 +184,7 @@ public abstract class ServedApi {
 
 	/** The API with a fake daemon. */
 	@EnableAutoConfiguration
-	@Import({ ApiConfiguration.class, UpdateBeans.class })
+	@Import({ ApiConfiguration.class, UpdateBeans.class, IngressBeans.class })
 	@ComponentScan({ "com.deblox.dockermod.core.streams", "com.deblox.dockermod.features.logs",
 			"com.deblox.dockermod.features.stats", "com.deblox.dockermod.features.terminal" })
 	@ComponentScan(basePackages = "com.deblox.dockermod.features", useDefaultFilters = false,

@@ -1,0 +1,130 @@
+package com.deblox.dockermod.cli.containers;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import com.deblox.dockermod.cli.output.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * {@code dockermod domains}: lists and grants the domains, and renews a certificate.
+ */
+@Command(name = "domains",
+		description = "Lists each domain with its service, its ready replicas and its certificate, and says what is wrong. A container gets a domain with the label dockermod.domain.")
+public final class DomainsCommand implements Runnable {
+
+	private static final DockerPath PATH = DockerPath.of("cluster", "domains");
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Option(names = "--json", description = "Print the response of GET /cluster/domains")
+	private boolean json;
+
+	@Override
+	public void run() {
+		Listing listing = this.output.listing(this.json, "Domain",
+				List.of("Domain", "Service", "Ready", "Certificate", "Expires"));
+		JsonNode answer = ask("GET", PATH, null);
+		if (this.json) {
+			this.parent.out().printNow(CliJson.pretty(answer));
+			return;
+		}
+		for (JsonNode site : answer.path("domains")) {
+			JsonNode certificate = site.path("certificate");
+			listing.row(CliJson.text(site, "domain") + CliJson.text(site, "path"),
+					String.join(",", CliJson.texts(site, "services")),
+					site.path("ready").asInt(0) + "/" + site.path("replicas").asInt(0),
+					certificate.isObject() ? CliJson.text(certificate, "source") : "pending",
+					certificate.isObject() ? CliJson.text(certificate, "expires") : Listing.NONE);
+		}
+		listing.print(this.parent.out());
+		CliJson.texts(answer, "problems").forEach(this.parent.err()::printNow);
+		if (answer.path("hosts").isEmpty()) {
+			this.parent.err().printNow("No host serves domains: choose one with 'dockermod ingress add NODE'.");
+		}
+	}
+
+	@Command(
+			description = "Asks for a new certificate now, also during the pause after a failed order. Each order counts against the limits of the CA.")
+	int renew(@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path") String domain,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		return change("POST", DockerPath.of("cluster", "domains", domain, "renew"), dryRun,
+				"The cluster " + (dryRun ? "would ask" : "asks") + " for a new certificate for " + domain
+						+ ". 'dockermod domains' shows the result.");
+	}
+
+	@Command(
+			description = "Lets the containers of a user or a group use a domain. A name has one owner, and the closest grant counts.")
+	int grant(
+			@Parameters(paramLabel = "NAME",
+					description = "A domain, or all names below one, as in '*.team.example.com'") String name,
+			@Parameters(paramLabel = "OWNER", description = "A user, or a group as in @team") String owner,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		return change("PUT", DockerPath.of("cluster", "domains", name, "grant").with("owner", owner), dryRun,
+				name + (dryRun ? " would be" : " is") + " granted to " + owner + ".");
+	}
+
+	@Command(description = "Takes a grant back. The containers keep running, and lose the domain.")
+	int revoke(@Parameters(paramLabel = "NAME", description = "The name, as it was granted") String name,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		return change("DELETE", DockerPath.of("cluster", "domains", name, "grant"), dryRun,
+				"The grant of " + name + (dryRun ? " would be" : " is") + " revoked.");
+	}
+
+	@Command(description = "Lists the granted names. Users see their own.")
+	int grants() {
+		Table table = new Table("NAME", "OWNER");
+		ask("GET", PATH, null).path("grants")
+			.forEach((grant) -> table.row(CliJson.text(grant, "name"), CliJson.text(grant, "owner")));
+		table.print(this.parent.out());
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(description = "Prints the certificate of the CA that signs private names, such as wiki.internal.")
+	int authority() {
+		String pem = ask("GET", DockerPath.of("cluster", "domains", "authority"), null).path("certificate")
+			.asString("");
+		if (pem.isEmpty()) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The cluster has no CA for private names yet: run 'dockermod ingress add NODE' first");
+		}
+		pem.lines().map(CliJson::printable).forEach(this.parent.out()::printNow);
+		return ExitStatus.SUCCESS;
+	}
+
+	private int change(String method, DockerPath path, boolean dryRun, String result) {
+		if (dryRun) {
+			new DryRun(this.parent).checkAdministration("change domains");
+		}
+		else {
+			ask(method, path, null);
+		}
+		this.parent.out().printNow(result);
+		return ExitStatus.SUCCESS;
+	}
+
+	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+		return this.parent.node()
+			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
+	}
+
+}

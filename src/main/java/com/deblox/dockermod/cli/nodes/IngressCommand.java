@@ -1,0 +1,183 @@
+package com.deblox.dockermod.cli.nodes;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.cli.CommandException;
+import com.deblox.dockermod.cli.DockerModCommand;
+import com.deblox.dockermod.cli.DryRun;
+import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.connection.NodeClient;
+import com.deblox.dockermod.cli.output.CliJson;
+import com.deblox.dockermod.cli.output.ListOptions;
+import com.deblox.dockermod.cli.output.Listing;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * {@code dockermod ingress}: chooses the hosts that serve the domains, and adds
+ * certificates.
+ */
+@Command(name = "ingress",
+		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates that you have added. Only administrators may use it.")
+public final class IngressCommand implements Runnable {
+
+	private static final DockerPath PATH = DockerPath.of("cluster", "ingress");
+
+	/** The time for a pull and a start. */
+	private static final Duration START_TIME = Duration.ofMinutes(11);
+
+	private static final Duration POLL = Duration.ofMillis(500);
+
+	@ParentCommand
+	@SuppressWarnings("NullAway.Init")
+	private DockerModCommand parent;
+
+	@Mixin
+	private ListOptions output = new ListOptions();
+
+	@Option(names = "--json", description = "Print the response of GET /cluster/ingress")
+	private boolean json;
+
+	@Override
+	public void run() {
+		Listing listing = this.output.listing(this.json, "Name", List.of("Name", "State", "Problem"));
+		JsonNode ingress = ask("GET", PATH, null);
+		if (this.json) {
+			this.parent.out().printNow(CliJson.pretty(ingress));
+			return;
+		}
+		ingress.path("hosts")
+			.forEach((host) -> listing.row(CliJson.text(host, "name"), CliJson.text(host, "state"),
+					host.has("problem") ? CliJson.text(host, "problem") : Listing.NONE));
+		listing.print(this.parent.out());
+		if (!this.output.isSet()) {
+			ingress.path("certificates").forEach(this::printCertificate);
+		}
+	}
+
+	@Command(
+			description = "Starts a proxy on hosts, and waits until it serves. With this, you accept the terms of the CA, which is Let's Encrypt by default.")
+	int add(@Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes of the hosts") List<String> nodes,
+			@Option(names = "--email", paramLabel = "ADDRESS",
+					description = "The contact for the new account at the CA") @Nullable String email,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) throws InterruptedException {
+		if (dryRun) {
+			nodes.forEach(new DryRun(this.parent)::node);
+			return preview("run a proxy on " + String.join(", ", nodes));
+		}
+		ObjectNode body = JsonNodeFactory.instance.objectNode().put("email", email);
+		nodes.forEach(body.putArray("nodes")::add);
+		ask("POST", DockerPath.of("cluster", "ingress", "hosts"), body);
+		Deadline deadline = Deadline.in(START_TIME);
+		int status = ExitStatus.SUCCESS;
+		for (String node : nodes) {
+			JsonNode host = find(node);
+			while (CliJson.text(host, "state").equals("starting") && !deadline.isExpired()) {
+				Thread.sleep(POLL);
+				host = find(node);
+			}
+			if (CliJson.text(host, "state").equals("serving")) {
+				this.parent.out().printNow(node + " serves the domains at ports 80 and 443.");
+			}
+			else {
+				this.parent.err()
+					.printNow(node + " is an ingress host, but does not serve yet, because " + (host.has("problem")
+							? CliJson.text(host, "problem") : "its node has not reported: see 'dockermod nodes'")
+							+ ".");
+				status = ExitStatus.FAILED;
+			}
+		}
+		return status;
+	}
+
+	private JsonNode find(String node) {
+		return ask("GET", PATH, null).path("hosts")
+			.valueStream()
+			.filter((host) -> CliJson.text(host, "name").equalsIgnoreCase(node))
+			.findFirst()
+			.orElse(MissingNode.getInstance());
+	}
+
+	@Command(aliases = "rm", description = "Removes the proxy of a host. Take the host out of your DNS records first.")
+	int remove(@Parameters(paramLabel = "NODE", description = "The node of the host") String node,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		if (dryRun) {
+			return preview("run no proxy on " + node);
+		}
+		ask("DELETE", DockerPath.of("cluster", "ingress", "hosts", node), null);
+		this.parent.out().printNow(node + " is no ingress host any more, and its node removes the proxy.");
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(name = "add-certificate",
+			description = "Stores a certificate of your own on all nodes, encrypted. It replaces one with the same first name.")
+	int addCertificate(
+			@Parameters(paramLabel = "CERTIFICATE",
+					description = "A PEM file with the certificate, followed by those of its issuers") Path certificate,
+			@Parameters(paramLabel = "KEY", description = "A PEM file with the private key") Path key,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		ObjectNode body = JsonNodeFactory.instance.objectNode()
+			.put("certificate", read(certificate))
+			.put("key", read(key));
+		if (dryRun) {
+			return preview("check and store " + certificate);
+		}
+		printCertificate(ask("POST", DockerPath.of("cluster", "ingress", "certificates"), body));
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(name = "remove-certificate",
+			description = "Removes a certificate that you have added. The nodes then get others for its domains.")
+	int removeCertificate(
+			@Parameters(paramLabel = "NAME", description = "The first name of the certificate") String name,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		if (dryRun) {
+			return preview("have no certificate of yours for " + name);
+		}
+		ask("DELETE", DockerPath.of("cluster", "ingress", "certificates", name), null);
+		this.parent.out().printNow("Your certificate for " + name + " is removed.");
+		return ExitStatus.SUCCESS;
+	}
+
+	private int preview(String change) {
+		ask("GET", PATH, null);
+		this.parent.out().printNow("The cluster would " + change + ".");
+		return ExitStatus.SUCCESS;
+	}
+
+	private void printCertificate(JsonNode certificate) {
+		this.parent.out()
+			.printNow("The cluster has your certificate for " + String.join(", ", CliJson.texts(certificate, "names"))
+					+ ", which is valid until " + CliJson.text(certificate, "expires") + ".");
+	}
+
+	private static String read(Path file) {
+		try {
+			return Files.readString(file, StandardCharsets.ISO_8859_1);
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, file + " cannot be read: check its path and its permissions");
+		}
+	}
+
+	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+		return this.parent.node()
+			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
+	}
+
+}

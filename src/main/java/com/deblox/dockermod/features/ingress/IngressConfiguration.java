@@ -1,0 +1,35 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Clock;
+
+import com.deblox.dockermod.base.docker.DaemonSubscription;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.IdentityGuard;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
+import com.deblox.dockermod.core.traffic.Departures;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(IngressProperties.class)
+@Import({ Sites.class, LocalReplicas.class, ProxyContainer.class, ProxySupply.class, IngressHost.class,
+		AcmeIssuer.class, Renewals.class, IngressTasks.Parts.class })
+class IngressConfiguration {
+
+	@Bean
+	IngressStore ingressStore(DurableMaps maps, NodeName self, Clock clock) {
+		return new IngressStore(maps.open("ingress", IngressEntry.class), self, clock);
+	}
+
+	@Bean(initMethod = "start")
+	IngressTasks ingressTasks(IngressTasks.Parts parts, IngressStore store, IdentityGuard identity, NodeName self,
+			DaemonSubscription events, Departures departures) {
+		IngressTasks tasks = new IngressTasks(parts, store, identity, self);
+		events.addListener(tasks);
+		departures.addListener(tasks);
+		return tasks;
+	}
+
+}

@@ -1,0 +1,170 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import com.deblox.dockermod.server.rest.ApiController;
+import com.deblox.dockermod.server.rest.JsonBodies;
+import com.deblox.dockermod.server.rest.MessageField;
+import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.BadRequests;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Lets administrators choose the ingress hosts, and add certificates. No response has a
+ * key.
+ */
+@ApiController
+class IngressController {
+
+	private static final Pattern EMAIL = Pattern.compile("[A-Za-z0-9._+'-]{1,64}@[A-Za-z0-9.-]{1,253}");
+
+	private final IngressStore store;
+
+	private final Sites sites;
+
+	private final Nodes nodes;
+
+	private final RoleRights rights;
+
+	private final Clock clock;
+
+	IngressController(IngressStore store, Sites sites, Nodes nodes, RoleRights rights, Clock clock) {
+		this.store = store;
+		this.sites = sites;
+		this.nodes = nodes;
+		this.rights = rights;
+		this.clock = clock;
+	}
+
+	@GetMapping("/cluster/ingress")
+	Ingress show(HttpServletRequest request) {
+		checkRights(request);
+		return new Ingress(this.store.hosts().stream().map(this::describe).toList(),
+				this.store.ownCertificates().map(ShownCertificate::of).toList());
+	}
+
+	private Host describe(NodeName host) {
+		Report report = this.store.report(host);
+		IngressProblem problem = (report != null) ? report.proxyProblem() : null;
+		return new Host(host.value(), this.sites.stateOf(host).name().toLowerCase(Locale.ROOT),
+				(problem != null) ? problem.reason() : null);
+	}
+
+	@PostMapping("/cluster/ingress/hosts")
+	Ingress addHosts(HttpServletRequest request) throws IOException {
+		JsonNode body = read(request, MessageField.texts("nodes").asRequired(), MessageField.text("email"));
+		List<NodeName> hosts = DockerFormat.texts(body.path("nodes"))
+			.stream()
+			.map((name) -> this.nodes.get(name).name())
+			.toList();
+		String email = body.hasNonNull("email") ? body.path("email").asString() : null;
+		if (hosts.isEmpty()) {
+			throw BadRequests.badRequest("The body names no node: write it as in {\"nodes\": [\"host-a\"]}");
+		}
+		if (email != null && !EMAIL.matcher(email).matches()) {
+			throw BadRequests
+				.badRequest("\"" + BadRequests.shown(email) + "\" is no email address: write it as in ops@example.com");
+		}
+		List<NodeName> older = this.nodes.lacking(Capability.INGRESS);
+		if (!older.isEmpty()) {
+			throw NodeCalls.older(older.getFirst(), "gives its containers no domains");
+		}
+		this.store.addHosts(hosts, email);
+		return show(request);
+	}
+
+	@DeleteMapping("/cluster/ingress/hosts/{name}")
+	Ingress removeHost(@PathVariable String name, HttpServletRequest request) {
+		checkRights(request);
+		this.store.removeHost(this.store.hosts()
+			.stream()
+			.filter((host) -> host.value().equals(name))
+			.findFirst()
+			.orElseThrow(() -> missing("ingress host", name)));
+		return show(request);
+	}
+
+	@PostMapping("/cluster/ingress/certificates")
+	ShownCertificate addCertificate(HttpServletRequest request) throws IOException {
+		JsonNode body = read(request, MessageField.text("certificate").asRequired(),
+				MessageField.text("key").asRequired());
+		try {
+			SiteCertificate certificate = SiteCertificate.parse(body.path("certificate").asString(),
+					body.path("key").asString(), this.clock.instant());
+			this.store.putOwn(certificate.names().getFirst(), certificate);
+			return ShownCertificate.of(certificate);
+		}
+		catch (IngressException ex) {
+			throw BadRequests.badRequest(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	@DeleteMapping("/cluster/ingress/certificates/{name}")
+	Ingress removeCertificate(@PathVariable String name, HttpServletRequest request) {
+		checkRights(request);
+		if (this.store.ownCertificates().noneMatch((certificate) -> certificate.names().getFirst().equals(name))) {
+			throw missing("added certificate whose first name is", name);
+		}
+		this.store.putOwn(name, null);
+		return show(request);
+	}
+
+	private static EngineException missing(String kind, String name) {
+		return new EngineException(ErrorCode.NOT_FOUND, null,
+				"There is no " + kind + " " + BadRequests.shown(name) + ": 'dockermod ingress' lists them");
+	}
+
+	private void checkRights(HttpServletRequest request) {
+		this.rights.checkAdministration(ObservedRequests.context(request), "manage the ingress hosts");
+	}
+
+	private JsonNode read(HttpServletRequest request, MessageField... fields) throws IOException {
+		checkRights(request);
+		ObjectNode body = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
+		List<String> names = Stream.of(fields).map(MessageField::name).toList();
+		if (!names.containsAll(body.propertyNames())) {
+			throw BadRequests.badRequest("The body has an unknown field: use only " + String.join(" and ", names));
+		}
+		for (MessageField field : fields) {
+			if (body.hasNonNull(field.name())) {
+				field.check(body.path(field.name()));
+			}
+			else if (field.required()) {
+				throw field.missing("This request");
+			}
+		}
+		return body;
+	}
+
+	/** The ingress hosts, and the certificates that administrators have added. */
+	record Ingress(List<Host> hosts, List<ShownCertificate> certificates) {
+	}
+
+	/** An ingress host. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Host(String name, String state, @Nullable String problem) {
+	}
+
+}

@@ -1,0 +1,82 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.security.KeyPair;
+import java.util.List;
+import java.util.Objects;
+
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import com.deblox.dockermod.server.security.Pem;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the {@link IngressStore}. It has the one value that its key calls for, or
+ * none after its removal. Other versions read the names of all components here.
+ *
+ * @param host the name of an ingress host
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account, @Nullable Report report,
+		@Nullable SiteCertificate certificate, @Nullable Attempt attempt,
+		@Nullable Grant grant) implements DurableMap.Value {
+
+	static IngressEntry of(String key, long changed, @Nullable Object value) {
+		return new IngressEntry(key, changed, (value instanceof String host) ? host : null,
+				(value instanceof Account account) ? account : null, (value instanceof Report report) ? report : null,
+				(value instanceof SiteCertificate certificate) ? certificate : null,
+				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null);
+	}
+
+	/**
+	 * The cluster's account at the CA, with its keys as PEM.
+	 *
+	 * @param email the contact, or an empty string
+	 */
+	record Account(String email, String publicKey, String privateKey) {
+
+		static Account create() {
+			KeyPair keys = CertificateAuthority.newKey();
+			return new Account("", Pem.of(keys.getPublic()), Pem.of(keys.getPrivate()));
+		}
+
+		CertificateAuthority authority() {
+			return CertificateAuthority.forSites(this.privateKey);
+		}
+
+		KeyPair keys() {
+			return new KeyPair(Objects.requireNonNull(Pem.publicKey(this.publicKey)),
+					SiteCertificate.privateKey(this.privateKey));
+		}
+
+		@Override
+		public String toString() {
+			return "Account[" + this.email + "]";
+		}
+	}
+
+	/**
+	 * What one node says about its host.
+	 *
+	 * @param serving whether its proxy runs, and has the routes
+	 */
+	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems) {
+
+		@Nullable IngressProblem proxyProblem() {
+			return this.problems.stream()
+				.filter((problem) -> problem.subject() == IngressProblem.Subject.HOST)
+				.findFirst()
+				.orElse(null);
+		}
+	}
+
+	/**
+	 * A certificate that is wanted, and has not come yet. It is an entry of its own, so
+	 * that a failure on one side of a split replaces no certificate of the other.
+	 *
+	 * @param orders the number of orders so far
+	 * @param retry the earliest time for the next one, in seconds since 1970
+	 */
+	record Attempt(int orders, long retry, @Nullable IngressProblem problem) {
+	}
+}

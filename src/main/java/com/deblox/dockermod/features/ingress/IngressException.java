@@ -1,0 +1,44 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Instant;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A failure that an administrator can fix. It becomes an {@link IngressProblem}.
+ */
+final class IngressException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	private final String what;
+
+	private final String fix;
+
+	private final Instant retry;
+
+	IngressException(String what, String fix) {
+		this(what, fix, Instant.EPOCH);
+	}
+
+	IngressException(String what, String fix, Instant retry) {
+		super(what + ": " + fix);
+		this.what = what;
+		this.fix = fix;
+		this.retry = retry;
+	}
+
+	/** Returns the time before which the other side wants no further try. */
+	Instant retry() {
+		return this.retry;
+	}
+
+	/** Creates the problem, which keeps the start of the one before it. */
+	IngressProblem toProblem(IngressProblem.Subject subject, NodeName node, String name,
+			@Nullable IngressProblem before, Instant now) {
+		return new IngressProblem(subject, node.value(), name, "",
+				(before != null) ? before.since() : now.getEpochSecond(), this.what, this.fix);
+	}
+
+}

@@ -1,0 +1,159 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.linux.PortProbe;
+import com.deblox.dockermod.core.traffic.Departures;
+import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the proxy of this host running with the current routes and certificates. One
+ * thread changes it, and any thread may read its state.
+ */
+final class IngressHost implements AutoCloseable {
+
+	private static final Duration CONNECT_TIME = Duration.ofMillis(700);
+
+	/** The time between the checks of an unchanged proxy, and between two starts. */
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+	private final IngressStore store;
+
+	private final Sites sites;
+
+	private final LocalReplicas local;
+
+	private final ProxyContainer proxy;
+
+	private final Routes routes;
+
+	private final ChallengeResponder challenges;
+
+	private Deadline nextStart = Deadline.in(Duration.ZERO);
+
+	private volatile Deadline nextCheck = Deadline.in(Duration.ZERO);
+
+	private volatile @Nullable TraefikFile served;
+
+	private volatile @Nullable IngressProblem failure;
+
+	private volatile List<IngressProblem> unreachable = List.of();
+
+	/** An earlier process can have left a proxy. */
+	private boolean mayHaveProxy = true;
+
+	IngressHost(NodeName self, IngressStore store, Sites sites, LocalReplicas local, ProxyContainer proxy,
+			Departures departures, Clock clock) {
+		this.store = store;
+		this.sites = sites;
+		this.local = local;
+		this.proxy = proxy;
+		this.routes = new Routes(self,
+				new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(), clock),
+				departures::has, clock);
+		this.challenges = new ChallengeResponder(store::account);
+	}
+
+	boolean isServing() {
+		return this.served != null;
+	}
+
+	Stream<IngressProblem> problems() {
+		return Stream.concat(Stream.ofNullable(this.failure), this.unreachable.stream());
+	}
+
+	/** Makes the next round look at the container. */
+	void distrust() {
+		this.nextCheck = Deadline.in(Duration.ZERO);
+	}
+
+	void serve() {
+		this.mayHaveProxy = true;
+		try {
+			reconcile();
+		}
+		catch (IngressException ex) {
+			fail(ex);
+		}
+		catch (EngineException | DaemonError ex) {
+			fail(new IngressException("its proxy gets no routes (" + ex.getMessage() + ")",
+					"check the Docker engine of that host"));
+		}
+	}
+
+	private void fail(IngressException ex) {
+		NodeName self = this.routes.self();
+		this.failure = ex.toProblem(Subject.HOST, self, self.value(), this.failure, this.routes.clock().instant());
+		this.served = null;
+	}
+
+	private void reconcile() {
+		TraefikFile file = currentFile();
+		if (file.equals(this.served) && !this.nextCheck.isExpired()) {
+			return;
+		}
+		this.nextCheck = Deadline.in(CHECK_INTERVAL);
+		if (!this.proxy.isRunning()) {
+			this.served = null;
+			if (!this.nextStart.isExpired() || !this.proxy.hasImage()) {
+				return;
+			}
+			this.nextStart = Deadline.in(CHECK_INTERVAL);
+			// a daemon that has restarted has given out other addresses
+			this.local.refresh();
+			file = currentFile();
+			this.proxy.start(file);
+		}
+		else if (!this.proxy.serves(file)) {
+			this.proxy.update(file);
+		}
+		this.served = file;
+		this.failure = null;
+	}
+
+	private TraefikFile currentFile() {
+		LocalReplicas.Snapshot host = Objects.requireNonNullElseGet(this.local.snapshot(), this.local::refresh);
+		List<Site> all = this.sites.with(host.replicas());
+		Map<SiteAddress, List<String>> targets = this.routes.choose(all, host);
+		this.unreachable = all.stream()
+			.flatMap((site) -> site.replicas().stream())
+			.filter((replica) -> this.sites.isMember(replica.node()))
+			.flatMap((replica) -> this.routes.problemOf(replica).stream())
+			.toList();
+		return TraefikFile.of(targets,
+				all.stream()
+					.map((site) -> this.store.certificate(site.address().domain()))
+					.filter(Objects::nonNull)
+					.distinct()
+					.toList(),
+				this.challenges.open());
+	}
+
+	/** Removes the proxy of a host that is no ingress host. */
+	void retire() {
+		if (this.mayHaveProxy) {
+			this.served = null;
+			this.failure = null;
+			this.proxy.remove();
+			this.challenges.close();
+			this.mayHaveProxy = false;
+		}
+	}
+
+	/** Leaves the proxy running. */
+	@Override
+	public void close() {
+		this.challenges.close();
+	}
+
+}

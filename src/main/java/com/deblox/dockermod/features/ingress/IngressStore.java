@@ -1,0 +1,226 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.ingress.IngressEntry.Account;
+import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that the nodes share about domains. Each node keeps it encrypted on its disk. Reads
+ * come from memory, and writes wait for the other nodes. Thread-safe.
+ */
+final class IngressStore {
+
+	private static final String HOST = "host/";
+
+	private static final String ACCOUNT = "account";
+
+	private static final String REPORT = "report/";
+
+	private static final String GRANT = "grant/";
+
+	private static final String ISSUED = "issued/";
+
+	private static final String OWN = "own/";
+
+	private static final String ATTEMPT = "attempt/";
+
+	/** How long an expired certificate, or an attempt that nobody repeats, is kept. */
+	private static final Duration KEPT = Duration.ofDays(30);
+
+	private final DurableMap<IngressEntry> map;
+
+	private final NodeName self;
+
+	private final Clock clock;
+
+	IngressStore(DurableMap<IngressEntry> map, NodeName self, Clock clock) {
+		this.map = map;
+		this.self = self;
+		this.clock = clock;
+		map.expire((entry) -> isObsolete(entry, clock.instant().minus(KEPT)));
+	}
+
+	private static boolean isObsolete(IngressEntry entry, Instant limit) {
+		return entry.key().startsWith(ATTEMPT) ? entry.changed() < limit.toEpochMilli()
+				: entry.key().startsWith(ISSUED) && entry.certificate() != null && entry.certificate().hasEnded(limit);
+	}
+
+	/** The listener must not block. */
+	void onChange(Runnable listener) {
+		this.map.copy().addListener((key, before, now) -> listener.run());
+	}
+
+	/** Like {@link #onChange}, only for the hosts and the grants. */
+	void onSetupChange(Runnable listener) {
+		this.map.copy().addListener((key, before, now) -> {
+			if (key.startsWith(HOST) || key.startsWith(GRANT)) {
+				listener.run();
+			}
+		});
+	}
+
+	/** Returns the ingress hosts, sorted by name. */
+	List<NodeName> hosts() {
+		return all(HOST, IngressEntry::host).map(NodeName::new).toList();
+	}
+
+	boolean isOwnHost() {
+		return find(HOST + this.self, IngressEntry::host) != null;
+	}
+
+	/** Adds ingress hosts. Without an address, the account keeps its contact. */
+	synchronized void addHosts(List<NodeName> hosts, @Nullable String email) {
+		Account before = account();
+		if (before == null || email != null) {
+			Account account = (before != null) ? before : Account.create();
+			putOnDisk(ACCOUNT, new Account(Objects.toString(email, ""), account.publicKey(), account.privateKey()));
+		}
+		hosts.forEach((host) -> putOnDisk(HOST + host, host.value()));
+	}
+
+	void removeHost(NodeName host) {
+		putOnDisk(HOST + host, null);
+	}
+
+	@Nullable Account account() {
+		return find(ACCOUNT, IngressEntry::account);
+	}
+
+	Stream<Grant> grants() {
+		return all(GRANT, IngressEntry::grant);
+	}
+
+	/** Finds the closest grant that covers a domain. Only that one counts. */
+	@Nullable Grant grantOf(String domain) {
+		return Grant.namesFor(domain)
+			.map((name) -> find(GRANT + name, IngressEntry::grant))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Whether the containers of an owner may have a domain. Those of the administrators
+	 * may have any.
+	 */
+	boolean allows(String owner, String domain) {
+		Grant grant = grantOf(domain);
+		return owner.isEmpty() || (grant != null && grant.owner().equals(owner));
+	}
+
+	/** Grants a name, or takes it back if there is no owner. */
+	void putGrant(String name, @Nullable String owner) {
+		putOnDisk(GRANT + name, (owner != null) ? new Grant(name, owner) : null);
+	}
+
+	/** Whether a certificate for a domain stays within the limit of its grant. */
+	boolean hasRoomFor(Site site) {
+		String domain = site.address().domain();
+		Grant grant = site.owner().isEmpty() ? null : grantOf(domain);
+		if (grant == null || attempt(domain) != null || certificate(domain) != null) {
+			return true;
+		}
+		return Stream.of(ISSUED, ATTEMPT)
+			.flatMap((prefix) -> all(prefix, (entry) -> entry.key().substring(prefix.length())))
+			.distinct()
+			.filter((other) -> grant.equals(grantOf(other)))
+			.count() < Grant.MOST_DOMAINS;
+	}
+
+	Stream<Report> reports() {
+		return all(REPORT, IngressEntry::report);
+	}
+
+	@Nullable Report report(NodeName node) {
+		return find(REPORT + node, IngressEntry::report);
+	}
+
+	/** Sets or removes the report of this node. */
+	void publish(@Nullable Report report) {
+		if (!Objects.equals(report, report(this.self))) {
+			put(REPORT + this.self, report);
+		}
+	}
+
+	/**
+	 * Finds the certificate of a domain. An administrator's comes first until it ends.
+	 */
+	@Nullable SiteCertificate certificate(String domain) {
+		SiteCertificate own = ownCertificates().filter((each) -> each.covers(domain))
+			.max(Comparator.comparingLong(SiteCertificate::end))
+			.orElse(null);
+		SiteCertificate issued = find(ISSUED + domain, IngressEntry::certificate);
+		return (own != null && (issued == null || !own.hasEnded(this.clock.instant()))) ? own : issued;
+	}
+
+	Stream<SiteCertificate> ownCertificates() {
+		return all(OWN, IngressEntry::certificate);
+	}
+
+	/** Sets or removes an administrator's certificate, by its first name. */
+	void putOwn(String name, @Nullable SiteCertificate certificate) {
+		putOnDisk(OWN + name, certificate);
+	}
+
+	void putIssued(String domain, SiteCertificate certificate) {
+		put(ISSUED + domain, certificate);
+		putAttempt(domain, null);
+	}
+
+	@Nullable Attempt attempt(String domain) {
+		return find(ATTEMPT + domain, IngressEntry::attempt);
+	}
+
+	void putAttempt(String domain, @Nullable Attempt attempt) {
+		if (!Objects.equals(attempt, attempt(domain))) {
+			put(ATTEMPT + domain, attempt);
+		}
+	}
+
+	private <T> @Nullable T find(String key, Function<IngressEntry, @Nullable T> value) {
+		IngressEntry entry = this.map.copy().get(key);
+		return (entry != null) ? value.apply(entry) : null;
+	}
+
+	private <T> Stream<T> all(String prefix, Function<IngressEntry, @Nullable T> value) {
+
+		List<T> values = new ArrayList<>();
+		for (IngressEntry entry : this.map.copy().all().subMap(prefix, prefix + Character.MAX_VALUE).values()) {
+			T one = value.apply(entry);
+			if (one != null) {
+				values.add(one);
+			}
+		}
+		return values.stream();
+	}
+
+	private void putOnDisk(String key, @Nullable Object value) {
+		if (!put(key, value)) {
+			throw new EngineException(ErrorCode.INTERNAL, this.self,
+					"The change may be incomplete, and a restart of all nodes can undo it, because " + this.self + " "
+							+ this.map.failure());
+		}
+	}
+
+	private boolean put(String key, @Nullable Object value) {
+		IngressEntry before = this.map.copy().get(key);
+		return this.map.put(IngressEntry.of(key,
+				Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0), value));
+	}
+
+}

@@ -1,0 +1,211 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.docker.DaemonEvent;
+import com.deblox.dockermod.base.docker.EventListener;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.tasks.BackgroundTask;
+import com.deblox.dockermod.cluster.membership.IdentityGuard;
+import com.deblox.dockermod.core.traffic.Departures;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+
+/**
+ * Decides when the parts of this feature run. Each has a thread of its own, so that
+ * neither a silent peer, nor a registry, nor a CA delays the routes.
+ */
+final class IngressTasks implements EventListener, Departures.Listener, AutoCloseable {
+
+	private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+	private static final Pattern CHANGES = Pattern
+		.compile("create|start|die|destroy|rename|pause|unpause|connect|disconnect|health_status.*");
+
+	private final BackgroundTask reading = task("ingress-replicas", this::read);
+
+	private final BackgroundTask publishing = task("ingress-report", this::publish);
+
+	private final BackgroundTask supplying = task("ingress-supply", this::supply);
+
+	private final BackgroundTask routing = task("ingress-routes", this::route);
+
+	private final BackgroundTask renewing = task("ingress-certificates", this::renew);
+
+	private final List<BackgroundTask> all = List.of(this.reading, this.publishing, this.supplying, this.routing,
+			this.renewing);
+
+	/** Opens at the end of the next round of the routes that begins. */
+	private final AtomicReference<CountDownLatch> nextRound = new AtomicReference<>(new CountDownLatch(1));
+
+	private final Parts parts;
+
+	private final IngressStore store;
+
+	private final IdentityGuard identity;
+
+	private final NodeName self;
+
+	IngressTasks(Parts parts, IngressStore store, IdentityGuard identity, NodeName self) {
+		this.parts = parts;
+		this.store = store;
+		this.identity = identity;
+		this.self = self;
+	}
+
+	private static BackgroundTask task(String name, BackgroundTask.Work work) {
+		return BackgroundTask.of(name, work).retryAfter(Duration.ofSeconds(3));
+	}
+
+	void start() {
+		this.store.onSetupChange(() -> this.all.forEach(BackgroundTask::wake));
+		this.store.onChange(this::changed);
+		this.all.forEach(BackgroundTask::startIdle);
+	}
+
+	private void changed() {
+		if (this.store.isOwnHost()) {
+			List.of(this.routing, this.supplying, this.renewing).forEach(BackgroundTask::wake);
+		}
+	}
+
+	@Override
+	public void subscribed() {
+		if (!this.store.hosts().isEmpty()) {
+			this.reading.wake();
+		}
+	}
+
+	@Override
+	public void event(DaemonEvent event) {
+		boolean isOfProxy = event.attributes().containsKey(Labels.INGRESS);
+		if ((isOfProxy || event.type().equals("network") || event.attributes().containsKey(Labels.DOMAIN))
+				&& !this.store.hosts().isEmpty() && CHANGES.matcher(event.action()).matches()) {
+			if (isOfProxy) {
+				this.parts.host().distrust();
+			}
+			this.reading.wake();
+			// the daemon's list can lag behind its events
+			this.reading.postpone(PROBE_INTERVAL);
+		}
+	}
+
+	private void read() {
+		if (this.store.hosts().isEmpty()) {
+			this.parts.local().forget();
+			return;
+		}
+		this.reading.wakeAfter(INTERVAL);
+		LocalReplicas.Snapshot before = this.parts.local().snapshot();
+		if (!this.parts.local().refresh().equals(before)) {
+			changed();
+		}
+		this.publishing.wake();
+	}
+
+	private void publish() {
+		// a clone must not report under the name of its original
+		if (this.identity.isServing()) {
+			this.store.publish(this.store.hosts().isEmpty() ? null : report());
+		}
+	}
+
+	/** Until the daemon has answered, the replicas of the last report stay. */
+	private Report report() {
+		LocalReplicas.Snapshot host = this.parts.local().snapshot();
+		Report last = this.store.report(this.self);
+		List<Replica> known = (last != null) ? last.replicas() : List.of();
+		List<IngressProblem> problems = new ArrayList<>((host != null) ? host.problems() : List.of());
+		if (this.store.isOwnHost()) {
+			Stream.concat(this.parts.host().problems(), this.parts.supply().problems())
+				.distinct()
+				.forEach(problems::add);
+		}
+		return new Report(this.self.value(), (host != null) ? host.replicas() : known, this.parts.host().isServing(),
+				problems);
+	}
+
+	private void supply() {
+		if (isActive(this.supplying, INTERVAL)) {
+			LocalReplicas.Snapshot host = this.parts.local().snapshot();
+			if (host != null) {
+				this.parts.supply().supplyNetworks(this.parts.sites().with(host.replicas()), host.overlays());
+			}
+			this.parts.supply().supplyImage();
+		}
+	}
+
+	private void route() {
+		CountDownLatch round = this.nextRound.getAndSet(new CountDownLatch(1));
+		try {
+			if (isActive(this.routing, PROBE_INTERVAL)) {
+				this.parts.host().serve();
+			}
+			else if (!this.store.isOwnHost()) {
+				this.parts.host().retire();
+			}
+		}
+		finally {
+			round.countDown();
+			this.publishing.wake();
+		}
+	}
+
+	private void renew() throws InterruptedException {
+		if (isActive(this.renewing, INTERVAL)) {
+			for (Site site : this.parts.sites().all()) {
+				if (this.parts.host().isServing() && this.parts.sites().isOrdering()) {
+					this.parts.renewals().renewIfDue(site);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Whether this node works as an ingress host. On such a host, it plans the next run
+	 * of a task.
+	 */
+	private boolean isActive(BackgroundTask task, Duration interval) {
+		if (!this.store.isOwnHost()) {
+			return false;
+		}
+		task.wakeAfter(interval);
+		return this.identity.isServing();
+	}
+
+	@Override
+	public boolean leaving(List<String> ids) throws InterruptedException {
+		if (!this.store.isOwnHost() || this.store.reports()
+			.flatMap((report) -> report.replicas().stream())
+			.noneMatch((replica) -> ids.contains(replica.id()))) {
+			return false;
+		}
+		CountDownLatch round = Objects.requireNonNull(this.nextRound.get());
+		this.routing.wake();
+		round.await(Departures.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		return true;
+	}
+
+	@Override
+	public void close() {
+		// an interrupt would close the file of the store
+		this.publishing.closeWithoutInterrupt();
+		this.renewing.closeWithoutInterrupt();
+		List.of(this.reading, this.supplying, this.routing).forEach(BackgroundTask::close);
+	}
+
+	/** What the tasks run. */
+	record Parts(LocalReplicas local, Sites sites, IngressHost host, ProxySupply supply, Renewals renewals) {
+	}
+
+}

@@ -1,0 +1,210 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.NetworkDetails;
+import com.deblox.dockermod.base.client.Provenance;
+import com.deblox.dockermod.base.docker.DockerEngine;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.networks.Overlay;
+import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Qualifier;
+
+/**
+ * Reads the containers of this host that ask for a domain. Thread-safe.
+ */
+final class LocalReplicas {
+
+	private static final Duration TIME = Duration.ofSeconds(10);
+
+	/** Each node has the reports of all hosts in its memory. */
+	private static final int MOST_OF_OWNER = 500;
+
+	private final NodeName self;
+
+	private final EngineClient daemon;
+
+	/** Passes the filters of the host, which have the create records. */
+	private final EngineClient host;
+
+	private final IngressStore store;
+
+	/** By the id of the container, whose labels never change. */
+	private final Map<String, DomainLabels> labels = new HashMap<>();
+
+	private volatile @Nullable Snapshot snapshot;
+
+	LocalReplicas(NodeName self, DockerEngine daemon, @Qualifier("hostEngine") Engine host, IngressStore store) {
+		this.self = self;
+		this.daemon = EngineClient.ofNode(daemon, TIME);
+		this.host = EngineClient.ofNode(host, TIME);
+		this.store = store;
+	}
+
+	/** Returns the last result, or {@code null} if there is none. */
+	@Nullable Snapshot snapshot() {
+		return this.snapshot;
+	}
+
+	synchronized void forget() {
+		this.snapshot = null;
+		this.labels.clear();
+	}
+
+	synchronized Snapshot refresh() {
+		List<ContainerSummary> containers = this.daemon.list("label", Labels.DOMAIN)
+			.stream()
+			.sorted(Comparator.comparingLong(ContainerSummary::created).thenComparing(ContainerSummary::id))
+			.toList();
+		List<NetworkDetails> networks = this.daemon.get(DockerPath.of("networks"))
+			.valueStream()
+			.map(NetworkDetails::new)
+			.filter((network) -> network.driver().equals("bridge"))
+			.sorted(Comparator.comparing((NetworkDetails network) -> overlayOf(network).isEmpty())
+				.thenComparing(NetworkDetails::isInternal)
+				.thenComparing(NetworkDetails::exactName))
+			.toList();
+		this.labels.keySet().retainAll(containers.stream().map(ContainerSummary::id).collect(Collectors.toSet()));
+		Map<Claimant, Long> claims = this.store.reports()
+			.flatMap((report) -> report.replicas().stream())
+			.collect(Collectors.toMap((replica) -> new Claimant(replica.owner(), replica.project(), replica.site()),
+					Replica::claimed, Math::min));
+		List<Replica> replicas = new ArrayList<>();
+		List<IngressProblem> problems = new ArrayList<>();
+		Map<String, Integer> counts = new HashMap<>();
+		for (ContainerSummary container : containers) {
+			DomainLabels asked = this.labels.computeIfAbsent(container.id(), this::readLabels);
+			try {
+				if (!asked.owner().isEmpty()
+						&& counts.merge(asked.owner(), asked.sites().size(), Integer::sum) > MOST_OF_OWNER) {
+					throw new IngressException(
+							"the containers of its owner have more than " + MOST_OF_OWNER + " domains on this host",
+							"remove some");
+				}
+				replicas.addAll(replicasOf(container, asked, networks, claims));
+				checkGrants(asked);
+			}
+			catch (IngressException ex) {
+				problems.add(ex.toProblem(Subject.SITE, this.self, container.name(), null,
+						Instant.ofEpochSecond(container.created()))
+					.withOwner(asked.owner()));
+			}
+		}
+		Snapshot now = new Snapshot(replicas, problems,
+				networks.stream()
+					.map(LocalReplicas::overlayOf)
+					.filter((id) -> !id.isEmpty())
+					.collect(Collectors.toSet()),
+				ownAddresses());
+		this.snapshot = now;
+		return now;
+	}
+
+	private List<Replica> replicasOf(ContainerSummary container, DomainLabels asked, List<NetworkDetails> networks,
+			Map<Claimant, Long> claims) {
+		if (asked.mistake() != null) {
+			throw asked.mistake();
+		}
+		if (asked.sites().isEmpty()) {
+			return List.of();
+		}
+		Replica.Endpoint endpoint = container.status().equals("running") ? endpointOf(container, networks, asked.port())
+				: null;
+		boolean isReady = endpoint != null
+				&& Stream.of("(health: starting)", "(unhealthy)").noneMatch(container.statusText()::contains);
+		String project = ContainerEntry.indexed(container.label(Labels.PROJECT));
+		String service = project.isEmpty() ? TemporaryName.original(container.name())
+				: ContainerEntry.indexed(container.label(Labels.SERVICE));
+		return asked.sites()
+			.stream()
+			.filter((site) -> this.store.allows(asked.owner(), site.domain()))
+			.map((site) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service, site,
+					claims.getOrDefault(new Claimant(asked.owner(), project, site), container.created()), endpoint,
+					isReady))
+			.toList();
+	}
+
+	private void checkGrants(DomainLabels asked) {
+		for (SiteAddress site : asked.sites()) {
+			if (!this.store.allows(asked.owner(), site.domain())) {
+				throw new IngressException(asked.owner() + " may not use " + site.domain(),
+						"ask an administrator to run 'dockermod domains grant " + site.domain() + " " + asked.owner()
+								+ "'");
+			}
+		}
+	}
+
+	private DomainLabels readLabels(String id) {
+		ContainerDetails container = this.host.find(id);
+		return (container != null)
+				? DomainLabels.of(container, (label) -> Provenance.isRequested(label, container, this.host))
+				: DomainLabels.NONE;
+	}
+
+	/**
+	 * Only an address in a bridge network counts, so no route leads to the host's ports.
+	 */
+	private static Replica.Endpoint endpointOf(ContainerSummary container, List<NetworkDetails> networks, int port) {
+		for (NetworkDetails network : networks) {
+			String address = container.endpoint(network.exactName()).address();
+			if (!address.isEmpty()) {
+				return new Replica.Endpoint(network.exactName(), overlayOf(network), address, port);
+			}
+		}
+		throw new IngressException("it has no IPv4 address of its own in a bridge network",
+				"connect it to one, or put the labels on the container whose network it shares");
+	}
+
+	private static Set<String> ownAddresses() {
+		try {
+			return NetworkInterface.networkInterfaces()
+				.flatMap(NetworkInterface::inetAddresses)
+				.map(InetAddress::getHostAddress)
+				.collect(Collectors.toSet());
+		}
+		catch (SocketException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static String overlayOf(NetworkDetails network) {
+		Overlay overlay = Overlay.of(network.json());
+		return (overlay != null) ? overlay.id() : "";
+	}
+
+	/**
+	 * This host at one moment.
+	 *
+	 * @param overlays the ids of its networks that span hosts
+	 * @param addresses its own addresses, to which no route may lead
+	 */
+	record Snapshot(List<Replica> replicas, List<IngressProblem> problems, Set<String> overlays,
+			Set<String> addresses) {
+	}
+
+	private record Claimant(String owner, String project, SiteAddress site) {
+	}
+
+}

@@ -1,0 +1,129 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.security.KeyPair;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.ingress.IngressEntry.Account;
+import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
+import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import com.deblox.dockermod.server.security.Pem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets the certificates that are missing or due. The pause after an order is stored
+ * before it, so that neither a crash nor another node repeats it early. For one thread.
+ */
+final class Renewals {
+
+	private static final Logger logger = LoggerFactory.getLogger(Renewals.class);
+
+	/** No public CA signs the names below these. */
+	private static final List<String> PRIVATE = List.of(".internal", ".home.arpa", ".local", ".localhost", ".lan");
+
+	/** It doubles. Let's Encrypt allows five failed validations an hour. */
+	private static final Duration FIRST_PAUSE = Duration.ofMinutes(5);
+
+	private static final int MOST_DOUBLINGS = 6;
+
+	private static final Duration CHECK_PAUSE = Duration.ofSeconds(30);
+
+	private static final Duration LIFETIME = Duration.ofDays(90);
+
+	private final Map<String, CertificateAuthority> authorities = new HashMap<>();
+
+	private final IngressStore store;
+
+	private final Issuer issuer;
+
+	private final NodeName self;
+
+	private final Clock clock;
+
+	Renewals(IngressStore store, Issuer issuer, NodeName self, Clock clock) {
+		this.store = store;
+		this.issuer = issuer;
+
+		this.self = self;
+		this.clock = clock;
+	}
+
+	void renewIfDue(Site site) throws InterruptedException {
+		String domain = site.address().domain();
+		Instant now = this.clock.instant();
+		Attempt attempt = this.store.attempt(domain);
+		SiteCertificate present = this.store.certificate(domain);
+		Account account = this.store.account();
+		if (present != null && present.source().equals(SiteCertificate.OWN) && !present.hasEnded(now)) {
+			this.store.putAttempt(domain, null);
+		}
+		else if (account != null && this.store.hasRoomFor(site)
+				&& ((attempt != null) ? attempt.retry() <= now.getEpochSecond()
+						: present == null || present.isDue(now) || isOfOtherAuthority(present, account))) {
+			renew(domain, account, (attempt != null) ? attempt : new Attempt(0, 0, null), now);
+		}
+	}
+
+	/** Both sides of a split can have created an account. */
+	private boolean isOfOtherAuthority(SiteCertificate certificate, Account account) {
+		return certificate.source().equals(SiteCertificate.CLUSTER)
+				&& !authorityOf(account).hasSigned(Pem.certificates(certificate.chain()).getFirst());
+	}
+
+	private CertificateAuthority authorityOf(Account account) {
+		return this.authorities.computeIfAbsent(account.publicKey(), (key) -> account.authority());
+	}
+
+	private void renew(String domain, Account account, Attempt before, Instant now) throws InterruptedException {
+		Attempt next = new Attempt(before.orders(), now.plus(CHECK_PAUSE).getEpochSecond(), before.problem());
+		try {
+			if (PRIVATE.stream().anyMatch(domain::endsWith)) {
+				this.store.putIssued(domain, sign(domain, account, now));
+				return;
+			}
+			this.issuer.check(domain, account);
+			Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(before.orders(), MOST_DOUBLINGS));
+			next = new Attempt(before.orders() + 1, now.plus(pause).getEpochSecond(), before.problem());
+			this.store.putAttempt(domain, next);
+			SiteCertificate ordered = this.issuer.order(domain, account);
+			if (ordered.isDue(this.clock.instant())) {
+				// it would be ordered again without a pause
+				throw new IngressException(
+						"the CA has sent a certificate that ends at " + Instant.ofEpochSecond(ordered.end()),
+						"check the clock of " + this.self);
+			}
+			this.store.putIssued(domain, ordered);
+			logger.info("{} has a new certificate, which is valid until {}", domain,
+					Instant.ofEpochSecond(ordered.end()));
+		}
+		catch (IngressException ex) {
+			this.store.putAttempt(domain,
+					new Attempt(next.orders(), Math.max(next.retry(), ex.retry().getEpochSecond()),
+							ex.toProblem(Subject.CERTIFICATE, this.self, domain, before.problem(), now)));
+		}
+	}
+
+	private SiteCertificate sign(String domain, Account account, Instant now) {
+		KeyPair keys = CertificateAuthority.newKey();
+		return SiteCertificate.of(SiteCertificate.CLUSTER,
+				List.of(authorityOf(account).issueForSite(domain, keys.getPublic(), now, LIFETIME)), keys.getPrivate());
+	}
+
+	/** A CA outside the cluster. Both methods fail with an {@link IngressException}. */
+	interface Issuer {
+
+		/** Checks whether an order can succeed, without asking the CA. */
+		void check(String domain, Account account);
+
+		SiteCertificate order(String domain, Account account) throws InterruptedException;
+
+	}
+
+}

@@ -1,0 +1,71 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+
+/**
+ * Chooses the replicas to which this ingress host sends requests. For one thread.
+ *
+ * @param isLeaving whether the container with an id is leaving the traffic
+ */
+record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, Clock clock) {
+
+	/** How long an application may take to open its port before that is a problem. */
+	private static final Duration START_TIME = Duration.ofSeconds(20);
+
+	/**
+	 * Probes the replicas, and returns the targets of each site.
+	 */
+	Map<SiteAddress, List<String>> choose(List<Site> sites, LocalReplicas.Snapshot host) {
+		Predicate<Replica> isUsable = (replica) -> replica.ready() && replica.endpoint() != null
+				&& !host.addresses().contains(replica.endpoint().address())
+				&& (isLocal(replica) || host.overlays().contains(replica.endpoint().overlay()));
+		Predicate<Replica> leaves = (replica) -> this.isLeaving.test(replica.id());
+		this.probes.probe(sites.stream()
+			.flatMap((site) -> site.replicas().stream())
+			.filter(isUsable.and(leaves.negate()))
+			.toList());
+		Map<SiteAddress, List<String>> targets = new LinkedHashMap<>();
+		for (Site site : sites) {
+			// the last replica serves to its end, and a lost probe takes no site down
+			targets.put(site.address(), Stream.of(isUsable.and(this.probes::answers), isUsable.and(leaves), isUsable)
+				.map((test) -> site.replicas().stream().filter(test).map(Replica::target).distinct().sorted().toList())
+				.filter((found) -> !found.isEmpty())
+				.findFirst()
+				.orElse(List.of()));
+		}
+		return targets;
+	}
+
+	private boolean isLocal(Replica replica) {
+		return replica.node().equals(this.self.value());
+	}
+
+	/** Says why this host does not reach a replica, if it does not. */
+	Optional<IngressProblem> problemOf(Replica replica) {
+		Replica.Endpoint endpoint = replica.endpoint();
+		if (endpoint == null) {
+			return Optional.empty();
+		}
+		String what = this.self + " cannot reach " + replica.title() + " on " + replica.node();
+		if (!isLocal(replica) && endpoint.overlay().isEmpty()) {
+			return Optional.of(replica.problem(this.self.value(), replica.claimed(),
+					what + ", whose network " + endpoint.network() + " does not span hosts",
+					"put it into a network with the label " + Labels.PLACEMENT + "=" + Labels.SPREAD));
+		}
+		return Optional.ofNullable(this.probes.silentSince(replica))
+			.filter((since) -> since.plus(START_TIME).isBefore(this.clock.instant()))
+			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(),
+					what + " at port " + endpoint.port(), "let it listen at 0.0.0.0, and name its port in the label "
+							+ Labels.PORT + ". 'dockermod doctor' checks the network"));
+	}
+}

@@ -1,0 +1,59 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.server.web.BadRequests;
+
+/**
+ * A domain with a path prefix. Neither can have a character that means something in a
+ * rule of Traefik.
+ *
+ * @param path the prefix without a slash at its end, or an empty string
+ */
+record SiteAddress(String domain, String path) {
+
+	private static final int MOST = 100;
+
+	private static final int LONGEST = 253;
+
+	private static final Pattern DOMAIN = Pattern
+		.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+
+	private static final Pattern PATH = Pattern.compile("(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~-]+)*");
+
+	SiteAddress {
+		if (!isDomain(domain) || path.length() > LONGEST || !PATH.matcher(path).matches()) {
+			throw new IllegalArgumentException("\"" + BadRequests.shown(domain + path) + "\" is no domain");
+		}
+	}
+
+	static boolean isDomain(String text) {
+		return text.length() <= LONGEST && DOMAIN.matcher(text).matches();
+	}
+
+	/**
+	 * Reads the value of {@link Labels#DOMAIN}.
+	 * @throws IllegalArgumentException with the reason, if any part of it is wrong
+	 */
+	static List<SiteAddress> parseAll(String label) {
+		String[] parts = label.split(",", MOST + 1);
+		if (parts.length > MOST) {
+			throw new IllegalArgumentException("it has more than " + MOST + " domains");
+		}
+		return Stream.of(parts).map(String::strip).map(SiteAddress::parse).distinct().toList();
+	}
+
+	private static SiteAddress parse(String text) {
+		int slash = (text + "/").indexOf('/');
+		return new SiteAddress(text.substring(0, slash).toLowerCase(Locale.ROOT),
+				text.substring(slash).replaceFirst("/$", ""));
+	}
+
+	@Override
+	public String toString() {
+		return this.domain + this.path;
+	}
+}

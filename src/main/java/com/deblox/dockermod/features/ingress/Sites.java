@@ -1,0 +1,172 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Check;
+import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sites of the cluster and their problems. Every method answers from memory, on any
+ * thread.
+ */
+public final class Sites implements Check {
+
+	private final IngressStore store;
+
+	private final Nodes nodes;
+
+	private final ContainerIndex index;
+
+	private final Clock clock;
+
+	Sites(IngressStore store, Nodes nodes, ContainerIndex index, Clock clock) {
+		this.store = store;
+		this.nodes = nodes;
+		this.index = index;
+		this.clock = clock;
+	}
+
+	List<Site> all() {
+		return of(reports().flatMap((report) -> report.replicas().stream()));
+	}
+
+	/** Like {@link #all()}, with newer containers of this host than its report has. */
+	List<Site> with(List<Replica> own) {
+		return of(Stream.concat(own.stream(),
+				reports().filter((report) -> !report.node().equals(this.nodes.self().value()))
+					.flatMap((report) -> report.replicas().stream())));
+	}
+
+	private List<Site> of(Stream<Replica> replicas) {
+		List<Replica> allowed = replicas
+			.filter((replica) -> this.store.allows(replica.owner(), replica.site().domain())
+					&& !this.index.isSuperseded(new NodeName(replica.node()), replica.id()))
+			.toList();
+		return Site.allOf(allowed.stream().filter(intrudesAmong(allowed).negate()));
+	}
+
+	/** The grant of a suffix gives no path in a domain that the administrators use. */
+	private Predicate<Replica> intrudesAmong(List<Replica> replicas) {
+		Set<String> reserved = replicas.stream()
+			.filter((replica) -> replica.owner().isEmpty())
+			.map((replica) -> replica.site().domain())
+			.collect(Collectors.toCollection(HashSet::new));
+		this.store.grants().map(Grant::name).forEach(reserved::remove);
+		return (replica) -> !replica.owner().isEmpty() && reserved.contains(replica.site().domain());
+	}
+
+	private Stream<Report> reports() {
+		return this.store.hosts().isEmpty() ? Stream.empty()
+				: this.store.reports().filter((report) -> !this.nodes.isForgotten(new NodeName(report.node())));
+	}
+
+	List<String> domains() {
+		return all().stream().map((site) -> site.address().domain()).distinct().toList();
+	}
+
+	boolean isMember(String node) {
+		return this.nodes.member(new NodeName(node)) != null;
+	}
+
+	HostState stateOf(NodeName host) {
+		Report report = this.store.report(host);
+		if (!isMember(host.value())) {
+			return HostState.UNKNOWN;
+		}
+		if (report != null && report.serving()) {
+			return HostState.SERVING;
+		}
+		return (report != null && report.proxyProblem() != null) ? HostState.FAILING : HostState.STARTING;
+	}
+
+	/**
+	 * Whether this node orders the certificates. Nobody does while a proxy starts,
+	 * because it would miss a challenge.
+	 */
+	boolean isOrdering() {
+		List<NodeName> hosts = this.store.hosts();
+		List<HostState> states = hosts.stream().map(this::stateOf).toList();
+		int first = states.indexOf(HostState.SERVING);
+		return first >= 0 && !states.contains(HostState.STARTING) && hosts.get(first).equals(this.nodes.self());
+	}
+
+	public List<IngressProblem> problems() {
+		List<IngressProblem> problems = new ArrayList<>();
+		reports().filter((report) -> isMember(report.node())).forEach((report) -> problems.addAll(report.problems()));
+		List<Replica> replicas = reports().flatMap((report) -> report.replicas().stream()).toList();
+		replicas.stream()
+			.filter(intrudesAmong(replicas))
+			.forEach((replica) -> problems.add(replica.problem(replica.node(), replica.claimed(),
+					replica.title() + " gets no requests, because the administrators use its domain",
+					"choose another one, or ask them to grant you exactly this name")));
+		Set<String> domains = new HashSet<>();
+		for (Site site : all()) {
+			site.rivals()
+				.forEach((rival) -> problems.add(rival.problem(rival.node(), rival.claimed(),
+						rival.title() + " gets no requests, because "
+								+ (site.owner().equals(rival.owner()) ? site.replicas().getFirst().title()
+										: "another owner")
+								+ " has the address",
+						"give one of them another domain or path, or remove its containers")));
+			IngressProblem problem = domains.add(site.address().domain()) ? certificateProblem(site) : null;
+			if (problem != null) {
+				problems.add(problem);
+			}
+		}
+		return problems.stream().distinct().toList();
+	}
+
+	private @Nullable IngressProblem certificateProblem(Site site) {
+		String domain = site.address().domain();
+		Attempt attempt = this.store.attempt(domain);
+		if (attempt != null && attempt.problem() != null) {
+			return attempt.problem().withOwner(site.owner());
+		}
+		Replica first = site.replicas().getFirst();
+		if (!this.store.hasRoomFor(site)) {
+			return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), first.claimed(),
+					"its grant has had certificates for " + Grant.MOST_DOMAINS + " domains",
+					"ask an administrator to add a wildcard certificate, or to grant you exactly this name");
+		}
+		SiteCertificate certificate = this.store.certificate(domain);
+		if (certificate == null || !certificate.isNearEnd(this.clock.instant())) {
+			return null;
+		}
+		return new IngressProblem(Subject.CERTIFICATE, first.node(), domain, site.owner(), certificate.warningTime(),
+				"its certificate is valid only until " + Instant.ofEpochSecond(certificate.end()),
+				certificate.source().equals(SiteCertificate.OWN)
+						? "add a newer one with 'dockermod ingress add-certificate'"
+						: "check with 'dockermod ingress' that a host is serving, which then renews it");
+	}
+
+	@Override
+	public List<Finding> run() {
+		return problems().stream()
+			.map((problem) -> Finding.warning("domains", problem.node(), problem.name() + ": " + problem.what(),
+					"Visitors can get an error in place of the site.", problem.fix()))
+			.toList();
+	}
+
+	/** The state of an ingress host. The proxy of a lost node may still serve. */
+	enum HostState {
+
+		STARTING, SERVING, FAILING, UNKNOWN
+
+	}
+
+}

@@ -1,0 +1,102 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The dynamic configuration of Traefik. It is JSON, which Traefik reads as YAML.
+ *
+ * @param marker a path that only this content serves, and only to the host itself. It
+ * shows that Traefik has read the file
+ */
+record TraefikFile(String text, String marker) {
+
+	/** The status with which Traefik answers the marker. */
+	static final int MARKER_STATUS = 418;
+
+	static final String HTTP = "web";
+
+	static final String HTTPS = "websecure";
+
+	private static final String NO_SERVICE = "noop@internal";
+
+	/** Other routers have the length of their rule, so the longest path wins. */
+	private static final int FIRST = 100_000;
+
+	/** Traefik repeats only a request of which it has sent nothing. */
+	private static final int ATTEMPTS = 4;
+
+	private static final int MOST_CHALLENGES = 64;
+
+	static TraefikFile of(Map<SiteAddress, List<String>> targets, List<SiteCertificate> certificates,
+			int challengePort) {
+		ObjectNode root = JsonNodeFactory.instance.objectNode();
+		ObjectNode http = root.putObject("http");
+		ObjectNode middlewares = http.putObject("middlewares");
+		middlewares.putObject("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
+		middlewares.putObject("retry").putObject("retry").put("attempts", ATTEMPTS);
+		// these two keep strangers from occupying the node
+		middlewares.putObject("no-body").putObject("buffering").put("maxRequestBodyBytes", 1);
+		middlewares.putObject("few")
+			.putObject("inFlightReq")
+			.put("amount", MOST_CHALLENGES)
+			.putObject("sourceCriterion")
+			.put("requestHeaderName", "X-Forwarded-Server");
+		router(http, "challenges", HTTP, "Method(`GET`) && PathRegexp(`^" + ChallengeResponder.PATHS.pattern() + "$`)",
+				"challenges", "no-body", "few")
+			.put("priority", FIRST);
+		service(http, "challenges", List.of("127.0.0.1:" + challengePort));
+		targets.forEach((site, servers) -> {
+			String name = site.domain().replace('.', '-') + "-" + Sha256.hex(site.toString()).substring(0, 16);
+			router(http, name + "-http", HTTP, ruleOf(site), NO_SERVICE, "to-https");
+			router(http, name, HTTPS, ruleOf(site), name, "retry");
+			service(http, name, servers);
+		});
+		certificates.forEach((certificate) -> root.withObjectProperty("tls")
+			.withArrayProperty("certificates")
+			.addObject()
+			.put("certFile", certificate.chain())
+			.put("keyFile", certificate.key()));
+		String marker = "/.dockermod/" + Sha256.hex(root.toString());
+		router(http, "marker", HTTP, "ClientIP(`127.0.0.1`) && Path(`" + marker + "`)", NO_SERVICE).put("priority",
+				FIRST);
+		return new TraefikFile(root.toPrettyString(), marker);
+	}
+
+	/** A prefix alone would also give {@code /apiary} to {@code /api}. */
+	private static String ruleOf(SiteAddress site) {
+		return "Host(`" + site.domain() + "`)" + (site.path().isEmpty() ? ""
+				: " && (Path(`" + site.path() + "`) || PathPrefix(`" + site.path() + "/`))");
+	}
+
+	private static ObjectNode router(ObjectNode http, String name, String entryPoint, String rule, String service,
+			String... middlewares) {
+		ObjectNode router = http.withObjectProperty("routers")
+			.putObject(name)
+			.put("rule", rule)
+			.put("service", service);
+		router.putArray("entryPoints").add(entryPoint);
+		Stream.of(middlewares).forEach((middleware) -> router.withArrayProperty("middlewares").add(middleware));
+		return router;
+	}
+
+	/** Traefik refuses empty objects, and answers 503 for a service without servers. */
+	private static void service(ObjectNode http, String name, List<String> servers) {
+		ObjectNode balancer = http.withObjectProperty("services")
+			.putObject(name)
+			.putObject("loadBalancer")
+			.put("passHostHeader", true);
+		servers.forEach((server) -> balancer.withArrayProperty("servers").addObject().put("url", "http://" + server));
+	}
+
+	/** Never shows the text, which has private keys. */
+	@Override
+	public String toString() {
+		return "TraefikFile[" + this.marker + "]";
+	}
+}

@@ -1,0 +1,57 @@
+package com.deblox.dockermod.features.ingress;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.labels.Labels;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class DomainLabelsTests {
+
+	private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+
+	private final ObjectNode labels = this.json.putObject("Config").putObject("Labels").put(Labels.DOMAIN, "shop.test");
+
+	private final ContainerDetails container = new ContainerDetails(this.json);
+
+	@Test
+	void labelsOfImagesAndOfComposeRunDoNotCount() {
+		this.labels.put(Labels.PORT, "80").put(Caller.OWNER, "ada");
+		assertThat(read()).isEqualTo(new DomainLabels("", SiteAddress.parseAll("shop.test"), 80, null));
+		assertThat(DomainLabels.of(this.container, Labels.PORT::equals).sites()).isEmpty();
+		assertThat(DomainLabels.of(this.container, Labels.DOMAIN::equals).mistake()).hasMessageContaining("no port");
+		this.labels.put(Labels.ONE_OFF, "True");
+		assertThat(read().sites()).isEmpty();
+	}
+
+	@Test
+	void portWithoutLabelIsTheOnlyExposedTcpPort() {
+		ObjectNode ports = this.json.withObjectProperty("Config")
+			.putObject("ExposedPorts")
+			.putNull("81/tcp")
+			.putNull("53/udp");
+		assertThat(read().port()).isEqualTo(81);
+		ports.putNull("82/tcp");
+		assertThat(read().mistake()).hasMessageContaining("several ports");
+		this.labels.put(Labels.PORT, "65536");
+		assertThat(read().mistake()).hasMessageContaining("is no port");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "https://shop.test", "*.shop.test", "shop", "10.0.0.1", "shop.test:80", "a.test/../b",
+			"a.test`", "a.test," })
+	void wrongDomainIsAMistake(String domain) {
+		this.labels.put(Labels.DOMAIN, domain);
+		assertThat(read().mistake()).hasMessageContaining("is no domain");
+	}
+
+	private DomainLabels read() {
+		return DomainLabels.of(this.container, (label) -> true);
+	}
+
+}

@@ -1,0 +1,52 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Instant;
+
+import com.deblox.dockermod.frontends.api.ServedApi;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class IngressApiTests extends ServedApi {
+
+	private static final String HOSTS = "/cluster/ingress/hosts";
+
+	private static final String CERTIFICATES = "/cluster/ingress/certificates";
+
+	@Test
+	void hostIsAddedOnlyIfTheWholeRequestIsRight() {
+		assertThat(post(HOSTS, "{\"nodes\": [\"node1\", \"nowhere\"]}").body()).contains("nowhere");
+		assertThat(post(HOSTS, "{\"nodes\": [\"node1\"], \"email\": \"ops\"}").body()).contains("is no email");
+		assertThat(post(HOSTS, "{\"node\": \"node1\"}").body()).contains("unknown field");
+		assertThat(post(HOSTS, "{}").statusCode()).isEqualTo(400);
+		assertThat(send("DELETE", HOSTS + "/node1").statusCode()).isEqualTo(404);
+		assertThat(post(HOSTS, "{\"nodes\": [\"node1\"]}").body()).contains("node1", "starting");
+		assertThat(send("DELETE", HOSTS + "/node1").body()).doesNotContain("node1");
+	}
+
+	@Test
+	void certificateIsStoredOnlyIfAProxyCanUseIt() {
+		SiteCertificate good = IngressBeans.certificate(SiteCertificate.OWN, "*.shop.test", Instant.now());
+		SiteCertificate old = IngressBeans.certificate(SiteCertificate.OWN, "shop.test", Instant.EPOCH);
+		assertThat(add(good.chain(), old.key())).contains("does not belong");
+		assertThat(add(old.chain(), old.key())).contains("valid now");
+		assertThat(add(good.key(), good.chain())).contains("certificate cannot be read");
+		assertThat(add(good.chain(), "hidden")).contains("key cannot be read").doesNotContain("hidden");
+		assertThat(add(good.chain(), good.key())).contains("*.shop.test").doesNotContain("PRIVATE");
+		assertThat(send("DELETE", CERTIFICATES + "/*.shop.test").statusCode()).isEqualTo(200);
+	}
+
+	@Test
+	void grantWhenNameOrOwnerIsWrongIsRefused() {
+		assertThat(send("PUT", "/cluster/domains/*/grant?owner=ada").body()).contains("is no domain");
+		assertThat(send("PUT", "/cluster/domains/shop.test/grant?owner=").statusCode()).isEqualTo(400);
+	}
+
+	private String add(String certificate, String key) {
+		return post(CERTIFICATES,
+				JsonNodeFactory.instance.objectNode().put("certificate", certificate).put("key", key).toString())
+			.body();
+	}
+
+}

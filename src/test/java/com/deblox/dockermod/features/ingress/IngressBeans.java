@@ -1,0 +1,42 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.cluster.membership.TestMembers;
+import com.deblox.dockermod.cluster.membership.TestNode;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+/**
+ * The beans of this package that the API needs, and values for its tests.
+ */
+@Import(Sites.class)
+public class IngressBeans {
+
+	@Bean
+	IngressStore ingressStore(TestNode node, Clock clock) throws IOException {
+		Path folder = Files.createTempDirectory(Path.of("target"), "ingress");
+		return new IngressStore(new DurableMap<>(node.hazelcast, node.handlers, String.valueOf(folder.getFileName()),
+				new SealedFile(new DurableFile(folder.resolve("ingress")), TestMembers.SECRET), IngressEntry.class),
+				node.nodes.self(), clock);
+	}
+
+	static SiteCertificate certificate(String source, String name, Instant now) {
+		KeyPair keys = CertificateAuthority.newKey();
+		return SiteCertificate.of(source, List
+			.of(CertificateAuthority.forSites("test").issueForSite(name, keys.getPublic(), now, Duration.ofDays(89))),
+				keys.getPrivate());
+	}
+
+}

@@ -1,0 +1,80 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.TestClock;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class RoutesTests {
+
+	private static final SiteAddress SHOP = new SiteAddress("shop.test", "");
+
+	private final Set<String> silent = new HashSet<>();
+
+	private final Set<String> leaving = new HashSet<>();
+
+	private final List<String> probed = new CopyOnWriteArrayList<>();
+
+	private final TestClock clock = new TestClock();
+
+	private final Routes routes = new Routes(new NodeName("a"),
+			new ReplicaProbes((target) -> this.probed.add(target) && !this.silent.contains(target), this.clock),
+			this.leaving::contains, this.clock);
+
+	@Test
+	void onlyReadyReplicasInTheNetworksOfThisHostAreTargets() {
+		assertThat(choose(replica("local", "a", "", true), replica("far", "b", "net", true),
+				replica("apart", "b", "", true), replica("other", "b", "missing", true),
+				replica("starting", "a", "net", false), replica("gateway", "b", "net", true)))
+			.containsExactly("far:80", "local:80");
+		assertThat(this.probed).containsExactlyInAnyOrder("far:80", "local:80");
+	}
+
+	@Test
+	void leavingReplicaServesUntilAnotherOneAnswers() {
+		Replica[] both = { replica("old", "a", "", true), replica("new", "a", "", true) };
+		this.leaving.add("old");
+		this.silent.add("new:80");
+		assertThat(choose(both)).containsExactly("old:80");
+		this.silent.clear();
+		assertThat(choose(both)).containsExactly("new:80");
+	}
+
+	@Test
+	void oneProbeForEachHostFindsAllReplicasOfADeadOne() {
+		Replica[] all = { replica("one", "a", "net", true), replica("two", "b", "net", true),
+				replica("three", "b", "net", true) };
+		choose(all);
+		this.probed.clear();
+		assertThat(choose(all)).hasSize(3);
+		assertThat(this.probed).hasSize(2);
+		this.silent.addAll(List.of("two:80", "three:80"));
+		assertThat(choose(all)).containsExactly("one:80");
+		assertThat(this.routes.problemOf(all[1])).isEmpty();
+		this.clock.goOn(Duration.ofMinutes(1));
+		assertThat(this.routes.problemOf(all[1]).orElseThrow().what())
+			.isEqualTo("a cannot reach shop/web on b at port 80");
+	}
+
+	private @Nullable List<String> choose(Replica... replicas) {
+		return this.routes
+			.choose(Site.allOf(Stream.of(replicas)),
+					new LocalReplicas.Snapshot(List.of(), List.of(), Set.of("net"), Set.of("gateway")))
+			.get(SHOP);
+	}
+
+	private static Replica replica(String id, String node, String overlay, boolean ready) {
+		return new Replica(id, node, "", "shop", "web", SHOP, 1, new Replica.Endpoint("default", overlay, id, 80),
+				ready);
+	}
+
+}

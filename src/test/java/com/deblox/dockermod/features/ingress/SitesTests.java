@@ -1,0 +1,171 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import com.deblox.dockermod.cluster.membership.TestClock;
+import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.frontends.api.ServedApi;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests who gets a domain, and when it gets a certificate, on a real store with a fake
+ * CA.
+ */
+class SitesTests extends ServedApi {
+
+	private static final String SHOP = "shop.example.test";
+
+	private final TestClock clock = new TestClock();
+
+	private final FakeIssuer issuer = new FakeIssuer();
+
+	private IngressStore store;
+
+	private Sites sites;
+
+	@BeforeEach
+	void open() throws IOException {
+		this.store = new IngressBeans().ingressStore(this.node, this.clock);
+		this.store.addHosts(List.of(this.node.nodes.self()), null);
+		this.sites = new Sites(this.store, this.node.nodes, IndexFixtures.index(IndexFixtures.containers("node1")),
+				this.clock);
+		publish(replica("", "shop", SHOP, 1));
+	}
+
+	@Test
+	void firstProjectKeepsItsAddress() {
+		publish(replica("", "late", SHOP, 2), replica("", "shop", SHOP, 1), replica("", "late", SHOP + "/api", 2));
+		assertThat(serving()).containsExactly("shop", "late");
+		assertThat(problems()).contains("late/web gets no requests, because shop/web has the address");
+	}
+
+	@Test
+	void onlyTheClosestGrantCounts() {
+		publish(replica("ada", "adas", SHOP, 1), replica("bob", "bobs", SHOP, 2),
+				replica("ada", "apex", "example.test", 1), replica("ada", "alike", "a.myexample.test", 1));
+		assertThat(serving()).isEmpty();
+		this.store.putGrant("*.example.test", "ada");
+		assertThat(serving()).containsExactly("adas");
+		this.store.putGrant(SHOP, "bob");
+		assertThat(serving()).containsExactly("bobs");
+	}
+
+	@Test
+	void userGetsAPathOfTheAdministratorsDomainOnlyWithItsExactGrant() {
+		publish(replica("", "hidden", SHOP, 2), replica("ada", "hidden", SHOP, 1),
+				replica("ada", "login", SHOP + "/login", 1));
+		this.store.putGrant("*.example.test", "ada");
+		assertThat(serving()).containsExactly("hidden");
+		assertThat(problems()).contains("the administrators use its domain");
+		this.store.putGrant(SHOP, "ada");
+		assertThat(serving()).containsExactly("hidden", "login");
+		assertThat(this.sites.all()).extracting(Site::owner).containsExactly("", "ada");
+		assertThat(problems()).contains("another owner has the address");
+	}
+
+	@Test
+	void certificateIsRenewedAfterTwoThirdsAndStaysIfThatFails() throws InterruptedException {
+		assertThat(ordersAfter(Duration.ZERO)).isOne();
+		SiteCertificate first = this.store.certificate(SHOP);
+		assertThat(ordersAfter(Duration.ofDays(58))).isOne();
+		this.issuer.failure = new IngressException("refused", "wait");
+		assertThat(ordersAfter(Duration.ofDays(2))).isEqualTo(2);
+		assertThat(this.store.certificate(SHOP)).isEqualTo(first);
+		assertThat(problems()).contains("refused");
+		this.issuer.failure = null;
+		assertThat(ordersAfter(Duration.ofMinutes(5))).isEqualTo(3);
+		assertThat(this.store.certificate(SHOP)).isNotEqualTo(first);
+		assertThat(problems()).isEmpty();
+	}
+
+	@Test
+	void failedOrdersStayBelowFiveAnHourAndWaitAsTheCaSays() throws InterruptedException {
+		this.issuer.failure = new IngressException("refused", "wait");
+		for (int minute = 0; minute < 60; minute++) {
+			ordersAfter(Duration.ofMinutes(1));
+		}
+		assertThat(this.issuer.orders).isEqualTo(4);
+		this.issuer.failure = new IngressException("too many", "wait", this.clock.instant().plus(Duration.ofDays(3)));
+		assertThat(ordersAfter(Duration.ofDays(1))).isEqualTo(5);
+		assertThat(ordersAfter(Duration.ofDays(1))).isEqualTo(5);
+	}
+
+	@Test
+	void ownCertificateWarnsNearItsEndAndIsReplacedAfterIt() throws InterruptedException {
+		this.store.putOwn("*.example.test",
+				IngressBeans.certificate(SiteCertificate.OWN, "*.example.test", this.clock.instant()));
+		assertThat(this.store.certificate("deep." + SHOP)).isNull();
+		assertThat(ordersAfter(Duration.ofDays(80))).isZero();
+		assertThat(problems()).contains("add-certificate");
+		assertThat(ordersAfter(Duration.ofDays(10))).isOne();
+		assertThat(problems()).isEmpty();
+	}
+
+	@Test
+	void grantWhenItHasHadTooManyDomainsGetsNoOrder() throws InterruptedException {
+		this.store.putGrant("*.example.test", "ada");
+		IntStream.range(0, Grant.MOST_DOMAINS)
+			.forEach((i) -> this.store.putAttempt("n" + i + ".example.test", new IngressEntry.Attempt(1, 0, null)));
+		publish(replica("ada", "shop", SHOP, 1));
+		assertThat(ordersAfter(Duration.ZERO)).isZero();
+		assertThat(problems()).contains("100 domains");
+		publish(replica("", "shop", SHOP, 1));
+		assertThat(ordersAfter(Duration.ZERO)).isOne();
+	}
+
+	/** Each call has new renewals, as after a restart. */
+	private int ordersAfter(Duration time) throws InterruptedException {
+		this.clock.goOn(time);
+		for (Site site : this.sites.all()) {
+			new Renewals(this.store, this.issuer, this.node.nodes.self(), this.clock).renewIfDue(site);
+		}
+		return this.issuer.orders;
+	}
+
+	private List<String> serving() {
+		return this.sites.all().stream().flatMap((site) -> site.replicas().stream()).map(Replica::project).toList();
+	}
+
+	private String problems() {
+		return this.sites.problems().stream().map(IngressProblem::reason).collect(Collectors.joining(" "));
+	}
+
+	private void publish(Replica... replicas) {
+		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of()));
+	}
+
+	private static Replica replica(String owner, String project, String site, long claimed) {
+		return new Replica(owner + project, "node1", owner, project, "web", SiteAddress.parseAll(site).getFirst(),
+				claimed, null, false);
+	}
+
+	private final class FakeIssuer implements Renewals.Issuer {
+
+		private int orders;
+
+		private @Nullable IngressException failure;
+
+		@Override
+		public void check(String domain, IngressEntry.Account account) {
+		}
+
+		@Override
+		public SiteCertificate order(String domain, IngressEntry.Account account) {
+			this.orders++;
+			if (this.failure != null) {
+				throw this.failure;
+			}
+			return IngressBeans.certificate(SiteCertificate.ACME, domain, SitesTests.this.clock.instant());
+		}
+
+	}
+
+}
