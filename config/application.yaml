@@ -106,6 +106,8 @@
 #  compose:                        # see docs/web-ui.md
 #    folder: /srv/compose          # ./data of a new project from the web UI is /srv/compose/NAME/data
 #    program: /usr/libexec/docker/cli-plugins/docker-compose
+#    max-files: 20000              # the mounted files of one deploy; a user's can have a tenth
+#    max-size: 500MB
 #  restart:                        # for containers with reschedule:on-node-failure, see docs/failover.md
 #    witnesses: [node1, node2, node3]
 #    lease: 20s                    # longer than a start of the node

@@ -374,6 +374,84 @@ restore() {
   cat manifest.json
 }
 
+# blobs prints an archive of the snapshots in an unpacked backup.
+blobs() {
+  find snapshots -type f -print0 | tar --create --file=- --null --files-from=-
+}
+
+# The next commands change the folder of a project. Each CHANGE is the name of a folder for copies.
+KEPT=.dockermod-kept
+
+# note reads the paths for the other commands.
+note() {
+  cat >"$LISTS/noted"
+}
+
+existing() {
+  local path
+  while IFS= read -rd '' path; do [[ ! -e $path && ! -L $path ]] || printf '%s\0' "$path"; done <"$LISTS/noted"
+}
+
+# describe prints two records for each path and for each entry in it: type, mode, user, group and path, and the target of a link. It
+# then prints an empty record, and the checksums of the paths that are files.
+# shellcheck disable=SC2016 # the inner shells expand it
+describe() {
+  existing | xargs -0r bash -c 'find "$@" -ignore_readdir_race -maxdepth 1 -printf "%y %m %U %G %p\0%l\0"' -
+  printf '\0'
+  existing | xargs -0r bash -c 'find "$@" -maxdepth 0 -type f -exec sha256sum -z {} +' -
+}
+
+# stage CHANGE unpacks the new files beside the copies.
+stage() {
+  [[ -e $KEPT ]] || { mkdir "$KEPT" && give "$KEPT"; }
+  [[ -e $KEPT/.gitignore ]] || { echo '*' >"$KEPT/.gitignore" && give "$KEPT/.gitignore"; }
+  unstage "$1"
+  mkdir -m 700 "$KEPT/$1.new"
+  "${EXTRACT[@]}" --directory="$KEPT/$1.new" || { unstage "$1" && false; }
+  cat >/dev/null
+}
+
+unstage() {
+  rm -rf --one-file-system -- "$KEPT/$1.new"
+}
+
+# A network share can refuse another owner.
+give() {
+  chown -R --reference=. -- "$1" 2>/dev/null || true
+}
+
+# restage CHANGE EARLIER stages the copies that an earlier change has kept.
+restage() {
+  unstage "$2"
+  (cd "$KEPT/$2" && existing | "${CREATE[@]}" --null --verbatim-files-from --files-from=-) | stage "$1"
+}
+
+# swap CHANGE moves what has the noted paths into a new folder for copies, whose name it prints, and gives these paths to the staged files.
+swap() {
+  local new=$KEPT/$1.new kept=$KEPT/$1 number=1 path
+  while [[ -e $kept ]]; do kept=$KEPT/$1.$((++number)); done
+  mkdir -m 700 "$kept"
+  existing | xargs -0r dirname -z -- | sort -zu | (cd "$kept" && xargs -0r mkdir -p --)
+  cat "$LISTS/noted" >"$kept/.dockermod-changed"
+  give "$kept"
+  sync -f "$kept"
+  while IFS= read -rd '' path; do
+    if [[ -e $path || -L $path ]]; then
+      # With a second name as its copy, a file is replaced in one step, so a server never misses it.
+      { [[ -f $path && -f $new/$path ]] && ln -PT -- "$path" "$kept/$path" 2>/dev/null; } || mv -T -- "$path" "$kept/$path"
+    fi
+    [[ ! -e $new/$path && ! -L $new/$path ]] || mv -fT -- "$new/$path" "$path"
+  done <"$LISTS/noted"
+  unstage "$1"
+  sync -f .
+  echo "$kept"
+}
+
+# changed CHANGE prints the paths that "swap" has been given.
+changed() {
+  cat "$KEPT/$1/.dockermod-changed"
+}
+
 # strays ID... kills the processes in the control groups of some containers, and prints their numbers.
 strays() {
   local process groups id

@@ -49,6 +49,15 @@ record LinuxProcess(long pid) {
 		return megabytes("RssAnon:");
 	}
 
+	/** The largest resident set since {@link #resetPeak}, in MB. */
+	double peakMegabytes() throws IOException {
+		return megabytes("VmHWM:");
+	}
+
+	void resetPeak() throws IOException {
+		Files.writeString(Path.of("/proc", Long.toString(this.pid), "clear_refs"), "5");
+	}
+
 	private double megabytes(String label) throws IOException {
 		for (String line : read("status").lines().toList()) {
 			if (line.startsWith(label)) {

@@ -31,6 +31,7 @@ import com.deblox.dockermod.features.moves.MoveFilter;
 import com.deblox.dockermod.features.overlay.OverlayFilter;
 import com.deblox.dockermod.features.problems.FailedStarts;
 import com.deblox.dockermod.features.projectfiles.FileSupplyFilter;
+import com.deblox.dockermod.features.snapshots.SnapshotFilter;
 import com.deblox.dockermod.features.stats.StatsFilter;
 import com.deblox.dockermod.features.updates.RecreationFilter;
 
@@ -55,6 +56,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * on to {@code moves}
  * @param moves runs moves for administrators, and freezes the containers that move
  * @param compose runs compose, whose requests come back with the rights of its user
+ * @param snapshots stores and sends the blobs of deployed files
  * @param recreation replaces a container. The requests that it sends pass the others
  * @param files lists, reads and writes files. Its requests pass the others, too
  * @param builds runs the builds of users in builders of their own
@@ -82,7 +84,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * subnets} or the daemon chose it
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
-		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose,
+		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose, SnapshotFilter snapshots,
 		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
 		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
 		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, TakenPorts ports,
@@ -91,9 +93,9 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
-				this.compose, this.recreation, this.files, this.builds, this.index, this.rights, this.limits,
-				this.homes, this.failoverFilter, this.fileSupply, this.records, this.logSearch, this.stats, this.starts,
-				this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
+				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.rights,
+				this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records, this.logSearch, this.stats,
+				this.starts, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds, this.subnets,
 				this.networkGuard);
 	}
 

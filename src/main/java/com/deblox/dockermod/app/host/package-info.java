@@ -4,7 +4,8 @@
 @ApplicationModule(id = "host",
 		allowedDependencies = { "traffic", "audit", "backups", "builds", "failover", "files", "history", "leases",
 				"limits", "logs", "moves", "overlay", "problems", "stats", "updates", "images", "index", "networks",
-				"recreation", "rights", "membership", "rejoin", "docker", "engine", "deploys", "projectfiles" })
+				"recreation", "rights", "membership", "rejoin", "docker", "engine", "deploys", "projectfiles",
+				"snapshots" })
 @NullMarked
 package com.deblox.dockermod.app.host;
 

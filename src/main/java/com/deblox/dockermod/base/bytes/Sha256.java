@@ -18,7 +18,11 @@ public final class Sha256 {
 	 * Returns the digest of a text in UTF-8, as 64 hexadecimal digits.
 	 */
 	public static String hex(String text) {
-		return HexFormat.of().formatHex(digest(text.getBytes(StandardCharsets.UTF_8)));
+		return hex(text.getBytes(StandardCharsets.UTF_8));
+	}
+
+	public static String hex(byte[] bytes) {
+		return HexFormat.of().formatHex(digest(bytes));
 	}
 
 	/**

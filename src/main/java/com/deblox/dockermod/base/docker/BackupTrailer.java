@@ -29,6 +29,12 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class BackupTrailer {
 
+	/**
+	 * The format of an archive with the blobs of snapshots, without which an older node
+	 * would start the project.
+	 */
+	public static final int WITH_SNAPSHOTS = 2;
+
 	/** The name of the last file of a backup. */
 	public static final String MANIFEST = "manifest.json";
 
@@ -176,6 +182,10 @@ public final class BackupTrailer {
 		int extended = header - 2 * BLOCK;
 		return (extended >= 0 && text.charAt(extended + TYPE) == 'x'
 				&& text.substring(extended, extended + NAME).contains("/" + MANIFEST + "\0")) ? extended : header;
+	}
+
+	public static boolean hasKnownFormat(JsonNode manifest) {
+		return List.of(1, WITH_SNAPSHOTS).contains(manifest.path("format").asInt(0));
 	}
 
 	/**

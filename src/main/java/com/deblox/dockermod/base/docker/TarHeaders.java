@@ -58,6 +58,17 @@ public final class TarHeaders {
 		return link;
 	}
 
+	static TarArchiveEntry describe(String name, Snapshot.Entry file, long modified) {
+		TarArchiveEntry entry = entry(name, switch (file.type()) {
+			case FILE -> TarConstants.LF_NORMAL;
+			case FOLDER -> TarConstants.LF_DIR;
+			case LINK -> TarConstants.LF_SYMLINK;
+		}, file.mode(), file.user(), file.group(), modified);
+		entry.setSize(file.size());
+		entry.setLinkName(entry.isSymbolicLink() ? file.content() : "");
+		return entry;
+	}
+
 	private static TarArchiveEntry entry(String name, byte type, long mode, long user, long group, long modified) {
 		TarArchiveEntry entry = new TarArchiveEntry(name, type, true);
 		entry.setMode((int) mode);

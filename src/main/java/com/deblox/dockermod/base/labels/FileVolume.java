@@ -10,6 +10,9 @@ public final class FileVolume {
 	/** The suffix of its name. Existing volumes have it, so it cannot change. */
 	public static final String KEY = "dockermod-files";
 
+	/** The folder of such a volume that has a copy of each mounted snapshot. */
+	public static final String SNAPSHOTS = "snapshots";
+
 	private static final String END = "_" + KEY;
 
 	private FileVolume() {

@@ -59,4 +59,11 @@ public final class UnixPaths {
 		return folders.stream().anyMatch((folder) -> path.equals(folder) || path.startsWith(folder + "/"));
 	}
 
+	/**
+	 * Returns the clean path to which a relative or an absolute one leads from a folder.
+	 */
+	public static String resolve(String folder, String path) {
+		return clean(path.startsWith("/") ? path : folder + "/" + path);
+	}
+
 }

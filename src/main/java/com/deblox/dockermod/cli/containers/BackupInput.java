@@ -25,8 +25,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class BackupInput extends FilterInputStream {
 
-	private static final int FORMAT = 1;
-
 	private final Path file;
 
 	private final CheckedBackup checked = new CheckedBackup(this);
@@ -91,7 +89,7 @@ final class BackupInput extends FilterInputStream {
 	/** Reads a backup to its end. */
 	static JsonNode manifestOf(CheckedBackup archive) throws IOException {
 		JsonNode manifest = archive.readManifest();
-		if (manifest == null || manifest.path("format").asInt(0) != FORMAT) {
+		if (manifest == null || !BackupTrailer.hasKnownFormat(manifest)) {
 			throw new CommandException(ExitStatus.FAILED, "The archive does not end with the manifest of a backup: "
 					+ "name a whole backup of this version of DockerMod, as a tar without compression");
 		}

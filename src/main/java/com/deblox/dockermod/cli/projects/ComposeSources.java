@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -63,13 +64,9 @@ final class ComposeSources {
 		project.composeFiles().forEach((file) -> readProject(file, new Scope(project.directory(), project.envFiles())));
 	}
 
-	/** An absolute path outside the project directory names a file of the host. */
-	List<Path> files() {
-		return this.files.entrySet()
-			.stream()
-			.filter((file) -> file.getValue() || this.project.contains(file.getKey()))
-			.map(Map.Entry::getKey)
-			.toList();
+	/** Returns the files, and whether a relative path names them. */
+	Map<Path, Boolean> files() {
+		return this.files;
 	}
 
 	/** Returns the values that the files use, and that a node cannot find in them. */
@@ -107,7 +104,7 @@ final class ComposeSources {
 		List<Path> envFiles = new ArrayList<>(add(get(include, "env_file"), outer));
 		if (get(include, "env_file") == null && Files.isRegularFile(directory.resolve(".env"))) {
 			envFiles.add(directory.resolve(".env"));
-			this.files.putIfAbsent(directory.resolve(".env"), false);
+			this.files.putIfAbsent(directory.resolve(".env"), this.files.getOrDefault(paths.getFirst(), true));
 		}
 		envFiles.forEach(this::readEnvFile);
 		envFiles.addAll(outer.envFiles());
@@ -165,7 +162,8 @@ final class ComposeSources {
 	private List<Path> add(@Nullable Node paths, Scope scope) {
 		List<Path> added = new ArrayList<>();
 		for (Node item : items(paths)) {
-			String path = interpolate(item, scope);
+			String path = interpolate(item, scope).replaceFirst("^~(?=/)",
+					Matcher.quoteReplacement(String.valueOf(this.project.compose().environment().variable("HOME"))));
 			// a URL of git or of a registry is no path on Windows
 			Path file = scope.directory().resolve(path.matches("(\\w+://|git@).*") ? "" : path).normalize();
 			if (Files.isRegularFile(file)) {

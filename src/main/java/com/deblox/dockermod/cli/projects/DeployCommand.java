@@ -46,7 +46,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
 						+ "the files that they name or mount, the folders that all services mount with :ro, the "
 						+ "variables that the files use, and your logins for the registries of the images. These "
 						+ "replace all files that the cluster has of the project. A folder that a service may write "
-						+ "to is never sent, and an absolute path outside the project directory is one of the host.",
+						+ "to is never sent, and a mount of an absolute path outside the project directory is one of the host.",
 				"", "Ctrl-C ends a build, and leaves a deploy running." })
 public final class DeployCommand implements Callable<Integer> {
 
@@ -124,19 +124,23 @@ public final class DeployCommand implements Callable<Integer> {
 	}
 
 	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, JsonNode request) {
-		JsonNode preview = preview(run, request, files.problems());
+		ObjectNode options = request.withObjectProperty("options");
+		SentSnapshots snapshots = new SentSnapshots(this.parent.node(), project, files, this.node);
+		snapshots.addTo(options, false);
+		JsonNode preview = preview(run, request, snapshots.problems());
 		String home = text(preview, "dockerInstance");
 		checkBuilt(project, built, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
-		if (isSameFolder && !files.problems().isEmpty()) {
-			files.addDigests(request.withObjectProperty("options"));
-			preview = this.dryRun ? preview(run, request, files.problems()) : preview;
+		if (isSameFolder && !files.trees().isEmpty()) {
+			snapshots.addTo(options, true);
+			preview = this.dryRun ? preview(run, request, snapshots.problems()) : preview;
 		}
 		if (preview.has("folder")) {
 			out.print("Folder: " + text(preview, "folder") + " on " + home);
 		}
 		files.print(out, isSameFolder);
+		snapshots.print(out, isSameFolder);
 		if (!request.path("logins").isEmpty()) {
 			out.printNow("Logins: " + String.join(", ", request.path("logins").propertyNames()));
 		}
@@ -152,6 +156,7 @@ public final class DeployCommand implements Callable<Integer> {
 		if (!built.isEmpty()) {
 			new ProjectBuild(this.parent).run(project);
 		}
+		snapshots.send(options, isSameFolder, out);
 		run.follow("deploy", home, request);
 		out.printNow("The project " + project.name() + " is deployed on " + home + ".");
 		return ExitStatus.SUCCESS;

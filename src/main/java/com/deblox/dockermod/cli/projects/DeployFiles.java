@@ -2,7 +2,6 @@ package com.deblox.dockermod.cli.projects;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -10,28 +9,34 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.Snapshot;
+import com.deblox.dockermod.base.formats.ModelDigest;
+import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.access.DockerFolder;
+import com.deblox.dockermod.cli.access.LoginContext;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
-import com.deblox.dockermod.cli.output.TextFormat;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Chooses and reads the files that a deploy sends. It keeps within the limits of a node,
- * so that the node can still say whether it has the other files itself.
+ * Chooses the files that a deploy sends, and reads the texts among them: what compose
+ * reads, and the small mounted files, which the web UI can then edit. All other mounted
+ * paths become {@link SentSnapshots}.
  */
 final class DeployFiles {
 
@@ -46,18 +51,17 @@ final class DeployFiles {
 
 	private static final int PERMISSIONS = 0b111_111_111;
 
-	private static final String ELSEWHERE = "put it into an image or a volume, or use an absolute path of the host";
+	private static final int SEARCHABLE = 0b101_101_101;
 
-	/** The folder in which a node keeps the files that it has replaced. */
-	private static final String KEPT = ".dockermod-kept";
+	/** Git keeps an empty folder only with such a file. */
+	private static final Pattern PLACEHOLDER = Pattern.compile(".*/\\.(gitkeep|keep|gitignore|DS_Store)");
+
+	private static final String PLATFORM = "DOCKER_DEFAULT_PLATFORM";
 
 	private final LocalProject project;
 
-	/** The files above the project directory that compose reads. */
+	/** The files outside the project directory that compose reads. */
 	private final Map<String, String> outside = new TreeMap<>();
-
-	/** The mounted paths of the project that cannot be sent. */
-	private final Set<Path> unsent = new TreeSet<>();
 
 	/** The paths that a service may write to. */
 	private final Set<Path> writable = new HashSet<>();
@@ -66,37 +70,143 @@ final class DeployFiles {
 
 	private final ObjectNode modes = JsonNodeFactory.instance.objectNode();
 
+	private final List<Path> trees = new ArrayList<>();
+
 	private final List<Path> dataFolders = new ArrayList<>();
 
-	private final List<String> problems = new ArrayList<>();
+	private final Map<String, String> variables = new TreeMap<>();
 
-	private final Map<String, String> variables;
+	private final JsonNode proxies;
 
 	DeployFiles(LocalProject project) {
 		this.project = project;
-		project.composeFiles().forEach((file) -> add(file, false));
-		project.envFiles().stream().filter(project::contains).forEach((file) -> add(file, false));
-		if (!this.problems.isEmpty()) {
-			// without these, a node cannot even make a preview
-			throw new CommandException(ExitStatus.FAILED, String.join("\n", this.problems));
-		}
+		CliEnvironment environment = project.compose().environment();
+		this.proxies = new DockerFolder(new LoginContext(environment).dockerConfig()).config().at("/proxies/default");
+		project.composeFiles().forEach((file) -> addSource(file, project.nameOf(file), false));
+		project.envFiles()
+			.stream()
+			.filter(project::contains)
+			.forEach((file) -> addSource(file, project.nameOf(file), false));
 		ComposeSources sources = new ComposeSources(project);
-		this.variables = sources.variables();
-		sources.files().forEach(this::addSource);
-
+		this.variables.putAll(sources.variables());
+		this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
+		sources.files()
+			.forEach((file, isRelative) -> addSource(file,
+					(isRelative || project.contains(file)) ? project.nameOf(file) : file.toString(), true));
 		Map<Path, Boolean> mounts = ProjectMounts.of(project);
 		mounts.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
 			.forEach((mount) -> this.writable.add(real(mount.getKey())));
 		// Docker creates a missing path as a folder on the host
-		mounts.keySet().removeIf((path) -> Files.notExists(path, LinkOption.NOFOLLOW_LINKS));
-		List<Path> folders = mounts.keySet().stream().filter(Files::isDirectory).toList();
-		List<Path> written = folders.stream().filter((folder) -> mounts.getOrDefault(folder, false)).toList();
-		folders.stream().filter((folder) -> isBelow(folder, written)).forEach(this.dataFolders::add);
-		// a large folder must not take the room of single files
-		mounts.keySet().stream().filter((path) -> !folders.contains(path)).forEach((file) -> add(file, true));
-		folders.stream().filter((folder) -> !this.dataFolders.contains(folder)).forEach((folder) -> add(folder, true));
+		mounts.keySet()
+			.stream()
+			.filter((path) -> !Files.notExists(path, LinkOption.NOFOLLOW_LINKS))
+			// a file with data must stay a text, because its service would start again
+			// with a snapshot
+			.sorted(Comparator.comparing((Path path) -> Files.isDirectory(path))
+				.thenComparing((path) -> !isWritable(path)))
+			.forEach(this::addMount);
+	}
+
+	private void addSource(Path file, String name, boolean mayBeOutside) {
+		try {
+			if (this.project.contains(file)) {
+				addText(file, name, this.texts);
+			}
+			else if (mayBeOutside) {
+				this.outside.put(name, read(file));
+			}
+			else {
+				throw new Unsendable(
+						"it is outside the project directory " + this.project.directory() + ": move it there");
+			}
+		}
+		catch (IOException ex) {
+			throw new CommandException(ExitStatus.FAILED, CliJson.printable(name + " cannot be sent, because "
+					+ ((ex instanceof Unsendable) ? ex.getMessage() : LocalTree.unreadable(file, ex))), ex);
+		}
+	}
+
+	private void addMount(Path path) {
+		// follow links, so that none leads into a folder of data
+		if (Files.isDirectory(path) && this.writable.stream().anyMatch(real(path)::startsWith)) {
+			this.dataFolders.add(path);
+		}
+		else if (!this.project.contains(path) || !addTexts(path)) {
+			this.trees.add(path);
+		}
+	}
+
+	/** Adds a mounted path if its texts say all about it, and fit. */
+	private boolean addTexts(Path path) {
+		LocalTree tree = list(path, MOST_FILES * 4);
+		List<LocalTree.Item> files = tree.items()
+			.stream()
+			.filter((item) -> item.entry().type() == Snapshot.Type.FILE)
+			.toList();
+		if (tree.fault() != null || tree.items().size() > MOST_FILES * 4
+				|| !tree.items().stream().allMatch((item) -> switch (item.entry().type()) {
+					case FILE -> (item.entry().mode() & ~PERMISSIONS) == 0;
+					case FOLDER -> (item.entry().mode() & SEARCHABLE) == SEARCHABLE
+							&& files.stream().anyMatch((file) -> file.path().startsWith(item.path()));
+					case LINK -> false;
+				})) {
+			return false;
+		}
+		Map<String, String> all = new LinkedHashMap<>(this.texts);
+		ObjectNode own = JsonNodeFactory.instance.objectNode();
+		try {
+			for (LocalTree.Item file : files) {
+				String name = (this.project.nameOf(path) + file.entry().name()).replaceFirst("^\\./", "");
+				addText(file.path(), name, all);
+				addMode(file.path(), name, own);
+			}
+		}
+		catch (IOException ex) {
+			return false;
+		}
+		this.texts.putAll(all);
+		this.modes.setAll(own);
+		return true;
+	}
+
+	private static void addText(Path file, String name, Map<String, String> all) throws IOException {
+		if (name.length() > LONGEST_NAME || name.equals(ProjectApplyCommand.OPTIONS)
+				|| !Stream.of(name.split("/", -1)).allMatch(PART.asMatchPredicate())) {
+			throw new Unsendable(
+					"a node does not accept this name for a file that compose reads: use A to Z, digits, spaces, '.', '_' and '-'");
+		}
+		all.put(name, read(file));
+		if (all.size() > MOST_FILES || all.values()
+			.stream()
+			.mapToInt((text) -> text.getBytes(StandardCharsets.UTF_8).length)
+			.sum() > MOST_BYTES) {
+			throw tooLarge();
+		}
+	}
+
+	/** Adds the permissions and the owner of a file, if its file system has them. */
+	static void addMode(Path file, String name, ObjectNode modes) throws IOException {
+		if (file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+			modes.putObject(name)
+				.put("mode", (int) Files.getAttribute(file, "unix:mode") & PERMISSIONS)
+				.put("user", Integer.toUnsignedLong((int) Files.getAttribute(file, "unix:uid")))
+				.put("group", Integer.toUnsignedLong((int) Files.getAttribute(file, "unix:gid")));
+		}
+	}
+
+	/** Returns the mounted paths that are not among the texts. */
+	List<Path> trees() {
+		return this.trees;
+	}
+
+	LocalTree list(Path path, long most) {
+		return new LocalTree(real(path), this.writable::contains, most);
+	}
+
+	boolean isWritable(Path path) {
+		return this.writable.contains(real(path));
 	}
 
 	/** Adds {@code files}, {@code options} and {@code folder} to a request. */
@@ -113,153 +223,64 @@ final class DeployFiles {
 		this.project.profiles().forEach(options.putArray("profiles")::add);
 		this.variables.forEach(options.putObject("variables")::put);
 		options.set("modes", this.modes);
-		watched().forEach((path) -> options.withObjectProperty("unsent").put(this.project.nameOf(path), ""));
+		addModesInTrees();
 		if (Stream.of(this.texts, this.outside, this.variables)
 			.flatMap((all) -> all.values().stream())
 			.anyMatch((text) -> text.contains("~"))) {
 			options.put("home", this.project.compose().environment().variable("HOME"));
 		}
 		this.outside.forEach((name, text) -> options.withObjectProperty("outside").put(name, text));
+		this.proxies.forEachEntry((name, value) -> options.withObjectProperty("proxies").put(name, value.asString("")));
+		this.dataFolders.stream()
+			.filter(this::hasFiles)
+			.forEach((folder) -> options.withArrayProperty("data").add(this.project.nameOf(folder)));
+		ModelDigest.settings(this.project.model())
+			.forEach((name, setting) -> options.withObjectProperty("model")
+				.put(name, ModelDigest.of(setting, this.project.directory().toString())));
 		request.put("folder", this.project.directory().toString());
 	}
 
-	/**
-	 * Lets the node notice a change of the mounts that stay in the folder of its host.
-	 */
-	void addDigests(ObjectNode options) {
-		for (Path path : watched()) {
+	/** A text takes the place of a snapshot's file, so it needs the mode of that. */
+	private void addModesInTrees() {
+		for (String name : this.texts.keySet()) {
+			Path file = this.project.directory().resolve(name);
 			try {
-				options.withObjectProperty("unsent")
-					.put(this.project.nameOf(path), FolderDigest.of(real(path), this.writable::contains));
+				addMode(file, name,
+						this.trees.stream().anyMatch(file::startsWith) ? this.modes : this.modes.objectNode());
 			}
 			catch (IOException ex) {
-				throw new CommandException(ExitStatus.FAILED,
-						path + " cannot be read (" + TextFormat.reason(ex) + "): try again", ex);
+				throw new CommandException(ExitStatus.FAILED, LocalTree.unreadable(file, ex), ex);
 			}
 		}
 	}
 
-	private List<Path> watched() {
-		return this.unsent.stream()
-			.filter((path) -> !path.equals(this.project.directory()) && !this.writable.contains(real(path)))
-			.toList();
-	}
-
-	/** Returns a sentence for each needed file or folder that cannot be sent. */
-	List<String> problems() {
-		return this.problems;
+	private boolean hasFiles(Path folder) {
+		return list(folder, MOST_FILES).items()
+			.stream()
+			.map(LocalTree.Item::entry)
+			.anyMatch((entry) -> entry.type() != Snapshot.Type.FOLDER && !PLACEHOLDER.matcher(entry.name()).matches());
 	}
 
 	void print(LinePrinter out, boolean isSameFolder) {
 		out.print("Files: " + Stream.concat(this.texts.keySet().stream(), this.outside.keySet().stream())
 			.collect(Collectors.joining(", ")));
-		if (isSameFolder && !watched().isEmpty()) {
-			out.print("Only in this folder, so no rollback brings them back: "
-					+ String.join(", ", watched().stream().map(this.project::nameOf).toList()));
-		}
 		if (!this.variables.isEmpty()) {
 			out.print("Variables: " + String.join(", ", this.variables.keySet()));
 		}
+		if (!this.proxies.isEmpty()) {
+			out.print("Proxies, from Docker's config.json: " + String.join(", ", this.proxies.propertyNames()));
+		}
 		if (!this.dataFolders.isEmpty() && !isSameFolder) {
 			out.print("Left out, because a service may write there (:ro on each mount sends a folder): "
-					+ String.join(", ", this.dataFolders.stream().map(this.project::nameOf).toList()));
+					+ String.join(", ", this.dataFolders.stream().map(this.project::nameOf).sorted().toList()));
 		}
 		out.flush();
 	}
 
-	private void addSource(Path file) {
-		String name = this.project.nameOf(file);
-		if (!name.startsWith("../")) {
-			add(file, false);
-			return;
-		}
-		try {
-			this.outside.put(name, read(file, name));
-		}
-		catch (IOException ex) {
-			addProblem(file, ex);
-		}
-	}
-
-	/** Adds a file, or all or none of the files below a folder. */
-	private void add(Path path, boolean isMounted) {
-		Map<String, String> all = new LinkedHashMap<>(this.texts);
-		ObjectNode allModes = this.modes.deepCopy();
-		try {
-			if (!this.project.contains(path)) {
-				throw new Unsendable("it is outside the project directory " + this.project.directory(),
-						"move it there");
-			}
-			collect(path, all, isMounted ? allModes : JsonNodeFactory.instance.objectNode());
-			this.texts.putAll(all);
-			this.modes.setAll(allModes);
-		}
-		catch (IOException ex) {
-			addProblem(path, ex);
-			if (isMounted && this.project.contains(path)) {
-				this.unsent.add(path);
-			}
-		}
-	}
-
-	private void addProblem(Path path, IOException ex) {
-		this.problems.add(CliJson.printable(this.project.nameOf(path) + " cannot be sent, because "
-				+ ((ex instanceof Unsendable) ? ex.getMessage() : "it cannot be read (" + TextFormat.reason(ex)
-						+ "): check that it exists, and that this user may read all of it")));
-	}
-
-	private void collect(Path path, Map<String, String> all, ObjectNode allModes) throws IOException {
-		if (Files.isDirectory(path)) {
-			for (Path child : children(path)) {
-				if (!isBelow(child, this.dataFolders) && !child.endsWith(KEPT)) {
-					checkLink(child);
-					collect(child, all, allModes);
-				}
-			}
-			return;
-		}
-		String name = this.project.nameOf(path);
-		if (name.length() > LONGEST_NAME || !Stream.of(name.split("/", -1)).allMatch(PART.asMatchPredicate())) {
-			throw new Unsendable("a node does not accept the name " + name,
-					"use A to Z, digits, spaces, '.', '_' and '-'");
-		}
-		all.put(name, read(path, name));
-		if (all.size() > MOST_FILES || all.values()
-			.stream()
-			.mapToInt((text) -> text.getBytes(StandardCharsets.UTF_8).length)
-			.sum() > MOST_BYTES) {
-			throw tooLarge();
-		}
-		if (path.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-			allModes.putObject(name)
-				.put("mode", (int) Files.getAttribute(path, "unix:mode") & PERMISSIONS)
-				.put("user", Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:uid")))
-				.put("group", Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:gid")));
-		}
-	}
-
-	/** A container does not see the target of such a link, so it must not be uploaded. */
-	private void checkLink(Path path) throws IOException {
-		if (Files.isSymbolicLink(path)
-				&& (!Files.isRegularFile(path) || !real(path).startsWith(real(this.project.directory())))) {
-			throw new Unsendable("the link " + this.project.nameOf(path) + " leads to no file of the project",
-					"replace it with a copy");
-		}
-	}
-
-	private static List<Path> children(Path folder) throws IOException {
-		try (Stream<Path> children = Files.list(folder)) {
-			return children.sorted().toList();
-		}
-		catch (UncheckedIOException ex) {
-			throw new IOException(ex.getMessage(), ex);
-		}
-	}
-
 	/** Keeps a byte order mark and the line ends, as a mount does. */
-	private static String read(Path file, String name) throws IOException {
+	private static String read(Path file) throws IOException {
 		if (Files.exists(file) && !Files.isRegularFile(file)) {
-			throw new Unsendable(name + " is no regular file", "use an absolute path of the host");
+			throw new Unsendable("it is no regular file: save its text in one");
 		}
 		try (InputStream in = Files.newInputStream(file)) {
 			byte[] bytes = in.readNBytes(MOST_BYTES + 1);
@@ -273,18 +294,13 @@ final class DeployFiles {
 			return text;
 		}
 		catch (CharacterCodingException ex) {
-			throw new Unsendable(name + " is no text in UTF-8", "save it with this encoding, " + ELSEWHERE);
+			throw new Unsendable("it is no text in UTF-8: save it with this encoding");
 		}
 	}
 
 	private static Unsendable tooLarge() {
-		return new Unsendable("a project can have " + MOST_FILES + " files with " + MOST_BYTES + " bytes together",
-				ELSEWHERE);
-	}
-
-	/** Follows links, so that none leads into a folder of data. */
-	private static boolean isBelow(Path path, List<Path> folders) {
-		return folders.stream().map(DeployFiles::real).anyMatch(real(path)::startsWith);
+		return new Unsendable("compose can read " + MOST_FILES + " files with " + MOST_BYTES
+				+ " bytes for a deploy: split the project");
 	}
 
 	private static Path real(Path path) {
@@ -296,11 +312,11 @@ final class DeployFiles {
 		}
 	}
 
-	/** A file that can be read, and that a node does not take. */
+	/** A file that can be read, and that a node does not take as a text. */
 	private static final class Unsendable extends IOException {
 
-		Unsendable(String reason, String remedy) {
-			super(reason + ": " + remedy);
+		Unsendable(String reason) {
+			super(reason);
 		}
 
 	}

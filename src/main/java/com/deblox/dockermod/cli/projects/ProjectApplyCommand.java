@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -38,13 +39,16 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * {@code dockermod projects apply}: sends the files of a compose project to its home,
  * which runs compose.
  */
-@Command(name = "apply", aliases = "up",
+@Command(name = "apply", aliases = "up", hidden = true,
 		description = "Starts or changes a project, as Deploy in the web UI does, and waits until its services run. "
 				+ "Services that the files no longer have are removed.",
 		footer = { "", "Each FILE replaces the project's file of the same name, and the other files stay. A file "
 				+ "keeps its path if that is relative and below this folder, and otherwise only its name. A new project "
 				+ "needs a compose.yaml. Ctrl-C leaves compose running." })
 final class ProjectApplyCommand implements Callable<Integer> {
+
+	/** The file in which a node keeps the options of a project. */
+	static final String OPTIONS = ".dockermod.json";
 
 	/** More than a node accepts, which then names its limit. */
 	private static final int MOST_BYTES = 1024 * 1024;
@@ -100,9 +104,7 @@ final class ProjectApplyCommand implements Callable<Integer> {
 		Map<String, String> texts = new LinkedHashMap<>();
 		for (Path file : this.files) {
 			String text = read(file);
-			Path path = file.normalize();
-			String name = (path.isAbsolute() || path.startsWith("..")) ? String.valueOf(path.getFileName())
-					: path.toString().replace(File.separatorChar, '/');
+			String name = nameOf(file);
 			if (texts.put(name, text) != null) {
 				throw new CommandException(ExitStatus.USAGE, "Two files have the name " + name + ": leave out one");
 			}
@@ -139,15 +141,49 @@ final class ProjectApplyCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.FAILED, "The cluster has no files of the project " + this.name
 					+ ": name them, as in 'dockermod projects apply " + this.name + " compose.yaml'");
 		}
+		if (!opened.path("onHost").asBoolean()) {
+			addModes(opened.path("files"), files);
+		}
 		draft.set("versions", opened.path("versions"));
 		return draft.put("onHost", opened.path("onHost").asBoolean()).put("recreate", this.recreate);
+	}
+
+	private static String nameOf(Path file) {
+		Path path = file.normalize();
+		return (path.isAbsolute() || path.startsWith("..")) ? String.valueOf(path.getFileName())
+				: path.toString().replace(File.separatorChar, '/');
+	}
+
+	/**
+	 * Gives each changed file its mode and owner, as a deploy does. An unchanged one
+	 * keeps them, and so what a service has written to it.
+	 */
+	private void addModes(JsonNode before, ObjectNode texts) {
+		ObjectNode modes = JsonNodeFactory.instance.objectNode();
+		for (Path file : this.files) {
+			String name = nameOf(file);
+			try {
+				if (!name.equals(".env") && !ComposeOptions.FILES.contains(name)
+						&& !before.path(name).equals(texts.path(name))) {
+					DeployFiles.addMode(file, name, modes);
+				}
+			}
+			catch (IOException ex) {
+				throw new CommandException(ExitStatus.USAGE, LocalTree.unreadable(file, ex), ex);
+			}
+		}
+		if (!modes.isEmpty() && DockerFormat.readLeniently(
+				texts.path(OPTIONS).asString("{}").getBytes(StandardCharsets.UTF_8)) instanceof ObjectNode options) {
+			options.withObjectProperty("modes").setAll(modes);
+			texts.put(OPTIONS, options.toString());
+		}
 	}
 
 	private void printPlan(JsonNode opened, JsonNode draft, JsonNode check, LinePrinter out) {
 		ProjectPlan plan = new ProjectPlan(this.name, text(opened, "dockerInstance"));
 		for (Map.Entry<String, JsonNode> file : draft.path("files").properties()) {
 			JsonNode before = opened.path("files").path(file.getKey());
-			if (!before.equals(file.getValue())) {
+			if (!before.equals(file.getValue()) && !file.getKey().equals(OPTIONS)) {
 				plan.addFile(file.getKey(), before.isMissingNode() ? "add" : "replace",
 						opened.path("onHost").asBoolean() ? "in " + text(opened, "folder") : "");
 			}

@@ -30,7 +30,7 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * {@code dockermod projects}: lists, applies and removes compose projects.
  */
 @Command(name = "projects", synopsisSubcommandLabel = "[COMMAND]", subcommands = ProjectApplyCommand.class,
-		description = "Lists, applies and removes compose projects. Without a command, it lists them.")
+		description = "Lists and removes compose projects. Without a command, it lists them.")
 public final class ProjectsCommand implements Callable<Integer> {
 
 	@ParentCommand

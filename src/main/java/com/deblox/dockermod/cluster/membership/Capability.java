@@ -76,6 +76,9 @@ public enum Capability {
 	/** It reports the domains of its containers, and can be an ingress host. */
 	INGRESS,
 
+	/** It stores the snapshots of mounted files, and mounts them. */
+	SNAPSHOTS,
+
 	/** It takes holds for its changes, and lets another node deploy in its place. */
 	HOLDS;
 

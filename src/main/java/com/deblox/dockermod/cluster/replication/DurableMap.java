@@ -276,6 +276,13 @@ public final class DurableMap<V extends DurableMap.Value> {
 		return this.map;
 	}
 
+	/**
+	 * Whether this node knows all values of its file. With a wrong secret, it does not.
+	 */
+	public boolean isOpened() {
+		return this.file.isOpened();
+	}
+
 	/** A value of a {@link DurableMap}. */
 	public interface Value {
 

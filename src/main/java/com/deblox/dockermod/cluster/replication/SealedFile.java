@@ -129,4 +129,9 @@ public final class SealedFile {
 		return this.file.isStored();
 	}
 
+	/** Whether this node has read all that the file has. */
+	synchronized boolean isOpened() {
+		return !this.isUnreadable && this.unopened.isEmpty();
+	}
+
 }

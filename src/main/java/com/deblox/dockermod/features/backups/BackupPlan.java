@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
@@ -106,7 +107,12 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 * Returns the trees for {@code copy.sh}, and the paths that it excludes.
 	 */
 	List<String> arguments() {
-		return MovedFolder.without(mounts().stream().map(HelperContainer.Mount::tree).toList(), this.choice.left());
+		// the archive of a project gets each snapshot once, as blobs
+		return MovedFolder.without(Stream
+			.concat(mounts().stream().map(HelperContainer.Mount::tree),
+					volumes().filter((volume) -> this.selection.isProject() && HostVolumes.hasProjectFiles(volume))
+						.map((volume) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + FileVolume.SNAPSHOTS))
+			.toList(), this.choice.left());
 	}
 
 	DataWriters writers(DataHost self) {

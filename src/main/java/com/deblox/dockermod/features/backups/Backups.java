@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -33,6 +35,9 @@ import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.SourceFinder;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +65,10 @@ public final class Backups {
 
 	private final Holds holds;
 
-	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds) {
+	private final Snapshots snapshots;
+
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots) {
+		this.snapshots = snapshots;
 		this.cluster = cluster;
 		this.rights = rights;
 		this.sources = sources;
@@ -88,6 +96,8 @@ public final class Backups {
 				: summaries(askForPlans(found, mode, context), errors);
 		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(first.name(), subject)
 				: divide(subject, summaries, errors);
+		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
+		TarStream blobs = openSnapshots(summaries, fields, errors);
 		MergedBackup archive = new MergedBackup(
 				orders.entrySet()
 					.stream()
@@ -96,13 +106,39 @@ public final class Backups {
 									context)
 								.withStreaming(StreamOptions.ANSWER)))
 					.toList(),
-				accounts(found, summaries).setAll(definition(summaries)), errors, onFailure,
+				blobs, fields, errors, onFailure,
 				(mode == BackupMode.STOP && found.size() > 1) ? reserve(summaries, context) : null);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
 			headers.put(EngineResponse.INCOMPLETE, List.of("see manifest.json"));
 		}
 		return new EngineResponse(orders.keySet().iterator().next(), 200, headers, archive, archive::close);
+	}
+
+	/**
+	 * Returns the blobs of the project's snapshots, and notes them among the fields of
+	 * the manifest.
+	 */
+	private @Nullable TarStream openSnapshots(Map<NodeName, BackupPlan.Summary> plans, ObjectNode fields,
+			List<String> errors) {
+		List<SnapshotId> all = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.project()))
+			.findFirst()
+			.map(SavedProject::snapshots)
+			.orElse(List.of());
+		if (all.isEmpty()) {
+			return null;
+		}
+		try {
+			List<String> ids = all.stream().flatMap((one) -> this.snapshots.provide(one).stream()).distinct().toList();
+			fields.put("format", BackupTrailer.WITH_SNAPSHOTS);
+			return TarStream.ofBlobs("snapshots/", ids, (id) -> this.snapshots.read(all.getFirst(), id)).withoutEnd();
+		}
+		catch (EngineException ex) {
+			errors.add("The backup lacks files of the project. " + ex.getMessage() + ".");
+			return null;
+		}
 	}
 
 	/** Keeps other changes from falling between the parts of two hosts. */

@@ -60,6 +60,7 @@ record HostRestore(BackupFilter.Services services) {
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
 			try (Hold _ = this.services.holds().take(change.asReservation())) {
 				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
+				project.storeSnapshots(manifest, helper);
 				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
 						data.volumes().stream().map(DockerObject::name).toList(),
 						data.folders().folders().stream().map(MovedFolder::path).toList());
@@ -109,8 +110,8 @@ record HostRestore(BackupFilter.Services services) {
 			.valueStream()
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
-			// Skip the volume of the project's files, because the start fills it.
-			.filter((volume) -> !(choice.starts() && FileVolume.isName(volume.copyOf())))
+			// Skip the volume of the project's files, because its next start fills it.
+			.filter((volume) -> !(manifest.has(ProjectRestore.PROJECT) && FileVolume.isName(volume.copyOf())))
 			.toList();
 	}
 
@@ -131,7 +132,8 @@ record HostRestore(BackupFilter.Services services) {
 			.map((folder) -> folder.asString(""))
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
-		if (!choice.starts() && volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
+		boolean hasOnlyFiles = project.project() != null && paths.isEmpty() && choice.leave().isEmpty();
+		if (!choice.starts() && !hasOnlyFiles && volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
 			throw DataHost.refusal("Nothing was restored, because "
 					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
 							: "only folders are left: add --folders"));
@@ -157,9 +159,10 @@ record HostRestore(BackupFilter.Services services) {
 		try (tar) {
 			JsonNode manifest = JsonMapper.shared()
 				.readTree(helper.feed(checked, withFolders ? List.of("folders") : List.of(), "restore"));
-			if (manifest.path("format").asInt(0) != BackupPlan.FORMAT || !manifest.path("volumes").isArray()) {
+			if (!BackupTrailer.hasKnownFormat(manifest) || !manifest.path("volumes").isArray()) {
 				throw BadRequests.badRequest("The manifest.json of the archive does not have the format "
-						+ BackupPlan.FORMAT + ": restore it with the version of DockerMod that made it");
+						+ BackupPlan.FORMAT + " or " + BackupTrailer.WITH_SNAPSHOTS
+						+ ": restore it with the version of DockerMod that made it");
 			}
 			return manifest;
 		}

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -13,12 +14,14 @@ import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.core.holds.Hold;
+import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperCommand;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
@@ -36,6 +39,8 @@ final class MergedBackup extends ProducedStream {
 	private final BackupChecksums checksums = new BackupChecksums();
 
 	private final Iterator<Supplier<EngineResponse>> hosts;
+
+	private final @Nullable TarStream blobs;
 
 	private final ObjectNode accounts;
 
@@ -58,21 +63,26 @@ final class MergedBackup extends ProducedStream {
 
 	private @Nullable EngineException failure;
 
+	private boolean hasAllParts;
+
 	private volatile boolean isOver;
 
 	private final AtomicBoolean isReported = new AtomicBoolean();
 
 	/**
 	 * Opens the archive of the first host.
+	 * @param blobs the files that follow those of the hosts, so that no container is
+	 * stopped for them
 	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
 	 * @param onFailure gets a failure that occurs after the stream has started
 	 * @param reservation is closed before the last bytes, or after a failure
 	 */
-	MergedBackup(List<Supplier<EngineResponse>> hosts, ObjectNode accounts, List<String> errors,
-			Consumer<EngineException> onFailure, @Nullable Hold reservation) {
+	MergedBackup(List<Supplier<EngineResponse>> hosts, @Nullable TarStream blobs, ObjectNode accounts,
+			List<String> errors, Consumer<EngineException> onFailure, @Nullable Hold reservation) {
 		this.hosts = hosts.iterator();
 		this.accounts = accounts;
+		this.blobs = blobs;
 		this.errors = new ArrayList<>(errors);
 		this.onFailure = onFailure;
 		this.reservation = reservation;
@@ -109,6 +119,9 @@ final class MergedBackup extends ProducedStream {
 	}
 
 	private byte[] nextPiece() {
+		if (this.hasAllParts) {
+			return nextOfEnd();
+		}
 		this.idle.postpone(HelperCommand.SILENCE);
 		if (this.end.readFrom(this.part.body()).length > 0) {
 			return pass(this.end.takeOlder());
@@ -152,7 +165,7 @@ final class MergedBackup extends ProducedStream {
 		if (!this.checksums.isBetweenFiles()) {
 			throw malformed("its last file is cut off");
 		}
-		ObjectNode merged = merge(own);
+		merge(own);
 		if (this.hosts.hasNext()) {
 			if (this.isClosed) {
 				throw EngineException.stopping();
@@ -164,13 +177,23 @@ final class MergedBackup extends ProducedStream {
 			}
 		}
 		else {
-			this.isOver = true;
+			this.hasAllParts = true;
 			release();
-			write(merged, rest);
 		}
 	}
 
-	private ObjectNode merge(ObjectNode own) {
+	private byte[] nextOfEnd() {
+		try {
+			byte[] piece = (this.blobs != null) ? this.blobs.next() : null;
+			this.isOver = piece == null;
+			return (piece != null) ? pass(piece) : end(Objects.requireNonNull(this.manifest));
+		}
+		catch (IOException ex) {
+			throw DataHost.refusal(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private void merge(ObjectNode own) {
 		ObjectNode merged = this.manifest;
 		own.path("errors")
 			.valueStream()
@@ -179,18 +202,18 @@ final class MergedBackup extends ProducedStream {
 			.forEach(this.errors::add);
 		if (merged == null) {
 			this.manifest = own;
-			return own;
+			return;
 		}
 		List.of("volumes", "folders", BackupPlan.WRITTEN)
 			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
-		return merged;
+
 	}
 
-	private void write(ObjectNode manifest, ByteArrayOutputStream archive) {
+	private byte[] end(ObjectNode manifest) {
 		manifest.setAll(this.accounts);
 		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
-		archive.writeBytes(this.checksums.end(manifest));
+		return this.checksums.end(manifest);
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.function.Consumer;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
@@ -17,6 +20,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -88,6 +92,18 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	boolean liesIn(String folder) {
 		return this.project != null && this.project.layout().hasFilesOnHost()
 				&& UnixPaths.isIn(this.project.layout().folder(), List.of(folder));
+	}
+
+	/** Takes the blobs of the project out of the archive that a helper has unpacked. */
+	void storeSnapshots(JsonNode manifest, HelperContainer helper) {
+		if (this.project != null && manifest.path("format").asInt(0) == BackupTrailer.WITH_SNAPSHOTS) {
+			try (InputStream blobs = helper.open(List.of(), "blobs")) {
+				this.services.snapshots().store(this.project.owner(), blobs);
+			}
+			catch (IOException ex) {
+				throw EngineException.brokeOff(this.self.name(), ex);
+			}
+		}
 	}
 
 	void checkStart() {

@@ -22,6 +22,7 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ComposeModel {
 
 	private static final Pattern ENV_FILE = Pattern.compile("(?<![a-z])env(?![a-z])");
+
+	private static final String PLATFORM = "DOCKER_DEFAULT_PLATFORM";
 
 	private static final int MOST_CONTAINERS = 500;
 
@@ -57,6 +60,9 @@ public final class ComposeModel {
 
 	private final Set<MountedFile> files = new LinkedHashSet<>();
 
+	/** The {@code config.json} of compose. */
+	private String config = "{}";
+
 	public ComposeModel(String project, String folder, ObjectNode json) {
 		this.project = project;
 		this.folder = folder;
@@ -73,7 +79,18 @@ public final class ComposeModel {
 	public ComposeModel copy() {
 		ComposeModel copy = new ComposeModel(this.project, this.folder, this.json.deepCopy());
 		copy.kept.addAll(this.kept);
+		copy.config = this.config;
+		copy.variables.putAll(this.variables);
 		return copy;
+	}
+
+	/** Gives compose the proxies and the default platform of the client. */
+	void setClient(DeployOptions options) {
+		this.config = JsonMapper.shared().writeValueAsString(Map.of("proxies", Map.of("default", options.proxies())));
+		String platform = options.variables().getOrDefault(PLATFORM, "");
+		if (platform.matches("[\\w./-]+")) {
+			this.variables.put(PLATFORM, platform);
+		}
 	}
 
 	public String folder() {
@@ -243,11 +260,15 @@ public final class ComposeModel {
 
 	/** Whether a service mounts a file of the project's folder, and may write to it. */
 	public boolean mayWrite(String name) {
-		return services().values()
-			.stream()
-			.flatMap((service) -> service.path("volumes").valueStream())
-			.anyMatch((mount) -> !mount.path("read_only").asBoolean(false)
-					&& text(mount.path("source")).equals(this.folder + "/" + name));
+		return writtenPaths().contains(UnixPaths.resolve(this.folder, name));
+	}
+
+	/** Returns the sources of the mounts to which a service may write. */
+	public Set<String> writtenPaths() {
+		return all("services").flatMap((service) -> service.path("volumes").valueStream())
+			.filter((mount) -> !mount.path("read_only").asBoolean(false))
+			.map((mount) -> text(mount.path("source")))
+			.collect(Collectors.toSet());
 	}
 
 	/**
@@ -257,29 +278,29 @@ public final class ComposeModel {
 	public Map<String, String> versions(String name, Map<String, String> texts) {
 		JsonNode service = entry("services", name);
 		Map<String, String> versions = new TreeMap<>();
-		List<String> paths = service.path("volumes")
-			.valueStream()
-			.map((mount) -> text(mount.path("source")))
-			.collect(Collectors.toCollection(ArrayList::new));
 		for (String section : List.of("configs", "secrets")) {
 			for (JsonNode use : service.path(section)) {
 				JsonNode source = entry(section, use.path("source").asString(""));
-				paths.add(text(source.path("file")));
+
 				versions.put(section + ":" + use.path("source").asString(""), Sha256.hex(this.variables
 					.getOrDefault(source.path("environment").asString(""), source.path("content").asString(""))));
 			}
 		}
-		paths.removeIf((path) -> !path.startsWith(this.folder + "/"));
+		List<String> paths = new ArrayList<>(sourcesOf(name).toList());
+		DeployOptions options = DeployOptions.of(texts);
+		List.of(options.unsent(), options.snapshots()).forEach((digests) -> digests.forEach((path, digest) -> {
+			if (!digest.isEmpty() && paths.contains(UnixPaths.resolve(this.folder, path))) {
+				versions.put(path, digest);
+			}
+		}));
+		paths.removeIf((path) -> !UnixPaths.isIn(path, List.of(this.folder))
+				|| (path.equals(this.folder) && writtenPaths().contains(path)));
 		texts.forEach((file, text) -> {
-			if (UnixPaths.isIn(this.folder + "/" + file, paths)) {
+			if (!file.equals(DeployOptions.FILE) && UnixPaths.isIn(this.folder + "/" + file, paths)) {
 				versions.put(file, Sha256.hex(text));
 			}
 		});
-		DeployOptions.of(texts).unsent().forEach((path, digest) -> {
-			if (!digest.isEmpty() && paths.contains(this.folder + "/" + path)) {
-				versions.putIfAbsent(path, digest);
-			}
-		});
+
 		return versions;
 	}
 
@@ -345,7 +366,7 @@ public final class ComposeModel {
 				List.of("--project-name=" + this.project, "--project-directory=" + this.folder, "--file=-"));
 		arguments.addAll(List.of(words));
 		return new ComposeProgram.Command(arguments, this.variables, NOT_YAML.matcher(input.toString())
-			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))));
+			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))), this.config);
 	}
 
 	/**
@@ -362,13 +383,21 @@ public final class ComposeModel {
 
 	/** Whether a service gets any file from the folder of the project on the host. */
 	public boolean mountsFolder(String name) {
+		return sourcesOf(name).anyMatch((path) -> UnixPaths.isIn(path, List.of(this.folder)));
+	}
+
+	/**
+	 * Returns the paths of the host that a service mounts, also as configs and secrets.
+	 */
+	public Stream<String> sourcesOf(String name) {
 		JsonNode service = entry("services", name);
 		Stream<JsonNode> files = Stream.of("configs", "secrets")
 			.flatMap((section) -> service.path(section)
 				.valueStream()
 				.map((use) -> entry(section, use.path("source").asString("")).path("file")));
 		return Stream.concat(files, service.path("volumes").valueStream().map((mount) -> mount.path("source")))
-			.anyMatch((path) -> UnixPaths.isIn(text(path), List.of(this.folder)));
+			.map(ComposeModel::text)
+			.filter((path) -> path.startsWith("/"));
 	}
 
 }

@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -48,6 +50,8 @@ public final class ModelLoader {
 
 	private Map<String, String> files = Map.of();
 
+	private Map<String, String> asRead = Map.of();
+
 	private DeployOptions options = DeployOptions.of(Map.of());
 
 	public ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout,
@@ -63,24 +67,37 @@ public final class ModelLoader {
 	/**
 	 * Loads the model from the files of the project.
 	 * @param existing the services that have containers
+	 * @param mounted the files that they mount
 	 */
-	public ComposeModel load(Map<String, String> files, Set<String> existing) throws IOException, InterruptedException {
+	public ComposeModel load(Map<String, String> files, Set<String> existing, List<MountedFile> mounted)
+			throws IOException, InterruptedException {
 		this.files = files;
 		this.options = DeployOptions.of(files);
+		this.workspace.redirect(this.options.outside().keySet());
 		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
-		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(),
-				json(config("", "--format=json")));
+		ObjectNode read = json(config("", "--format=json"));
+		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), read);
+		this.asRead = ModelDigest.settings(read);
+		model.setClient(this.options);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
 		this.warnings.addAll(model.check(files.containsKey(DeployOptions.FILE)));
 		if (!this.layout.hasFilesOnHost()) {
-			this.warnings.addAll(new MountedFiles(this.project, model, files).embed(this.hosts));
+			this.warnings.addAll(new MountedFiles(this.project, model, files, mounted).embed(this.hosts));
 		}
 		model.setVariables(valuesOf(model.neededVariables()));
 		if (!model.services().keySet().containsAll(existing)) {
 			config("", "--profile=*", "--services").lines().forEach(model::keep);
 		}
 		return model;
+	}
+
+	/**
+	 * Returns the {@linkplain ModelDigest#settings settings} of the model before the node
+	 * has changed any.
+	 */
+	public Map<String, String> asRead() {
+		return this.asRead;
 	}
 
 	public Set<String> warnings() {
@@ -128,8 +145,9 @@ public final class ModelLoader {
 		arguments.addAll(List.of(words));
 		arguments.add(arguments.size() - 1, "config");
 		boolean hasHome = this.layout.hasFilesOnHost() && !this.options.home().isEmpty();
-		return read(new ComposeProgram.Command(arguments,
-				hasHome ? Map.of("PWD", folder, "HOME", this.options.home()) : Map.of("PWD", folder), input));
+		return read(new ComposeProgram.Command(arguments, hasHome
+				? Map.of("PWD", folder, "HOME", this.workspace.inside(this.options.home())) : Map.of("PWD", folder),
+				input));
 	}
 
 	/**
@@ -140,7 +158,9 @@ public final class ModelLoader {
 		List<String> names = new ArrayList<>(
 				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
 		if (!this.options.variables().isEmpty()) {
-			String shell = Files.writeString(this.workspace.root().resolve("shell.env"), this.options.toEnvFile())
+			String shell = Files
+				.writeString(this.workspace.root().resolve("shell.env"),
+						this.workspace.redirected(this.options.toEnvFile()))
 				.toString();
 			if (names.isEmpty() && this.files.containsKey(".env")) {
 				names.add(".env");

@@ -2,9 +2,12 @@ package com.deblox.dockermod.features.compose;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -19,6 +23,7 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -55,11 +60,20 @@ final class MountedFiles {
 	/** Whether the project has all files of the folders that it mounts read-only. */
 	private final boolean hasFolders;
 
-	MountedFiles(ProjectId project, ComposeModel model, Map<String, String> files) {
+	/** The snapshots, by the same paths. */
+	private final Map<String, SnapshotId> snapshots = new HashMap<>();
+
+	/** The files that containers mount already. */
+	private final List<MountedFile> mounted;
+
+	MountedFiles(ProjectId project, ComposeModel model, Map<String, String> files, List<MountedFile> mounted) {
+		this.mounted = mounted;
 		this.project = project;
 		this.model = model;
 		this.options = DeployOptions.of(files);
 		this.hasFolders = files.containsKey(DeployOptions.FILE);
+		this.options.snapshotsOf(project)
+			.forEach((path, id) -> this.snapshots.put(UnixPaths.resolve(model.folder(), path), id));
 		files.forEach((name, text) -> this.files.put(Path.of(model.folder(), name).toString(), text));
 		this.files.remove(Path.of(model.folder(), DeployOptions.FILE).toString());
 	}
@@ -74,11 +88,12 @@ final class MountedFiles {
 		});
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
 		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
-		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
-				mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
+		String obstacle = uses.isEmpty() ? null
+				: hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave), !this.snapshots.isEmpty()
+						? Capability.SNAPSHOTS : mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
 		if (obstacle != null && mountsFolder) {
-			throw BadRequests.badRequest("The project mounts a folder with its files, and " + obstacle
-					+ ": upgrade that host, or mount each file by its own name");
+			throw BadRequests.badRequest("The project mounts a folder or a file that is no small text, and " + obstacle
+					+ ": upgrade that host, or mount only text files, each by its own name");
 		}
 		for (Use use : uses) {
 			if (obstacle == null) {
@@ -147,6 +162,9 @@ final class MountedFiles {
 		String source = ComposeModel.text(mount.path("source"));
 		ObjectNode entry = JsonNodeFactory.instance.objectNode().put("target", mount.path("target").asString(""));
 		boolean isWritable = !mount.path("read_only").asBoolean(false);
+		if (this.snapshots.containsKey(source)) {
+			return use(service, source, entry, isWritable);
+		}
 		if (source.startsWith(this.model.folder())
 				&& this.files.keySet().stream().anyMatch((file) -> file.startsWith(source + "/"))) {
 			if (this.hasFolders && !isWritable) {
@@ -167,7 +185,7 @@ final class MountedFiles {
 	}
 
 	private @Nullable Use use(String service, String source, ObjectNode entry, boolean isWritable) {
-		String text = this.files.get(source);
+		String text = this.files.getOrDefault(source, this.snapshots.containsKey(source) ? "" : null);
 		return (text != null) ? new Use(service, source, text, entry, isWritable) : null;
 	}
 
@@ -177,18 +195,21 @@ final class MountedFiles {
 		String owner = ownerOf(use);
 		String key = (owner.equals(this.project.owner()) ? "" : plain(owner) + "_")
 				+ (isData ? FileVolumes.WRITTEN : FileVolume.KEY);
-		List<MountedFile> files = this.files.keySet()
+		String volume = this.project.name() + "_" + key;
+		List<MountedFile> files = new ArrayList<>();
+		SnapshotId snapshot = this.files.containsKey(use.source()) ? null : this.snapshots.get(use.source());
+		if (snapshot != null) {
+			files.add(new MountedFile(volume, owner, "", UnixPaths.relativize(this.model.folder(), use.source()), "",
+					number(use.entry().path("mode"), OCTAL, -1), number(use.entry().path("uid"), 10, -1),
+					number(use.entry().path("gid"), 10, -1), snapshot));
+		}
+		this.files.keySet()
 			.stream()
 			.filter((path) -> UnixPaths.isIn(path, List.of(use.source())))
-			.map((path) -> describe(path, use, this.project.name() + "_" + key, owner))
-			.toList();
-		// the path depends on the content, so compose notices a change, and a rollback
-		// finds the old file
-		String version = Sha256.hex(files.stream()
-			.map((file) -> String.join("\0", file.name(), file.text(),
-					file.mode() + " " + file.user() + " " + file.group()))
-			.collect(Collectors.joining("\0")));
-		String subpath = version.substring(0, 16) + "-" + plain(Objects.toString(Path.of(use.source()).getFileName()));
+			.forEach((path) -> files.add(describe(path, use, volume, owner)));
+		String subpath = findSubpath(files).orElseGet(() -> ((snapshot != null) ? FileVolume.SNAPSHOTS + "/" : "")
+				+ (isData ? versionOf(files) : RequestId.random().spanId()) + "-"
+				+ plain(use.source().substring(use.source().lastIndexOf('/') + 1)));
 		files.forEach((file) -> this.model.add(key, file.in(subpath)));
 		ObjectNode mount = this.model.entry("services", use.service()).withArrayProperty("volumes").addObject();
 		mount.put("type", "volume")
@@ -196,6 +217,37 @@ final class MountedFiles {
 			.put("read_only", !use.isWritable())
 			.set("target", use.entry().path("target"));
 		mount.putObject("volume").put("nocopy", true).put("subpath", subpath);
+	}
+
+	/**
+	 * Finds the path under which containers mount the same files already. Other files get
+	 * a new path, so compose notices the change. It is random, because whoever may
+	 * inspect a container could guess a password against a hash.
+	 */
+	private Optional<String> findSubpath(List<MountedFile> files) {
+		return Stream.concat(this.mounted.stream(), this.model.files().stream())
+			.filter((file) -> file.volume().equals(files.getFirst().volume()))
+			.collect(Collectors.groupingBy(MountedFile::subpath, LinkedHashMap::new, Collectors.toSet()))
+			.entrySet()
+			.stream()
+			.filter((known) -> known.getValue()
+				.equals(files.stream().map((file) -> file.in(known.getKey())).collect(Collectors.toSet())))
+			.map(Map.Entry::getKey)
+			.findFirst();
+	}
+
+	/**
+	 * The path of a file with data follows from its first content, so a rollback and a
+	 * restore find what a service has written.
+	 */
+	private static String versionOf(List<MountedFile> files) {
+		return Sha256
+			.hex(files.stream()
+				.map((file) -> String.join("\0", file.name(),
+						Optional.ofNullable(file.snapshot()).map(SnapshotId::index).orElse(file.text()),
+						file.mode() + " " + file.user() + " " + file.group()))
+				.collect(Collectors.joining("\0")))
+			.substring(0, 16);
 	}
 
 	/** Describes one file of a mount. Its path is relative to the source of the mount. */
@@ -207,7 +259,7 @@ final class MountedFiles {
 		return new MountedFile(volume, owner, path.substring(use.source().length()), name, text,
 				number(entry.path("mode"), OCTAL, own.mode()) & DeployOptions.PERMISSIONS,
 				number(entry.path("uid"), 10, Objects.requireNonNullElse(own.user(), 0L)),
-				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)));
+				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)), null);
 	}
 
 	private static String plain(String name) {

@@ -16,7 +16,7 @@
  */
 @ApplicationModule(id = "compose",
 		allowedDependencies = { "bytes", "capacity", "docker", "engine", "index", "labels", "linux", "membership",
-				"placement", "projectfiles", "projects", "routing", "settings", "web" })
+				"placement", "projectfiles", "projects", "routing", "settings", "web", "formats", "snapshots" })
 @NullMarked
 package com.deblox.dockermod.features.compose;
 

@@ -30,7 +30,8 @@ import tools.jackson.databind.node.MissingNode;
  * Reads the requests for an apply, a deploy and a rollback, and finds where the files
  * belong. A project keeps its folder, because relative paths lead to its data.
  */
-record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHistory history, DeployImages images) {
+record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHistory history, DeployImages images,
+		DeploySnapshots snapshots) {
 
 	private static final List<String> OF_DEPLOY = List.of("files", "options", "folder", "pull", "built", "logins",
 			"recreate", "accept");
@@ -60,8 +61,10 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		ProjectDraft.check(texts);
 		texts.put(DeployOptions.FILE, json.path("options").toString().replaceFirst("^$", "{}"));
 		StoredProject stored = this.files.stored(project);
-		DeployOptions options = DeployOptions.of(texts)
-			.keepModes(texts, (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files() : Map.of());
+		Map<String, String> before = (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files()
+				: Map.of();
+		DeployOptions options = DeployOptions.of(texts).keepModes(texts, before);
+		options = options.snapshots().isEmpty() ? options : this.snapshots.keepLike(project, options, before);
 		texts.put(DeployOptions.FILE, options.toJson());
 		ProjectDraft.check(texts);
 		String pull = json.path("pull").asString("always");
@@ -131,7 +134,8 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
-				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings),
+				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings,
+						(earlier != null) ? null : json.path("options")),
 				Optional.ofNullable(earlier).map(Deploy::number).orElse(null), DeployOrder.Extras.of(json));
 	}
 

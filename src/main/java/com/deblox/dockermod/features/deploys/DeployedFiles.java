@@ -32,7 +32,7 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  * Saves the files of a deploy, and gives the former ones back after a failure.
  */
 record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes, ProjectContainers containers,
-		DeployHistory history) {
+		DeployHistory history, DeploySnapshots snapshots, FolderMounts folder) {
 
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
 		.withZone(ZoneOffset.UTC);
@@ -64,6 +64,8 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 	void save(DeployRun run, Deploy deploy) {
 		ComposeModel model = run.model();
 		SentFiles sent = run.order().sent();
+		this.snapshots.secure(run);
+		this.folder.save(run, nameOf(deploy)).forEach(run.progress()::print);
 		this.volumes.fill(run.project(),
 				model.files().stream().filter((file) -> file.isPortable() || this.files.isHome(run.project())).toList(),
 				run.context());
@@ -130,6 +132,12 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		Map<String, String> texts = new HashMap<>(last);
 		texts.putAll(former.onHost());
 		this.files.rollBack(deploy.layout(), failed, texts, nameOf(deploy), context).forEach(progress::print);
+		if (!former.applied()) {
+			((deploy.rollbackTo() == null && DeployOptions.of(deploy.files()).cameFromOwnFolder())
+					? this.folder.revert(deploy, last, old, nameOf(deploy))
+					: this.folder.undo(deploy, nameOf(deploy), context))
+				.forEach(progress::print);
+		}
 		return true;
 	}
 
@@ -177,7 +185,8 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 			return !last.get(name).equals(deploy.files().get(name));
 		}
 		// a file counts as new only in a folder that the last deploy has read on the host
-		return DeployOptions.of(last).cameFromOwnFolder()
+		return DeployOptions.of(last).cameFromOwnFolder() && DeployOptions.of(deploy.files()).cameFromOwnFolder()
+				&& deploy.rollbackTo() == null && !DeployOptions.of(last).isInSnapshot(name)
 				&& !UnixPaths.isIn(name, DeployOptions.of(last).unsent().keySet())
 				&& old.stream()
 					.flatMap(ContainerView::mounts)

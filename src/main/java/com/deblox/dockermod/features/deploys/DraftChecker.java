@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -58,8 +59,11 @@ final class DraftChecker {
 
 	private final LostReplicas lost;
 
+	private final DeploySnapshots snapshots;
+
 	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectPlaces places, ProjectFiles files,
-			FileHosts hosts, NodePorts ports, DeployPlanner planner, LostReplicas lost) {
+			FileHosts hosts, NodePorts ports, DeployPlanner planner, LostReplicas lost, DeploySnapshots snapshots) {
+		this.snapshots = snapshots;
 		this.lost = lost;
 		this.planner = planner;
 		this.program = program;
@@ -79,7 +83,8 @@ final class DraftChecker {
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
 					context.caller());
-			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()));
+			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
+					this.files.mounted(project));
 			Map<String, String> images = model.services()
 				.keySet()
 				.stream()
@@ -89,8 +94,11 @@ final class DraftChecker {
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
 			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, waiting, context);
-			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context),
-					new ComposeWarnings());
+			ComposeWarnings findings = new ComposeWarnings();
+			goal.outdated().addAll(this.snapshots.check(project, order, model, findings));
+			Optional.ofNullable(order.sent())
+				.ifPresent((sent) -> sent.compare(loader.asRead(), layout.folder(), findings));
+			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context), findings);
 			loaded.findings().warnings().addAll(loader.warnings());
 		}
 		HostConflicts conflicts = new HostConflicts(project, loaded.model(), loaded.findings());
@@ -101,7 +109,7 @@ final class DraftChecker {
 		new MissingFiles(loaded.model(), layout, draft.files(), existing).report(
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
 				loaded.findings());
-		new MissingData(this.files, project, loaded).report(context);
+		new MissingData(this.files, project, loaded).report(order, context);
 		checkOutside(project, order, loaded.findings(), context);
 		checkMovedFiles(project, loaded);
 		checkFolder(project, order, loaded.findings());
@@ -111,12 +119,13 @@ final class DraftChecker {
 		if (sent != null) {
 			sent.check(project, loaded.model(), loaded.findings());
 			checkWaitingFiles(project, loaded, sent);
-			if (order.rollbackTo() == null) {
-				checkLostValues(project, loaded, references.emptyVariables(layout), context);
-			}
+
 		}
 		else {
 			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
+		}
+		if (order.rollbackTo() == null && (sent != null || draft.files().containsKey(DeployOptions.FILE))) {
+			checkLostValues(project, loaded, references.emptyVariables(layout), context);
 		}
 		return loaded;
 	}
@@ -202,7 +211,7 @@ final class DraftChecker {
 			throws IOException, InterruptedException {
 		try (Workspace workspace = new Workspace()) {
 			return new ModelLoader(this.program, workspace, project, layout, this.hosts, context.caller()).load(texts,
-					Set.of());
+					Set.of(), List.of());
 		}
 	}
 
@@ -215,8 +224,8 @@ final class DraftChecker {
 		Set<String> outside = DeployOptions.of(draft.files()).outside().keySet();
 		for (String name : references.envFiles()) {
 			// do not warn of a file that the node or the command has looked for
-			if (!draft.files().containsKey(name) && !outside.contains(name)
-					&& !((draft.onHost() || order.sent() != null) && ProjectDraft.isName(name))) {
+			if (!draft.files().containsKey(name) && !outside.contains(name) && order.sent() == null
+					&& !(draft.onHost() && ProjectDraft.isName(name))) {
 				findings.add(false, "The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}
@@ -266,7 +275,7 @@ final class DraftChecker {
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, loaded.layout(), this.hosts,
 					context.caller());
-			ComposeModel model = loader.load(texts, Set.of());
+			ComposeModel model = loader.load(texts, Set.of(), this.files.mounted(project));
 			ComposePlan plan = new ComposePlan(model, loaded.containers());
 			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),
 					new EnvReferences(texts).unsetVariables(loaded.layout()));
@@ -290,7 +299,7 @@ final class DraftChecker {
 		if (order.draft().onHost() && this.files.isHome(project)) {
 			Map<String, String> sent = DeployOptions.of(order.draft().files()).outside();
 			this.files.readOutside(order.layout(), sent, context).forEach((name, text) -> {
-				String path = UnixPaths.clean(order.layout().folder() + "/" + name);
+				String path = UnixPaths.resolve(order.layout().folder(), name);
 				if (!text.equals(sent.get(name))) {
 					findings.add(true,
 							"The file " + path + " on " + project.node()

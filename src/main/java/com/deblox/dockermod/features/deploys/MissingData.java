@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -20,11 +22,13 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  */
 record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded draft) {
 
-	void report(RequestContext context) {
+	void report(DeployOrder order, RequestContext context) {
 		if (!context.caller().isAdmin() || !this.files.isHome(this.project)) {
 			return;
 		}
 		String own = this.draft.layout().folder();
+		reportUnsent(order, context);
+		DeployOptions options = DeployOptions.of(order.draft().files());
 		List<Bind> binds = new ArrayList<>();
 		this.draft.model()
 			.services()
@@ -38,7 +42,8 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 					findSource(service, UnixPaths.clean(ComposeModel.text(mount.path("target"))))
 						.or(() -> Optional.of(source).filter((same) -> isInside && hasLostFolder()))
 						.filter((former) -> isInside
-								? !this.draft.goal().files().containsKey(source.substring(own.length() + 1))
+								? Stream.of(this.draft.goal().files(), options.snapshots())
+									.noneMatch((sent) -> sent.containsKey(source.substring(own.length() + 1)))
 								: !former.equals(source))
 						.ifPresent((former) -> binds.add(new Bind(service, former, isInside ? own : source,
 								isInside ? source.substring(own.length()) : "")));
@@ -52,6 +57,29 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 							+ ", and would start on an empty folder, because " + this.project.node() + " has no "
 							+ folder + bind.rest() + ": move the data there, or correct the path."));
 		});
+	}
+
+	/**
+	 * Objects to the folders that have files on the client, that it takes for data, and
+	 * that the host lacks.
+	 */
+	private void reportUnsent(DeployOrder order, RequestContext context) {
+		List<String> names = Optional.ofNullable(order.sent())
+			.filter((sent) -> !sent.isSameFolder())
+			.map(SentFiles::request)
+			.stream()
+			.flatMap((options) -> options.path("data").valueStream())
+			.map((name) -> name.asString(""))
+			.filter((name) -> !UnixPaths.isIn(name, List.of("..")))
+			.toList();
+		List<String> missing = names.isEmpty() ? names
+				: this.files.findMissing(this.draft.layout().folder(), names, context);
+		if (!missing.isEmpty()) {
+			this.draft.findings()
+				.add(true, "A service would get an empty folder in the place of your " + String.join(", ", missing)
+						+ ", because a folder that a service may write to is not sent: add :ro to its mounts, or copy it to "
+						+ this.draft.layout().folder() + " on " + this.project.node() + ".");
+		}
 	}
 
 	/** Finds the folder of the home that a service mounts at a path now. */

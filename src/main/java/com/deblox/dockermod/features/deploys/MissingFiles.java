@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import tools.jackson.databind.JsonNode;
 
@@ -87,8 +88,12 @@ final class MissingFiles {
 		}
 		String name = path.substring(folder.length());
 		boolean isMounted = this.mounted.contains(path);
-		boolean isKnown = this.files.containsKey(name) || (isMounted && this.layout.hasFilesOnHost());
-		if (!isKnown && (isFile || name.contains("\\") || FILE.matcher(path).matches() || !similar(name).isEmpty())) {
+		DeployOptions options = DeployOptions.of(this.files);
+		boolean isKnown = this.files.containsKey(name) || options.snapshots().containsKey(name)
+				|| (isMounted && this.layout.hasFilesOnHost());
+		if (!isKnown && (isFile
+				|| (options.isInSnapshot(name) && !this.layout.hasFilesOnHost() && !this.model.mayWrite(name))
+				|| name.contains("\\") || FILE.matcher(path).matches() || !similar(name).isEmpty())) {
 			uses.add(new Use(service, name, isMounted));
 		}
 	}

@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -29,6 +30,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -184,11 +186,7 @@ public final class Projects {
 	 */
 	EngineResponse send(Target target, String verb, @Nullable Long to, @Nullable String turn, InputStream body)
 			throws IOException {
-		ProjectId project = find(target);
-		if (verb.endsWith("deploy") && target.node() == null && this.dispatch.isHomeGone(project)) {
-			// only its files are left, and a deploy brings its own
-			project = new ProjectId(project.name(), project.owner(), this.cluster.self().value());
-		}
+		ProjectId project = verb.endsWith("deploy") ? findForDeploy(target) : find(target);
 		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
@@ -203,7 +201,34 @@ public final class Projects {
 				&& !DeployOptions.of(stored.files()).outside().isEmpty()) {
 			throw NodeCalls.older(new NodeName(project.node()), "would ignore the files above the project's folder");
 		}
+		if (stored != null && verb.matches("check|up|.*rollback")
+				&& Stream.concat(Stream.of(stored.files()), this.history.of(project).stream().map(Deploy::files))
+					.anyMatch((files) -> !DeployOptions.of(files).snapshots().isEmpty())) {
+			this.cluster.node(project.node()).require(Capability.SNAPSHOTS, Snapshots.LACK);
+		}
 		return this.dispatch.send(project, verb, to, turn, (draft.length > 0) ? draft : null, target.context());
+	}
+
+	/**
+	 * If the home is gone for good, only the files are left, and a deploy brings its own.
+	 */
+	private ProjectId findForDeploy(Target target) {
+		ProjectId project = find(target);
+		return (target.node() == null && this.dispatch.isHomeGone(project))
+				? new ProjectId(project.name(), project.owner(), this.cluster.self().value()) : project;
+	}
+
+	/**
+	 * Returns the node that will deploy a project. An older node would drop its
+	 * snapshots, so the cluster must have none.
+	 */
+	NodeName receiverOfBlobs(Target target) {
+		ProjectId project = findForDeploy(target);
+		this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.state() == NodeState.UP)
+			.forEach((node) -> node.require(Capability.SNAPSHOTS, Snapshots.LACK));
+		return this.places.runnerOf(project);
 	}
 
 	/** Waits until no other change holds a project, and keeps it for the client. */

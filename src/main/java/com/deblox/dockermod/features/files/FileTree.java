@@ -133,8 +133,18 @@ record FileTree(Engine engine, RequestContext context, String container, String 
 
 	/** Unpacks an archive in a folder. */
 	void write(String folder, InputStream archive, Deadline deadline) {
+		write(folder, archive, deadline, true);
+	}
+
+	/** Replaces whatever has a path, also a folder, with an empty file. */
+	void truncate(String path) {
+		write("/", TarHeaders.archive(TarHeaders.file(path.substring(1), 0, 0, 0, 0, 0), InputStream.nullInputStream()),
+				Deadline.in(TIME), false);
+	}
+
+	private void write(String folder, InputStream archive, Deadline deadline, boolean keepsFolders) {
 		EngineRequest put = request("PUT", folder);
-		checked(this.engine.execute(put.withPath(put.path().with("noOverwriteDirNonDir", 1))
+		checked(this.engine.execute(put.withPath(put.path().with("noOverwriteDirNonDir", keepsFolders ? 1 : 0))
 			.withDeadline(deadline)
 			.withHeader("Content-Type", "application/x-tar")
 			.withStreaming(StreamOptions.of(archive)))).close();

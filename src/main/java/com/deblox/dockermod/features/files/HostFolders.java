@@ -7,11 +7,13 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.TarHeaders;
@@ -22,6 +24,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes small text files in the volumes of this host, and for administrators
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class HostFolders {
 
 	private static final long PRIVATE = 0b110_000_000;
+
+	private static final Duration UNPACK_TIME = Duration.ofMinutes(10);
 
 	private final VolumeHelpers helpers;
 
@@ -151,6 +156,28 @@ public final class HostFolders {
 				this.tree.write("/", TarHeaders.archive(mark, InputStream.nullInputStream()),
 						Deadline.in(FileTree.TIME));
 			}
+		}
+
+		/** Unpacks an archive of any size. */
+		public void unpack(InputStream archive) {
+			this.tree.write("/", archive, Deadline.in(UNPACK_TIME));
+		}
+
+		/** Returns the sizes of the files in a small folder, by their names. */
+		public Map<String, Long> list(String folder) {
+			return !has(folder) ? Map.of()
+					: JsonMapper.shared()
+						.readTree(FolderListing.of(this.tree, FileTree.clean(folder)))
+						.path("entries")
+						.valueStream()
+						.collect(Collectors.toMap((entry) -> entry.path("name").asString(),
+								(entry) -> entry.path("size").asLong(0), Math::max));
+		}
+
+		/** Removes a file, or a folder with all that it has. */
+		public void removeAll(String name) {
+			this.tree.truncate(FileTree.clean(name));
+			remove(name);
 		}
 
 		/** Whether anything has this name. A link counts, wherever it leads. */

@@ -22,6 +22,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
@@ -214,7 +215,12 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 */
 	private void checkProjectFiles(MoveSelection selection, NodeName target) {
 		if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
-			Moves.require(this.hosts.nodes().get(target), Capability.FILE_MOUNTS,
+			Moves.require(this.hosts.nodes().get(target),
+					selection.containers()
+						.stream()
+						.flatMap((one) -> one.settings().mounts().stream())
+						.anyMatch((mount) -> mount.subpath().startsWith(FileVolume.SNAPSHOTS + "/"))
+								? Capability.SNAPSHOTS : Capability.FILE_MOUNTS,
 					"cannot mount the files of " + selection.order().name());
 		}
 	}

@@ -8,6 +8,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.server.web.BadRequests;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +29,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param variables the variables of the shell that the files use
  * @param modes the permissions and owners of the mounted files, by their names
  * @param outside the texts that compose reads above the folder, by paths such as
- * {@code ../common.env}. They are never written to a host
+ * {@code ../common.env} or {@code /etc/shop.env}. They are never written to a host
  * @param home what {@code ~} means on the host, or an empty string
  * @param unsent a digest of each mounted file or folder that only the folder on the host
  * has, or an empty string if no client has seen it there
  * @param ofHost the files that came from the folder on the host, because the client
  * lacked them
  * @param ownFolder whether the client has read all files in the folder on the host
+ * @param snapshots the id of the snapshot of each mounted path that is not among the
+ * texts. A text below such a path takes the place of the snapshot's file
+ * @param proxies the client's entry under {@code proxies} in Docker's {@code config.json}
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes,
@@ -40,7 +46,9 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) String home,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> unsent,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ofHost,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean ownFolder) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean ownFolder,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> snapshots,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> proxies) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";
@@ -63,11 +71,19 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		home = Objects.requireNonNullElse(home, "").matches("/\\P{Cntrl}*") ? home : "";
 		unsent = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(unsent, Map.of())));
 		ofHost = List.copyOf(Objects.requireNonNullElse(ofHost, List.of()));
+		proxies = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(proxies, Map.of())));
+		snapshots = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(snapshots, Map.of())));
+		snapshots.forEach((path, id) -> {
+			if (!DockerFormat.isId(id) || !(path.equals(".")
+					|| (path.matches("[^/\\x00][^\\x00]*") && UnixPaths.clean(path).equals(path)))) {
+				throw new IllegalArgumentException("A snapshot needs a clean, relative path");
+			}
+		});
 		Stream.of(composeFiles, envFiles, ofHost).flatMap(List::stream).forEach(ProjectDraft::checkName);
 		if (outside.size() > ProjectDraft.MOST_FILES) {
 			throw ProjectDraft.tooLarge();
 		}
-		outside.keySet().forEach((name) -> ProjectDraft.checkName(name.replaceFirst("^(\\.\\./){1,20}", "")));
+		outside.keySet().forEach((name) -> ProjectDraft.checkName(name.replaceFirst("^(\\.\\./){1,20}|^/", "")));
 	}
 
 	/**
@@ -108,7 +124,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 					: mode;
 		});
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept, this.outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder);
+				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies);
 	}
 
 	/**
@@ -120,12 +136,12 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		digests.replaceAll((path, digest) -> "");
 		digests.putAll(seen.unsent);
 		return new DeployOptions(composeFiles, this.envFiles, this.profiles, this.variables, this.modes, this.outside,
-				home, digests, ofHost, this.ownFolder);
+				home, digests, ofHost, this.ownFolder, this.snapshots, this.proxies);
 	}
 
 	public DeployOptions inOwnFolder() {
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
-				this.outside, this.home, this.unsent, this.ofHost, true);
+				this.outside, this.home, this.unsent, this.ofHost, true, this.snapshots, this.proxies);
 	}
 
 	public boolean cameFromOwnFolder() {
@@ -134,7 +150,24 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 
 	public DeployOptions withOutside(Map<String, String> outside) {
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes, outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder);
+				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies);
+	}
+
+	public DeployOptions withSnapshots(Map<String, String> snapshots) {
+		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
+				this.outside, this.home, this.unsent, this.ofHost, this.ownFolder, snapshots, this.proxies);
+	}
+
+	/** Returns the snapshots by their paths in the project. */
+	public Map<String, SnapshotId> snapshotsOf(ProjectId project) {
+		Map<String, SnapshotId> ids = new TreeMap<>();
+		this.snapshots.forEach((path, id) -> ids.put(path, new SnapshotId(project.owner(), project.name(), id)));
+		return ids;
+	}
+
+	/** Whether a file of the project lies in one of the snapshots. */
+	public boolean isInSnapshot(String name) {
+		return this.snapshots.containsKey(".") || UnixPaths.isIn(name, this.snapshots.keySet());
 	}
 
 	/** Returns the files of a project with these options among them. */

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.projectfiles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.BytePattern;
 import com.deblox.dockermod.base.client.CreateRequest;
@@ -22,6 +23,7 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,7 +63,13 @@ public final class FileSupplyFilter implements EngineFilter {
 			try {
 				findFiles(spec).forEach((volume, files) -> {
 					provide(volume, spec, host);
-					this.writer.write(volume, files, request.context());
+					// write all texts, because a backup can read the volume on any host
+					this.writer.write(volume,
+							files.stream()
+								.filter((file) -> !file.path().startsWith(FileVolume.SNAPSHOTS + "/")
+										|| mounts(new CreateRequest(spec).settings().mounts(), file.subpath()))
+								.toList(),
+							(subpath) -> isUnused(subpath, volume, spec, host), request.context());
 				});
 			}
 			catch (DaemonError ex) {
@@ -84,7 +92,7 @@ public final class FileSupplyFilter implements EngineFilter {
 			if (!FileVolume.isName(volume) || path.isEmpty()) {
 				continue;
 			}
-			// write all files of the volume, because a backup can read it from any host
+
 			List<MountedFile> stored = this.store.findMounted(Provenance.ownerOfResource(spec), volume);
 			if (stored.stream().anyMatch((file) -> file.subpath().equals(path))) {
 				files.put(volume, stored);
@@ -115,6 +123,24 @@ public final class FileSupplyFilter implements EngineFilter {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					this.self + " has a volume " + name + " of another owner: remove that one, or rename the project");
 		}
+	}
+
+	/**
+	 * Whether neither the project nor any container of this host needs a copy of a
+	 * snapshot.
+	 */
+	private boolean isUnused(String subpath, String volume, JsonNode spec, EngineClient host) {
+		return this.store.findMounted(Provenance.ownerOfResource(spec), volume)
+			.stream()
+			.noneMatch((file) -> file.subpath().equals(subpath))
+				&& host.list("volume", volume)
+					.stream()
+					.flatMap((row) -> Stream.ofNullable(host.find(row.id())))
+					.noneMatch((container) -> mounts(container.settings().mounts(), subpath));
+	}
+
+	private static boolean mounts(List<MountRequest> mounts, String subpath) {
+		return mounts.stream().anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(subpath)));
 	}
 
 }

@@ -55,7 +55,7 @@ public record FileVolumes(Cluster cluster, VolumeWriter writer) {
 	public void fill(ProjectId project, Collection<MountedFile> files, RequestContext context) {
 		files.stream().collect(Collectors.groupingBy(MountedFile::volume)).forEach((volume, own) -> {
 			create(project, volume, own.getFirst().owner(), context);
-			this.writer.write(volume, own, context);
+			this.writer.write(volume, own, (subpath) -> false, context);
 		});
 	}
 

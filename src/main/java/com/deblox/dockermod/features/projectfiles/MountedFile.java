@@ -1,6 +1,9 @@
 package com.deblox.dockermod.features.projectfiles;
 
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a project's file, as containers mount it. Other versions of the node
@@ -8,15 +11,17 @@ import com.deblox.dockermod.base.labels.FileVolume;
  *
  * @param volume the name of its volume
  * @param owner the owner of this volume, or an empty string for the administrators
- * @param path its name in this volume, which contains a hash of the following components
+ * @param path its name in this volume, which changes with the following components
  * @param name its name in the project
  * @param text its content
  * @param mode its permissions
  * @param user the uid of its owner in the container
  * @param group the gid of its group there
+ * @param snapshot the file or folder that stands in the place of the text, or
+ * {@code null}. It keeps its own mode and owner where those above are negative
  */
 public record MountedFile(String volume, String owner, String path, String name, String text, long mode, long user,
-		long group) {
+		long group, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SnapshotId snapshot) {
 
 	/** Whether each host can get this file. A volume with data stays on its host. */
 	public boolean isPortable() {
@@ -25,16 +30,19 @@ public record MountedFile(String volume, String owner, String path, String name,
 
 	/** Returns what containers mount of the volume: this file, or its folder. */
 	public String subpath() {
-		return this.path.split("/", 2)[0];
+		int end = this.path.indexOf('/',
+				this.path.startsWith(FileVolume.SNAPSHOTS + "/") ? FileVolume.SNAPSHOTS.length() + 1 : 0);
+		return (end < 0) ? this.path : this.path.substring(0, end);
 	}
 
 	public MountedFile in(String subpath) {
 		return new MountedFile(this.volume, this.owner, subpath + this.path, this.name, this.text, this.mode, this.user,
-				this.group);
+				this.group, this.snapshot);
 	}
 
 	MountedFile withText(String text) {
-		return new MountedFile(this.volume, this.owner, this.path, this.name, text, this.mode, this.user, this.group);
+		return new MountedFile(this.volume, this.owner, this.path, this.name, text, this.mode, this.user, this.group,
+				this.snapshot);
 	}
 
 	/** Leaves out the text, which can hold secrets. */

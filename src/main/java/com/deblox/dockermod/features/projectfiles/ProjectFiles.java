@@ -199,7 +199,7 @@ public final class ProjectFiles {
 	public Map<String, String> readOutside(ProjectLayout layout, Map<String, String> texts, RequestContext context) {
 		Map<String, String> current = new TreeMap<>(texts);
 		current.replaceAll((name, text) -> {
-			String path = UnixPaths.clean(layout.folder() + "/" + name);
+			String path = UnixPaths.resolve(layout.folder(), name);
 			return readOnHost(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
 				.values()
 				.stream()

@@ -41,8 +41,7 @@ public record ProjectLayout(String folder, List<String> composeFiles, List<Strin
 	private static List<String> names(JsonNode label, String folder) {
 		return Stream.of(label.asString("").split(",", -1))
 			.filter((path) -> !path.isEmpty() && !path.equals("-") && !path.contains("\0"))
-			.map((path) -> UnixPaths.relativize(folder,
-					UnixPaths.clean(path.startsWith("/") ? path : folder + "/" + path)))
+			.map((path) -> UnixPaths.relativize(folder, UnixPaths.resolve(folder, path)))
 			.toList();
 	}
 

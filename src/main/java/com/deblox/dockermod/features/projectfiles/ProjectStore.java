@@ -115,6 +115,14 @@ public final class ProjectStore {
 		}
 	}
 
+	/**
+	 * Returns the records of all projects, or {@code null} if this node cannot read some
+	 * of them.
+	 */
+	public @Nullable Collection<StoredProject> all() {
+		return this.map.isOpened() ? this.map.copy().all().values() : null;
+	}
+
 	public String failure() {
 		return this.map.failure();
 	}

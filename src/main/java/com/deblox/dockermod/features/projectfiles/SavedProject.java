@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,14 @@ public record SavedProject(String name, String owner, ProjectLayout layout, Map<
 		kept.keySet().removeIf((file) -> UnixPaths.isIn(pathOf(file), paths));
 		return (!kept.isEmpty() && kept.keySet().containsAll(this.layout.composeFiles()))
 				? new SavedProject(this.name, this.owner, this.layout, kept) : null;
+	}
+
+	/**
+	 * Returns the snapshots that a backup must carry. It has a folder of the host anyway.
+	 */
+	public List<SnapshotId> snapshots() {
+		return this.layout.hasFilesOnHost() ? List.of() : List
+			.copyOf(DeployOptions.of(this.files).snapshotsOf(new ProjectId(this.name, this.owner, "")).values());
 	}
 
 	public String pathOf(String file) {

@@ -4,15 +4,29 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.docker.TarHeaders;
+import com.deblox.dockermod.base.docker.TarStream;
+import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 
 /**
  * Writes mounted files into the volumes of this host. Thread-safe.
@@ -21,7 +35,12 @@ final class VolumeWriter {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+	/** Has a file for each copy of a snapshot, which is empty until the copy is whole. */
+	private static final String MARKS = "." + FileVolume.SNAPSHOTS;
+
 	private final HostFolders folders;
+
+	private final Snapshots snapshots;
 
 	private final Clock clock;
 
@@ -32,7 +51,8 @@ final class VolumeWriter {
 	 */
 	private final Lock turn = new ReentrantLock(true);
 
-	VolumeWriter(HostFolders folders, Clock clock) {
+	VolumeWriter(HostFolders folders, Snapshots snapshots, Clock clock) {
+		this.snapshots = snapshots;
 		this.folders = folders;
 		this.clock = clock;
 	}
@@ -40,19 +60,63 @@ final class VolumeWriter {
 	/**
 	 * Writes only the files that a volume lacks, because a container may have changed the
 	 * others.
+	 * @param isUnused selects the copies of snapshots to remove, by their subpaths
 	 */
-	void write(String volume, Collection<MountedFile> files, RequestContext context) {
+	void write(String volume, Collection<MountedFile> files, Predicate<String> isUnused, RequestContext context) {
+		Map<Boolean, List<MountedFile>> inSnapshot = files.stream()
+			.collect(Collectors.partitioningBy((file) -> file.path().startsWith(FileVolume.SNAPSHOTS + "/")));
 		awaitTurn(volume);
 		try (HostFolders.Folder folder = this.folders.openVolume(volume, context.privileged())) {
-			for (MountedFile file : files) {
+			for (MountedFile file : inSnapshot.getOrDefault(false, List.of())) {
 				byte[] bytes = file.text().getBytes(StandardCharsets.UTF_8);
 				folder.add(TarHeaders.file(file.path(), bytes.length, file.mode(), file.user(), file.group(),
 						this.clock.instant().getEpochSecond()), bytes);
 			}
+			Map<String, List<MountedFile>> copies = inSnapshot.getOrDefault(true, List.of())
+				.stream()
+				.collect(Collectors.groupingBy(MountedFile::subpath, TreeMap::new, Collectors.toList()));
+			(copies.isEmpty() ? Map.<String, Long>of() : folder.list(MARKS)).forEach((name, size) -> {
+				String subpath = FileVolume.SNAPSHOTS + "/" + name;
+				if (size == 0 || isUnused.test(subpath)) {
+					mark(folder, subpath, "");
+					folder.removeAll(subpath);
+					folder.remove("." + subpath);
+				}
+				else if (copies.containsKey(subpath) && folder.has(subpath)) {
+					copies.remove(subpath);
+				}
+			});
+			copies.forEach((subpath, parts) -> {
+				mark(folder, subpath, "");
+				folder.unpack(new TarStream(entriesOf(parts).entrySet().stream()));
+				mark(folder, subpath, "whole");
+			});
 		}
 		finally {
 			this.turn.unlock();
 		}
+	}
+
+	private static void mark(HostFolders.Folder folder, String subpath, String text) {
+		folder.unpack(new TarStream(Stream.of(Map.entry("." + subpath, TreeFile.of(text)))));
+	}
+
+	/** Lays the texts of one mount over its snapshot, which comes first. */
+	private Map<String, TreeFile> entriesOf(List<MountedFile> parts) {
+		Map<String, TreeFile> entries = new LinkedHashMap<>();
+		for (MountedFile part : parts) {
+			SnapshotId snapshot = part.snapshot();
+			if (snapshot != null) {
+				this.snapshots.provide(snapshot);
+				entries.putAll(this.snapshots.open(snapshot, part.path()));
+			}
+			TreeFile file = (snapshot != null) ? Objects.requireNonNull(entries.get(part.path()))
+					: TreeFile.of(part.text());
+			Snapshot.Entry own = file.entry();
+			entries.put(part.path(), file.with((part.mode() < 0) ? own.mode() : part.mode(),
+					(part.user() < 0) ? own.user() : part.user(), (part.group() < 0) ? own.group() : part.group()));
+		}
+		return entries;
 	}
 
 	private void awaitTurn(String volume) {

@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
+import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.output.CliJson;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import static com.deblox.dockermod.cli.projects.DeployFixture.PATH;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -77,6 +80,8 @@ class DeployCommandTests {
 				""", ""));
 		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=600&rollback=false",
 				"POST " + PATH + "deploy/preview", "POST " + PATH + "deploy?node=node2&turn=t1");
+		assertThat(((ObjectNode) this.user.sent("/options")).remove("model").propertyNames()).contains("web.image",
+				"db");
 		assertThat(this.user.deploys).containsExactly(CliJson
 			.read("""
 					{"files": {"compose.yaml": "services: {web: {image: 'shop:${TAG}'}} # $SECRET"},
@@ -164,20 +169,23 @@ class DeployCommandTests {
 		mounts("./acme.json", "./conf:ro", "./conf/cache", "./data:ro", "./data", "./data/uploads:ro", "./alias:ro",
 				"./missing", this.user.write("../host.conf", "host") + ":ro");
 		assertThat(this.user.deploy().out()).contains("sends a folder): alias, conf/cache, data, data/uploads\n");
-		assertThat(this.user.sent("/files").propertyNames()).containsExactly("compose.yaml", "acme.json", "conf/link",
-				"conf/sites/a b.conf");
+		assertThat(this.user.sent("/files").propertyNames()).containsExactly("compose.yaml", "acme.json");
+		assertThat(this.user.sent("/options/snapshots").propertyNames()).containsExactly("conf");
+		assertThat(this.user.sent("/options/data")).hasSize(4);
+		assertThat(this.user.blobs).hasSize(2).contains(Sha256.hex("a"));
 		assertThat(this.user.sent("/files/acme.json").asString()).isEqualTo("\uFEFF{}\r\n");
 		assertThat(this.user.sent("/options/modes/acme.json/mode").asInt()).isEqualTo(0b110_000_000);
 		assertThat(this.user.sent("/options/modes/acme.json/user").asInt())
 			.isEqualTo(Files.getAttribute(acme, "unix:uid"));
 		this.user.preview("\"sameFolder\": true,");
 		assertThat(this.user.deploy().out()).doesNotContain("Left out");
+		assertThat(this.user.blobs).hasSize(2);
 	}
 
 	@Test
 	void deployWhenAFileCannotBeSentNeedsTheSameFolderOrForce() throws IOException {
 		Files.write(this.user.project.resolve("logo.png"), new byte[] { (byte) 0x89 });
-		this.user.write("big.sql", "x".repeat(120_000));
+		this.user.write("big.sql", "x".repeat(2_000_000));
 		this.user.write("../shared/a", "a");
 		this.user.write("names/a:b", "a");
 		Files.createSymbolicLink(Files.createDirectory(this.user.project.resolve("links")).resolve("out"),
@@ -186,16 +194,23 @@ class DeployCommandTests {
 			this.user.write("many/" + i, "a");
 		}
 		mounts("./logo.png:ro", "./big.sql:ro", "../shared:ro", "./many:ro", "./links:ro", "./names:ro");
-		assertThat(this.user.deploy().err()).contains("logo.png is no text in UTF-8",
-				"big.sql cannot be sent, because a project can have", "many cannot be sent, because a project can have",
-				"../shared cannot be sent, because it is outside", "the link links/out leads to no file of the project",
-				"does not accept the name names/a:b", "add --force");
+		assertThat(this.user.deploy().err()).contains(
+				"big.sql cannot be sent, because a deploy can send 30 files with 1 MB", "many cannot be sent",
+				"add --force");
 		assertThat(this.user.deploys).isEmpty();
 		assertThat(this.user.deploy("--force").err()).contains("Warning: big.sql");
+		assertThat(this.user.sent("/options/snapshots").propertyNames()).containsExactlyInAnyOrder("logo.png",
+				"../shared", "links", "names");
 		assertThat(this.user.sent("/files").propertyNames()).containsExactly("compose.yaml");
 		this.user.preview("\"sameFolder\": true,");
 		assertThat(this.user.deploy().err()).isEmpty();
-		assertThat(this.user.deploys).hasSize(2);
+		JsonNode digest = this.user.sent("/options/unsent/big.sql");
+		this.user.write("big.sql", "y".repeat(2_000_000));
+		assertThat(this.user.deploy().out()).contains("no rollback brings them back: big.sql, many");
+		assertThat(this.user.sent("/options/unsent/big.sql")).isNotEqualTo(digest);
+		this.user.preview("");
+		this.user.node.routes("").error(PATH + "blobs/missing", 404, "{\"error\": \"There is nothing at this path\"}");
+		assertThat(this.user.deploy().err()).contains("logo.png cannot be sent, because the node at", "older version");
 	}
 
 	@Test

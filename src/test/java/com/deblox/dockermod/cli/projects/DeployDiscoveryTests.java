@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -111,7 +112,7 @@ class DeployDiscoveryTests {
 		assertThat(project.model().at("/services/web/image").asString()).isEqualTo("x:2");
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		new DeployFiles(project).addTo(request);
-		assertThat(request.path("options")).isEqualTo(CliJson.read("""
+		assertThat((JsonNode) request.withObjectProperty("options").without("model")).isEqualTo(CliJson.read("""
 				{"composeFiles": ["a.yaml", "b.yaml"], "envFiles": [], "profiles": [], "modes": {},
 				"variables": {"TAG": "2", "WORD": "a$b"}}"""));
 	}
@@ -124,8 +125,9 @@ class DeployDiscoveryTests {
 		this.user.write("../conf/a", "a");
 		this.user.write("../data/a", "a");
 		String envFile = this.user.write("prod.env", "UP=..").toString();
-		assertThat(this.user.deploy("--env-file", envFile).err()).contains("../conf cannot");
-		assertThat(this.user.deploy("--env-file", envFile, "--force").out()).contains("sends a folder): ../data\n");
+
+		assertThat(this.user.deploy("--env-file", envFile).out()).contains("Snapshots: ../conf",
+				"sends a folder): ../data\n");
 		assertThat(this.user.sent("/options/outside").propertyNames()).containsExactly("../web.env");
 		assertThat(this.user.sent("/options/envFiles")).hasToString("[\"prod.env\"]");
 	}

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cli.projects;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,11 +14,15 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.docker.SnapshotLimit;
+import com.deblox.dockermod.base.docker.TarReader;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.FakeNode;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A user's machine with a project {@code shop}, and a node that records its deploys.
@@ -30,6 +35,9 @@ public final class DeployFixture implements AutoCloseable {
 
 	final List<JsonNode> deploys = new CopyOnWriteArrayList<>();
 
+	/** The ids of the blobs that have arrived. */
+	final List<String> blobs = new CopyOnWriteArrayList<>();
+
 	public final Map<String, String> variables = new HashMap<>();
 
 	/** The project directory, which has a space in its path. */
@@ -40,6 +48,21 @@ public final class DeployFixture implements AutoCloseable {
 		this.variables.putAll(Map.of("DOCKERMOD_NODE", this.node.url(), "HOME", home.toString(), "PATH",
 				home.resolve("bin") + ":/usr/bin:/bin"));
 		preview("");
+		this.node.on(PATH + "blobs/missing",
+				(exchange) -> FakeNode.answer(exchange, 200,
+						JsonMapper.shared()
+							.writeValueAsString(Map.of("limit", new SnapshotLimit(30, 1 << 20), "missing",
+									CliJson.read(exchange.getRequestBody().readAllBytes())
+										.valueStream()
+										.filter((id) -> !this.blobs.contains(id.asString()))
+										.toList()))));
+		this.node.on(PATH + "blobs", (exchange) -> {
+			TarReader tar = new TarReader(new ByteArrayInputStream(exchange.getRequestBody().readAllBytes()));
+			while (tar.next() != null) {
+				this.blobs.add(Sha256.hex(tar.content().readAllBytes()));
+			}
+			FakeNode.answer(exchange, 200, "{}");
+		});
 		this.node.json(PATH + "turn", "{\"turn\": \"t1\"}");
 		answer("deploy", "{\"done\": true}\n");
 	}

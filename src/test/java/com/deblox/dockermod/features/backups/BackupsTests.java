@@ -179,7 +179,7 @@ class BackupsTests {
 			.<Supplier<EngineResponse>>map(
 					(bytes) -> () -> new EngineResponse(A, 200, Map.of(), new ByteArrayInputStream(bytes), () -> {
 					}))
-			.toList(), this.accounts, List.of(), this.failures::add,
+			.toList(), null, this.accounts, List.of(), this.failures::add,
 				this.node.holds
 					.take(ProjectChange.of(ProjectChange.Kind.BACKUP, Requests.ORIGIN, List.of()).asReservation()));
 	}

@@ -45,7 +45,7 @@ class OlderNodeBackupsTests {
 		SourceFinder sources = mock();
 		given(sources.findAll(order, Requests.ORIGIN))
 			.willReturn(List.of(new SourceFinder.Found(cluster.self(), order)));
-		Backups backups = new Backups(cluster, mock(), sources, mock());
+		Backups backups = new Backups(cluster, mock(), sources, mock(), mock());
 		assertThatThrownBy(() -> backups.preview(order, BackupMode.STOP, Requests.ORIGIN))
 			.hasMessageContaining("which has no preview of a backup");
 		assertThatThrownBy(() -> backups.backup(order, BackupMode.STOP, null, Requests.ORIGIN, (failure) -> {

@@ -59,7 +59,7 @@ class RandomTreesTests {
 		try (InputStream part = Files.newInputStream(this.folder.resolve("part.tar"));
 				InputStream merged = new MergedBackup(
 						List.of(() -> new EngineResponse(new NodeName("a"), 200, Map.of(), part, () -> {
-						})), JsonNodeFactory.instance.objectNode(), List.of(), (failure) -> {
+						})), null, JsonNodeFactory.instance.objectNode(), List.of(), (failure) -> {
 						}, null)) {
 			CheckedBackup checked = new CheckedBackup(merged);
 			Files.copy(checked, this.folder.resolve("backup.tar"));

@@ -290,14 +290,15 @@ class DeployCrashTests {
 			DeployPlanner planner = new DeployPlanner(new NetworkChanges(compose, containers, hosts), containers,
 					images, this.history, hosts, new DeployAdmission(mock(), mock(), mock()));
 			DraftChecker checks = new DraftChecker(DeployHost.program(), containers, places, files, hosts, mock(),
-					planner, (project, home, context) -> List.of());
-			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history);
+					planner, (project, home, context) -> List.of(), mock());
+			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, mock(),
+					mock());
 			DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
 			DeploySequence sequence = new DeploySequence(this.history, deployed, images, planner, containers, places,
 					compose, NoTraffic.LIFECYCLE, settlement, mock());
 			DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 			ComposeRuns runs = new ComposeRuns();
-			this.orders = new DeployOrders(containers, files, this.history, images);
+			this.orders = new DeployOrders(containers, files, this.history, images, mock());
 			this.deployer = new Deployer(holds, runs, checks, files, settlement, sequence);
 			this.recovery = new DeployRecovery(this.history, holds, runs, settlement, sequence, checks, this.store,
 					containers);

@@ -68,12 +68,13 @@ class DeployFolderLabTests extends LabTests {
 		DeployLab laptop = shop("laptop", environment, "volumes: ['./logo.png:/logo.png:ro']");
 		laptop.write(".env", "KEY=dev");
 		laptop.write("logo.png", "\0");
-		host.write("logo.png", "\0");
-		assertThat(laptop.tryDeploy().err()).contains("logo.png cannot be sent", ".env on node1",
+		host.write("logo.png", "\0host");
+		assertThat(laptop.tryDeploy().err()).contains("the content of logo.png", ".env on node1",
 				"comes from " + laptop.folder());
 		assertThat(host.folder().resolve(".env")).hasContent("KEY=real");
 		assertThat(laptop.deploy("--force")).contains(".env  Saved. What it had is kept in .dockermod-kept/");
 		assertThat(host.kept(".env")).containsExactly("KEY=real");
+		assertThat(host.kept("logo.png")).containsExactly("\0host");
 
 		host.write(".env", "KEY=renewed");
 		host.run("rollback", "shop");
@@ -122,17 +123,25 @@ class DeployFolderLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void deployInTheOwnFolderReadsWhatComposeReadsAndNoticesEachChange() throws IOException {
-		DeployLab shop = shop("host", "env_file: ../common.env", "extends: {file: ../base.yaml, service: base}",
+		DeployLab shop = shop("host",
+				"env_file: [../common.env, %s/etc/a.env, '${HOME}/b.env', ~/c.env]".formatted(this.folder),
+				"extends: {file: ../base.yaml, service: base}",
 				"environment: ['PORT=${COMPOSE_PORT:-80}', 'KEY=${SECRET}']",
 				"volumes: ['./site:/site:ro', './large:/large:ro', '~/data:/data']");
 		shop.write("../common.env", "COMMON=common");
+		shop.write("../../etc/a.env", "A=a");
+		for (String home : List.of("../../", "../../other/")) {
+			shop.write(home + "b.env", "B=b");
+			shop.write(home + "c.env", "C=c");
+		}
 		shop.write("../base.yaml", "services: {base: {hostname: base}}");
 		shop.write("../../data/rows", "rows");
 		shop.write("large", "x".repeat(119_990 - (int) Files.size(shop.folder().resolve("compose.yaml"))));
 		shop.write("site/favicon.ico", "\0");
 		Map<String, String> shell = Map.of("HOME", this.folder.toString(), "COMPOSE_PORT", "8000", "SECRET", "s");
-		assertThat(deploy(shop, shell)).contains("no rollback brings them back: site", "is deployed");
-		assertThat(exec("echo $COMMON $HOSTNAME $PORT $(cat /data/rows)")).isEqualTo("common base 8000 rows");
+		assertThat(deploy(shop, shell)).contains("Snapshots: site", "is deployed");
+		assertThat(exec("echo $A$B$C $COMMON $HOSTNAME $PORT $(cat /data/rows)"))
+			.isEqualTo("abc common base 8000 rows");
 		assertThat(deploy(shop, shell, "--dry-run")).containsPattern("web +keep");
 		shop.write("site/settings", "new");
 		assertThat(deploy(shop, shell)).containsPattern("web +recreate").contains("is deployed");

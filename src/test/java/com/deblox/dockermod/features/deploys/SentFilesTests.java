@@ -2,7 +2,9 @@ package com.deblox.dockermod.features.deploys;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
+import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -10,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,17 +35,32 @@ class SentFilesTests {
 	void fileOnTheHostIsReplacedWithoutAnObjectionOnlyIfTheClusterHasPutItThere(String name, String sent, String onHost,
 			boolean isReplaced, boolean isObjected) {
 		SentFiles files = new SentFiles(Map.of(name, sent), Map.of(name, onHost), Map.of(name, "stored"), false,
-				new ComposeWarnings());
+				new ComposeWarnings(), MissingNode.getInstance());
 		assertThat(files.replaced(this.model).containsKey(name)).isEqualTo(isReplaced);
 		assertThat(objections(files)).hasSize(isObjected ? 1 : 0);
 	}
 
 	@Test
-	void fileThatWouldStayInAMountedFolderIsAnObjection() {
-		Map<String, String> old = Map.of("conf/old", "x", "notes", "x", "acme.json", "x");
-		assertThat(objections(new SentFiles(Map.of(), old, old, false, new ComposeWarnings()))).singleElement()
-			.asString()
-			.contains("/srv/conf/old");
+	void rollbackLeavesAFileThatOnlyTheHostHasChanged() {
+		Map<String, String> old = Map.of("conf/site.pem", "old");
+		SentFiles files = new SentFiles(old, Map.of("conf/site.pem", "renewed"), old, false, new ComposeWarnings(),
+				null);
+		assertThat(files.replaced(this.model)).isEmpty();
+		assertThat(objections(files)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "/app/conf, /srv/conf, 0", "/app, /app, 0", "secret, '', 1" })
+	void compareObjectsToAValueThatTheFolderDoesNotExplain(String ofClient, String ofNode, int objections) {
+		Function<String, Map<String, String>> read = (value) -> ModelDigest.settings(JsonMapper.shared()
+			.valueToTree(Map.of("services", Map.of("web", Map.of("environment", Map.of("A", value))))));
+		ObjectNode request = JsonNodeFactory.instance.objectNode();
+		read.apply(ofClient)
+			.forEach((name, text) -> request.withObjectProperty("model").put(name, ModelDigest.of(text, "/app")));
+		ComposeWarnings findings = new ComposeWarnings();
+		new SentFiles(Map.of(), Map.of(), Map.of(), false, findings, request).compare(read.apply(ofNode), "/srv",
+				findings);
+		assertThat(findings.objections()).hasSize(objections).allMatch((text) -> text.contains(" web.environment "));
 	}
 
 	@ParameterizedTest

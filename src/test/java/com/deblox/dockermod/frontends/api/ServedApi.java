@@ -46,6 +46,7 @@ import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.Rebalancer;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.features.updates.UpdateBeans;
 import com.deblox.dockermod.frontends.actions.ActionFixtures;
 import com.deblox.dockermod.frontends.actions.PlacementPreview;
@@ -72,6 +73,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import static org.mockito.Mockito.mock;
 
 /**
  * Runs this API in a real web server, on a cluster of one node with a fake daemon, and
@@ -275,6 +278,11 @@ public abstract class ServedApi {
 		@Bean
 		Projects projects(TestNode node, ClusterEngine cluster) {
 			return ComposeFixtures.projects(node.hazelcast, cluster);
+		}
+
+		@Bean
+		Snapshots snapshots() {
+			return mock();
 		}
 
 		@Bean

@@ -1,0 +1,123 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.docker.Snapshot;
+import com.deblox.dockermod.base.docker.SnapshotLimit;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.SnapshotProperties;
+import com.deblox.dockermod.features.snapshots.Snapshots;
+
+/**
+ * Checks the snapshots of a deploy before anything changes.
+ */
+record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFiles files, FolderMounts folder) {
+
+	/**
+	 * Keeps each stored snapshot from which the new one differs only in owner and umask,
+	 * as {@link DeployOptions#keepModes} does.
+	 */
+	DeployOptions keepLike(ProjectId project, DeployOptions options, Map<String, String> stored) {
+		Map<String, String> ids = new TreeMap<>(options.snapshots());
+		Map<String, SnapshotId> before = DeployOptions.of(stored).snapshotsOf(project);
+		options.snapshotsOf(project).forEach((path, snapshot) -> {
+			SnapshotId had = before.getOrDefault(path, snapshot);
+			Snapshot index = had.equals(snapshot) ? null : this.snapshots.findIndex(had);
+			if (index != null && index.isLike(this.snapshots.index(snapshot))) {
+				ids.put(path, had.index());
+			}
+		});
+		return options.withSnapshots(ids);
+	}
+
+	/**
+	 * Refuses or objects, and returns the services whose mounts the deploy changes in the
+	 * folder on the host.
+	 */
+	Set<String> check(ProjectId project, DeployOrder order, ComposeModel model, ComposeWarnings findings) {
+		StoredProject stored = this.files.stored(project);
+		Map<String, String> texts = (stored != null) ? stored.files() : Map.of();
+		Map<String, String> before = DeployOptions.of(texts).snapshots();
+		DeployOptions options = DeployOptions.of(order.draft().files());
+		List<String> changed = Stream.concat(options.snapshots().keySet().stream(), before.keySet().stream())
+			.distinct()
+			.filter((path) -> !Objects.equals(options.snapshots().get(path), before.get(path)))
+			.toList();
+		if (!changed.isEmpty() && order.rollbackTo() == null) {
+			checkLimit(project, options);
+		}
+		SentFiles sent = order.sent();
+		for (String path : changed) {
+			if (order.draft().onHost() && !this.files.isHome(project)) {
+				throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path
+						+ ", which belongs into " + model.folder() + " on " + project.node()
+						+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
+			}
+			if (order.draft().onHost() && sent != null && !sent.isSameFolder() && UnixPaths.isIn(path, List.of(".."))
+					&& options.snapshots().containsKey(path)) {
+				findings.add(true,
+						"A service would mount " + UnixPaths.resolve(model.folder(), path) + " as " + project.node()
+								+ " has it, because no deploy writes above the project's folder: copy " + path
+								+ " there yourself.");
+			}
+			if ((before.containsKey(path) || texts.containsKey(path))
+					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
+				findings.add(true, "The file " + path
+						+ " has changed, so its service would start again with this copy, and lose what it has written there: "
+						+ "mount it with :ro if it holds no data.");
+			}
+		}
+		List<String> paths = this.folder.check(project, order, model, findings);
+		return model.services()
+			.keySet()
+			.stream()
+			.filter((service) -> model.sourcesOf(service)
+				.filter((source) -> UnixPaths.isIn(source, List.of(model.folder())))
+				.anyMatch((source) -> UnixPaths.isIn(source, paths)
+						|| paths.stream().anyMatch((path) -> path.startsWith(source + "/"))))
+			.collect(Collectors.toSet());
+	}
+
+	private void checkLimit(ProjectId project, DeployOptions options) {
+		SnapshotLimit limit = this.limits.of(project.owner());
+		long count = 0;
+		long bytes = 0;
+		for (SnapshotId snapshot : options.snapshotsOf(project).values()) {
+			Snapshot index = this.snapshots.index(snapshot);
+			count += index.entries().size();
+			bytes += index.size();
+			if (!limit.allows(count, bytes)) {
+				throw new EngineException(ErrorCode.TOO_LARGE, null,
+						"The project mounts too much, because " + limit.explain());
+			}
+		}
+	}
+
+	/**
+	 * Gives the snapshots of a run their second copy. An apply in a folder of the host
+	 * does not use them.
+	 */
+	void secure(DeployRun run) {
+		List<SnapshotId> all = List
+			.copyOf(DeployOptions.of(run.order().draft().files()).snapshotsOf(run.project()).values());
+		if (!all.isEmpty() && (run.order().sent() != null || !run.order().draft().onHost())
+				&& !this.snapshots.secure(all)) {
+			run.progress().print("Only one node has the mounted files, until another one is back.");
+		}
+	}
+
+}
