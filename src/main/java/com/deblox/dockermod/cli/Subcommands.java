@@ -32,6 +32,7 @@ import com.deblox.dockermod.cli.nodes.RebalanceCommand;
 import com.deblox.dockermod.cli.projects.DeployCommand;
 import com.deblox.dockermod.cli.projects.ProjectsCommand;
 import com.deblox.dockermod.cli.projects.RollbackCommand;
+import com.deblox.dockermod.cli.projects.SecretCommand;
 import picocli.CommandLine;
 
 /**
@@ -46,7 +47,8 @@ final class Subcommands {
 					new Entry("problems", "List the containers and nodes that have a problem", ProblemsCommand::new),
 					new Entry("deploy", "Deploy the compose project of this folder", DeployCommand::new),
 					new Entry("rollback", "Return a project to an earlier deploy", RollbackCommand::new),
-					new Entry("projects", "List, apply and remove compose projects", ProjectsCommand::new),
+					new Entry("secret", "Keep the passwords of projects in the cluster", SecretCommand::new),
+					new Entry("projects", "List and remove compose projects", ProjectsCommand::new),
 					new Entry("domains", "List the domains, with their replicas and certificates", DomainsCommand::new),
 					new Entry("logs", "Print the logs of containers, merged by time", LogsCommand::new),
 					new Entry("events", "Follow the events of containers and nodes", EventsCommand::new),

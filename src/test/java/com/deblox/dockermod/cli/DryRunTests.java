@@ -108,9 +108,9 @@ class DryRunTests {
 			.map((spec) -> spec.qualifiedName().substring("dockermod ".length())))
 			.as("The commands without --dry-run. Give the option to one that changes something, or else list it here")
 			.containsExactlyInAnyOrder("ps", "problems", "projects", "projects list", "logs", "events", "nodes",
-					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "limits",
-					"audit", "authority", "ingress", "domains", "domains grants", "domains authority", "help", "manual",
-					"completion", "version");
+					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "secret",
+					"secret list", "secret export", "limits", "audit", "authority", "ingress", "domains",
+					"domains grants", "domains authority", "help", "manual", "completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

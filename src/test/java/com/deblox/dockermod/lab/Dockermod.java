@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import tools.jackson.databind.JsonNode;
 
@@ -68,7 +69,7 @@ public record Dockermod(int status, String out, String err) {
 		ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
 		builder.environment().put("DOCKERMOD_NODE", node.uri());
 		builder.environment().put("DOCKERMOD_TOKEN", node.token());
-		if (List.of(words).contains("deploy") || List.of(words).contains("rollback")) {
+		if (Stream.of(words).anyMatch(List.of("deploy", "rollback", "secret")::contains)) {
 			// these run docker compose
 			builder.environment().put("DOCKER_CONFIG", Docker.CONFIG);
 		}

@@ -13,6 +13,9 @@ public final class FileVolume {
 	/** The folder of such a volume that has a copy of each mounted snapshot. */
 	public static final String SNAPSHOTS = "snapshots";
 
+	/** The one with the secrets of the cluster, which no backup has. */
+	public static final String SECRETS = "secrets";
+
 	private static final String END = "_" + KEY;
 
 	private FileVolume() {

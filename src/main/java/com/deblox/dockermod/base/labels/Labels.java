@@ -69,6 +69,9 @@ public final class Labels {
 	 */
 	public static final String EDITED = "dockermod.edited";
 
+	/** The ids of the secrets' versions that a container has, separated by commas. */
+	public static final String SECRETS = "dockermod.secrets";
+
 	/** With the value {@code auto}, the node of a container updates it by itself. */
 	public static final String UPDATE = "dockermod.update";
 

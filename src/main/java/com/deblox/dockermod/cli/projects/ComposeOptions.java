@@ -14,6 +14,7 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The flags of {@code docker compose} that select a project. Compose does not print which
@@ -52,7 +53,8 @@ final class ComposeOptions {
 			description = "The folder at which relative paths start (default: that of the first compose file)")
 	private @Nullable Path directory;
 
-	LocalProject find(LocalCompose compose) {
+	/** Finds the files of the project, and leaves its model empty. */
+	LocalProject locate(LocalCompose compose) {
 		Path here = compose.folder();
 		List<Path> named = absolute(here, this.files.stream().map(Path::toString));
 		Path start = directory(here, named);
@@ -80,7 +82,7 @@ final class ComposeOptions {
 		// a node, too, runs compose in the project directory, so $PWD means the same
 		LocalCompose atHome = new LocalCompose(compose.environment(), home);
 		return new LocalProject(atHome, flags, home, found, allEnvFiles, active,
-				named.isEmpty() && settings.getOrDefault("COMPOSE_FILE", "").isBlank(), atHome.config(flags));
+				named.isEmpty() && settings.getOrDefault("COMPOSE_FILE", "").isBlank(), MissingNode.getInstance());
 	}
 
 	private static void checkFile(Path file, Path home) {

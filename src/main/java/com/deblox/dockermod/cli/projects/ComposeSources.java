@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -183,13 +184,18 @@ final class ComposeSources {
 	}
 
 	private List<Node> documents(Path file) {
+		return parse(file, this::findVariables);
+	}
+
+	/** Reads the documents of a file, and passes on each of its strings. */
+	static List<Node> parse(Path file, Consumer<String> strings) {
 		LoaderOptions options = new LoaderOptions();
 		options.setMaxAliasesForCollections(Integer.MAX_VALUE);
 		options.setTagInspector((tag) -> true);
 		String text = read(file);
 		try {
 			new Yaml(options).parse(new StringReader(text))
-				.forEach((event) -> findVariables((event instanceof ScalarEvent scalar) ? scalar.getValue() : ""));
+				.forEach((event) -> strings.accept((event instanceof ScalarEvent scalar) ? scalar.getValue() : ""));
 			// this builds a tree of strings, and no objects
 			List<Node> documents = new ArrayList<>();
 			new Yaml(options).composeAll(new StringReader(text)).forEach(documents::add);

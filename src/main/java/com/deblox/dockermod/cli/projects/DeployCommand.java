@@ -93,7 +93,8 @@ public final class DeployCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"--folder-moved and --from-checkout exclude each other: use one of them");
 		}
-		LocalProject project = this.compose.find(LocalCompose.here(this.parent.environment()));
+		LocalProject located = this.compose.locate(LocalCompose.here(this.parent.environment()));
+		LocalProject project = located.read(SecretCommand.placeholders(this.parent.node(), located));
 		DeployFiles files = new DeployFiles(project);
 		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.formats.ModelDigest;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.ExitStatus;
@@ -264,9 +265,13 @@ final class DeployFiles {
 	void print(LinePrinter out, boolean isSameFolder) {
 		out.print("Files: " + Stream.concat(this.texts.keySet().stream(), this.outside.keySet().stream())
 			.collect(Collectors.joining(", ")));
-		if (!this.variables.isEmpty()) {
-			out.print("Variables: " + String.join(", ", this.variables.keySet()));
-		}
+		this.variables.entrySet()
+			.stream()
+			.collect(Collectors.groupingBy(
+					(each) -> SecretPlaceholder.PATTERN.matcher(each.getValue()).matches()
+							? "Secrets of the cluster, which take priority over your shell and .env: " : "Variables: ",
+					TreeMap::new, Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
+			.forEach((heading, names) -> out.print(heading + names));
 		if (!this.proxies.isEmpty()) {
 			out.print("Proxies, from Docker's config.json: " + String.join(", ", this.proxies.propertyNames()));
 		}

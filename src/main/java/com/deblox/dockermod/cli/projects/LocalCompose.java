@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.linux.ProgramRun;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
@@ -72,17 +74,41 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 	 */
 	Map<String, String> evaluate(String project, List<Path> envFiles, Collection<String> entries) {
 		ObjectNode file = JsonNodeFactory.instance.objectNode();
-		entries
-			.forEach(file.putObject("services").putObject("probe").put("image", "probe").putArray("environment")::add);
-		List<String> flags = new ArrayList<>(List.of("--project-name=" + project, "--file=-"));
+		entries.forEach(file.withArray("/services/probe/environment")::add);
+		List<String> flags = new ArrayList<>(List.of("--project-name=" + project));
 		envFiles.forEach((envFile) -> flags.add("--env-file=" + envFile));
+		return environmentOf(probe(flags, file));
+	}
+
+	/** Returns all variables of an env file. */
+	Map<String, String> readEnvFile(Path envFile) {
+		ObjectNode file = JsonNodeFactory.instance.objectNode();
+		file.withArray("/services/probe/env_file").add(envFile.toAbsolutePath().toString().replace("$", "$$"));
+		return environmentOf(probe(List.of("--project-name=probe", "--env-file=" + envFile.toAbsolutePath()), file));
+	}
+
+	/** Returns the model of a compose file whose only service is {@code probe}. */
+	JsonNode probe(List<String> flags, ObjectNode file) {
+		file.withObject("/services/probe").put("image", "probe");
+		return read(command(flags, "--file=-", "config", "--format", "json"), file.toString());
+	}
+
+	LocalCompose with(Map<String, String> variables) {
+		CliEnvironment own = this.environment;
+		Map<String, String> all = new HashMap<>(own.env());
+		all.putAll(variables);
+		return new LocalCompose(
+				new CliEnvironment(all, own.in(), own.out(), own.err(), own.terminal(), own.socket(), own.clock()),
+				this.folder);
+	}
+
+	private static Map<String, String> environmentOf(JsonNode model) {
 		Map<String, String> values = new TreeMap<>();
-		read(command(flags, "config", "--format", "json"), file.toString()).at("/services/probe/environment")
-			.forEachEntry((name, value) -> {
-				if (!value.isNull()) {
-					values.put(name, text(value));
-				}
-			});
+		model.at("/services/probe/environment").forEachEntry((name, value) -> {
+			if (!value.isNull()) {
+				values.put(name, text(value));
+			}
+		});
 		return values;
 	}
 
@@ -103,8 +129,10 @@ public record LocalCompose(CliEnvironment environment, Path folder) {
 		catch (IOException | JacksonException ex) {
 			reason = String.valueOf(ex.getMessage());
 		}
-		throw !isInstalled() ? notInstalled() : new CommandException(ExitStatus.FAILED,
-				"'docker compose config' fails for this project:\n" + CliJson.printable(reason));
+		throw !isInstalled() ? notInstalled()
+				: new CommandException(ExitStatus.FAILED, "'docker compose config' fails for this project:\n"
+						+ CliJson.printable(SecretPlaceholder.explain(reason)) + (reason.contains("required variable")
+								? "\nSet the variable in your shell, in .env, or with 'dockermod secret set'" : ""));
 	}
 
 	private boolean isInstalled() {

@@ -7,6 +7,8 @@ import java.util.Map;
 
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A compose project on the machine of the command. All paths are absolute.
@@ -20,8 +22,30 @@ import tools.jackson.databind.JsonNode;
 public record LocalProject(LocalCompose compose, List<String> flags, Path directory, List<Path> composeFiles,
 		List<Path> envFiles, List<String> profiles, boolean isSearched, JsonNode model) {
 
+	/** Lets compose read the model, with further variables that take priority. */
+	LocalProject read(Map<String, String> variables) {
+		LocalCompose reader = this.compose.with(variables);
+		return new LocalProject(reader, this.flags, this.directory, this.composeFiles, this.envFiles, this.profiles,
+				this.isSearched, reader.config(this.flags));
+	}
+
+	/**
+	 * Without a model, compose gets only the names in the files, because the rest can
+	 * need the secrets of this very project.
+	 */
 	String name() {
-		return CliJson.text(this.model, "name");
+		if (!this.model.isMissingNode()) {
+			return CliJson.text(this.model, "name");
+		}
+		ObjectNode file = JsonNodeFactory.instance.objectNode();
+		this.composeFiles.stream().flatMap((path) -> ComposeSources.parse(path, (text) -> {
+		}).stream())
+			.map((document) -> YamlNodes.text(YamlNodes.get(document, "name")))
+			.filter((name) -> !name.isEmpty())
+			.forEach((name) -> file.put("name", name));
+		return CliJson.text(
+				this.compose.probe(this.flags.stream().filter((flag) -> !flag.startsWith("--file=")).toList(), file),
+				"name");
 	}
 
 	/** Returns the path from the project directory, as a node writes it. */

@@ -117,7 +117,7 @@ public final class RollbackCommand implements Callable<Integer> {
 
 	private String projectOfFolder() {
 		try {
-			return new ComposeOptions().find(LocalCompose.here(this.parent.environment())).name();
+			return new ComposeOptions().locate(LocalCompose.here(this.parent.environment())).name();
 		}
 		catch (CommandException ex) {
 			throw new CommandException(ex.status(),

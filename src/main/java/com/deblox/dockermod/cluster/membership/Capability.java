@@ -79,6 +79,9 @@ public enum Capability {
 	/** It stores the snapshots of mounted files, and mounts them. */
 	SNAPSHOTS,
 
+	/** It stores secrets, and gives them to the containers of a deploy. */
+	SECRETS,
+
 	/** It takes holds for its changes, and lets another node deploy in its place. */
 	HOLDS;
 

@@ -25,7 +25,8 @@ final class OwnerLabel {
 	 * the user. The last three count only between containers of the same owner.
 	 */
 	private static final Set<String> OF_NODES = Set.of(RequestId.LABEL, Labels.HOME, Labels.NETWORK_ID,
-			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.FAILOVER, Labels.LINEAGE, Labels.REPLACES);
+			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.SECRETS, Labels.FAILOVER, Labels.LINEAGE,
+			Labels.REPLACES);
 
 	/** A domain counts only if it is granted to the verified owner. */
 	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.DOMAIN, Labels.PORT);

@@ -35,7 +35,7 @@ record IndexedSubjects(ContainerIndex containers, ResourceIndex resources) imple
 			case NETWORK -> describe(findNetworks(reference), caller);
 			case VOLUME -> describe(findVolumes(reference.substring(reference.lastIndexOf('/') + 1)), caller);
 			case PROJECT -> findProject(reference, caller);
-			case IMAGE, CACHE -> List.of();
+			case IMAGE, CACHE, SECRET -> List.of();
 		};
 	}
 

@@ -30,6 +30,7 @@ import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.Moves;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
 import tools.jackson.databind.JsonNode;
@@ -116,7 +117,7 @@ public final class BackupFilter implements EngineFilter {
 	/** The services that the filter needs. */
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images,
-			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots) {
+			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots, SecretStore secrets) {
 
 		BackupPlan plan(MoveOrder order) {
 			return BackupPlan.of(self(), order, this.projects, this.projectBackups);

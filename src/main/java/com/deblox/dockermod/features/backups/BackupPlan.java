@@ -53,6 +53,11 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 
 	static final int FORMAT = 1;
 
+	/**
+	 * The field of the manifest with the names of the secrets that the containers have.
+	 */
+	static final String SECRETS = "secrets";
+
 	/** The field of the manifest with the folders to which containers can write. */
 	static final String WRITTEN = "writtenFolders";
 
@@ -108,10 +113,13 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	List<String> arguments() {
 		// the archive of a project gets each snapshot once, as blobs
+		List<String> copies = this.selection.isProject() ? List.of(FileVolume.SECRETS, FileVolume.SNAPSHOTS)
+				: List.of(FileVolume.SECRETS);
 		return MovedFolder.without(Stream
 			.concat(mounts().stream().map(HelperContainer.Mount::tree),
-					volumes().filter((volume) -> this.selection.isProject() && HostVolumes.hasProjectFiles(volume))
-						.map((volume) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + FileVolume.SNAPSHOTS))
+					volumes().filter(HostVolumes::hasProjectFiles)
+						.flatMap((volume) -> copies.stream()
+							.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
 			.toList(), this.choice.left());
 	}
 

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The tar archive with this host's part of a backup. After an error, the stream ends with
@@ -100,12 +101,21 @@ final class HostBackup extends ProducedStream {
 			HelperContainer helper = HelperContainer.start(self, work, "backup", plan.mounts(), running.isEmpty()
 					? Map.of()
 					: Map.of(Labels.STOPPED, StoppedContainers.label(running), RequestId.LABEL, context.id().value()));
+			ObjectNode manifest = plan.manifest(self.name());
+			plan.selection()
+				.containers()
+				.stream()
+				.flatMap(services.secrets()::of)
+				.map((secret) -> secret.name().name())
+				.distinct()
+				.forEach((name) -> manifest.withArrayProperty(BackupPlan.SECRETS).add(name));
 			return new HostBackup(subject, () -> {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();
-				return new Copy(helper.open(plan.arguments(), "backup", (mode == BackupMode.LIVE) ? "live" : "final",
-						plan.manifest(self.name()).toPrettyString(),
-						Objects.requireNonNullElse(FileIdentity.check(output), "")), () -> {
+				return new Copy(
+						helper.open(plan.arguments(), "backup", (mode == BackupMode.LIVE) ? "live" : "final",
+								manifest.toPrettyString(), Objects.requireNonNullElse(FileIdentity.check(output), "")),
+						() -> {
 							if (mode != BackupMode.LIVE) {
 								writers.checkIdleSince(before);
 							}

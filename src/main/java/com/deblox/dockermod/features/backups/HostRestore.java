@@ -127,6 +127,7 @@ record HostRestore(BackupFilter.Services services) {
 		if (choice.starts()) {
 			project.checkStart();
 		}
+		project.checkSecrets(manifest, choice.starts(), warnings::add);
 		List<String> paths = manifest.path("folders")
 			.valueStream()
 			.map((folder) -> folder.asString(""))

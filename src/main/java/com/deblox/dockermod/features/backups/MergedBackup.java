@@ -204,7 +204,7 @@ final class MergedBackup extends ProducedStream {
 			this.manifest = own;
 			return;
 		}
-		List.of("volumes", "folders", BackupPlan.WRITTEN)
+		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS)
 			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
 
 	}

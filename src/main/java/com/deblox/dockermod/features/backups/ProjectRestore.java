@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -16,6 +18,7 @@ import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
@@ -103,6 +106,26 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			catch (IOException ex) {
 				throw EngineException.brokeOff(this.self.name(), ex);
 			}
+		}
+	}
+
+	/**
+	 * Names the secrets that the project has used, and that the cluster lacks. A backup
+	 * has no value of one.
+	 */
+	void checkSecrets(JsonNode manifest, boolean starts, Consumer<String> warn) {
+		if (this.project == null) {
+			return;
+		}
+		Set<String> names = new TreeSet<>(DockerFormat.texts(manifest.path(BackupPlan.SECRETS)));
+		names.removeAll(this.services.secrets().of(this.project.owner(), this.project.name()).keySet());
+		String lack = "the cluster has no secret " + String.join(", ", names) + " for " + this.project.name()
+				+ ": set each with 'dockermod secret set -p " + this.project.name() + " NAME'";
+		if (!names.isEmpty() && starts) {
+			throw DataHost.refusal("Nothing was restored, because " + lack);
+		}
+		if (!names.isEmpty()) {
+			warn.accept("The project cannot start yet, because " + lack + ".");
 		}
 	}
 

@@ -13,7 +13,7 @@
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
 				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation",
-				"holds", "snapshots" })
+				"holds", "snapshots", "secrets" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -63,7 +65,14 @@ public final class ComposeModel {
 	/** The {@code config.json} of compose. */
 	private String config = "{}";
 
+	private final ModelSecrets secrets;
+
 	public ComposeModel(String project, String folder, ObjectNode json) {
+		this(project, folder, json, new ModelSecrets(project, Map.of()));
+	}
+
+	ComposeModel(String project, String folder, ObjectNode json, ModelSecrets secrets) {
+		this.secrets = secrets;
 		this.project = project;
 		this.folder = folder;
 		this.json = json;
@@ -77,7 +86,7 @@ public final class ComposeModel {
 	}
 
 	public ComposeModel copy() {
-		ComposeModel copy = new ComposeModel(this.project, this.folder, this.json.deepCopy());
+		ComposeModel copy = new ComposeModel(this.project, this.folder, this.json.deepCopy(), this.secrets);
 		copy.kept.addAll(this.kept);
 		copy.config = this.config;
 		copy.variables.putAll(this.variables);
@@ -91,6 +100,28 @@ public final class ComposeModel {
 		if (platform.matches("[\\w./-]+")) {
 			this.variables.put(PLATFORM, platform);
 		}
+	}
+
+	public ModelSecrets secrets() {
+		return this.secrets;
+	}
+
+	/**
+	 * Returns the platform for which a service's image is pulled, or {@code null} for
+	 * that of the host.
+	 */
+	public @Nullable String platformOf(JsonNode service) {
+		return service.path("platform").asString(this.variables.get(PLATFORM));
+	}
+
+	/**
+	 * Returns the text of a config or a secret that a service uses, or an empty string if
+	 * that is a file.
+	 */
+	String contentOf(String section, JsonNode use) {
+		JsonNode source = entry(section, use.path("source").asString(""));
+		return this.variables.getOrDefault(source.path("environment").asString(""),
+				source.path("content").asString(""));
 	}
 
 	public String folder() {
@@ -280,10 +311,7 @@ public final class ComposeModel {
 		Map<String, String> versions = new TreeMap<>();
 		for (String section : List.of("configs", "secrets")) {
 			for (JsonNode use : service.path(section)) {
-				JsonNode source = entry(section, use.path("source").asString(""));
-
-				versions.put(section + ":" + use.path("source").asString(""), Sha256.hex(this.variables
-					.getOrDefault(source.path("environment").asString(""), source.path("content").asString(""))));
+				versions.put(section + ":" + use.path("source").asString(""), Sha256.hex(contentOf(section, use)));
 			}
 		}
 		List<String> paths = new ArrayList<>(sourcesOf(name).toList());
@@ -365,7 +393,10 @@ public final class ComposeModel {
 		List<String> arguments = new ArrayList<>(
 				List.of("--project-name=" + this.project, "--project-directory=" + this.folder, "--file=-"));
 		arguments.addAll(List.of(words));
-		return new ComposeProgram.Command(arguments, this.variables, NOT_YAML.matcher(input.toString())
+		this.secrets.mark(input);
+		Map<String, String> values = new HashMap<>(this.variables);
+		values.replaceAll((name, value) -> this.secrets.reveal(value, UnaryOperator.identity()));
+		return new ComposeProgram.Command(arguments, values, NOT_YAML.matcher(this.secrets.reveal(input))
 			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))), this.config);
 	}
 

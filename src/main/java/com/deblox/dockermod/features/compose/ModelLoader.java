@@ -8,16 +8,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.formats.ModelDigest;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,6 +48,9 @@ public final class ModelLoader {
 
 	private final FileHosts hosts;
 
+	/** The secrets that the project can use, by their names. */
+	private final Map<String, Secret> secrets;
+
 	private final Caller caller;
 
 	private final Set<String> warnings = new LinkedHashSet<>();
@@ -55,7 +62,8 @@ public final class ModelLoader {
 	private DeployOptions options = DeployOptions.of(Map.of());
 
 	public ModelLoader(ComposeProgram program, Workspace workspace, ProjectId project, ProjectLayout layout,
-			FileHosts hosts, Caller caller) {
+			FileHosts hosts, Map<String, Secret> secrets, Caller caller) {
+		this.secrets = secrets;
 		this.program = program;
 		this.workspace = workspace;
 		this.project = project;
@@ -77,15 +85,23 @@ public final class ModelLoader {
 		this.workspace.write(this.layout.folder(), this.options.outside());
 		this.workspace.write(this.layout.folder(), files);
 		ObjectNode read = json(config("", "--format=json"));
-		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), read);
+		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), read,
+				new ModelSecrets(this.project.name(), this.secrets));
 		this.asRead = ModelDigest.settings(read);
 		model.setClient(this.options);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
 		this.warnings.addAll(model.check(files.containsKey(DeployOptions.FILE)));
-		if (!this.layout.hasFilesOnHost()) {
-			this.warnings.addAll(new MountedFiles(this.project, model, files, mounted).embed(this.hosts));
-		}
+		this.warnings
+			.addAll(new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : files, mounted)
+				.embed(this.hosts));
 		model.setVariables(valuesOf(model.neededVariables()));
+		model.secrets().check(model);
+		model.secrets()
+			.variables()
+			.stream()
+			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout))
+			.forEach((name) -> this.warnings.add(
+					"The cluster's secret " + name + " counts, and not the value in your env file: delete that line."));
 		if (!model.services().keySet().containsAll(existing)) {
 			config("", "--profile=*", "--services").lines().forEach(model::keep);
 		}
@@ -157,10 +173,12 @@ public final class ModelLoader {
 	private List<String> envFiles() throws IOException {
 		List<String> names = new ArrayList<>(
 				this.layout.hasFilesOnHost() ? this.layout.envFiles() : this.options.envFiles());
-		if (!this.options.variables().isEmpty()) {
+		Map<String, String> variables = new TreeMap<>(this.options.variables());
+		variables.putAll(SecretPlaceholder.variables(this.secrets.keySet()));
+		if (!variables.isEmpty()) {
 			String shell = Files
 				.writeString(this.workspace.root().resolve("shell.env"),
-						this.workspace.redirected(this.options.toEnvFile()))
+						this.workspace.redirected(DeployOptions.toEnvFile(variables)))
 				.toString();
 			if (names.isEmpty() && this.files.containsKey(".env")) {
 				names.add(".env");
@@ -179,7 +197,7 @@ public final class ModelLoader {
 			.forEach((line) -> (LOG_LINE.matcher(line).matches() ? this.warnings : errors).add(plain(line)));
 		if (!output.succeeded()) {
 			String error = String.join("\n", errors);
-			List<String> lines = new ArrayList<>(List.of(withRemedy(error)));
+			List<String> lines = new ArrayList<>(List.of(SecretPlaceholder.explain(withRemedy(error))));
 			lines.addAll(new TextMistakes(this.files, this.layout).causesOf(error));
 			throw BadRequests.badRequest(String.join("\n", lines));
 		}

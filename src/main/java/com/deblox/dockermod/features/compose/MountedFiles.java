@@ -23,6 +23,7 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class MountedFiles {
 
 	private static final int OCTAL = 8;
+
+	/** The mode that Docker gives to a secret. */
+	private static final int READABLE = 0b100_100_100;
 
 	/**
 	 * The variables and labels that let a container run on another host than the home.
@@ -62,6 +66,9 @@ final class MountedFiles {
 
 	/** The snapshots, by the same paths. */
 	private final Map<String, SnapshotId> snapshots = new HashMap<>();
+
+	/** The versions of the cluster's secrets, by their keys in the model. */
+	private final Map<String, String> secrets = new HashMap<>();
 
 	/** The files that containers mount already. */
 	private final List<MountedFile> mounted;
@@ -89,11 +96,13 @@ final class MountedFiles {
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
 		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
 		String obstacle = uses.isEmpty() ? null
-				: hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave), !this.snapshots.isEmpty()
-						? Capability.SNAPSHOTS : mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
+				: hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
+						!this.secrets.isEmpty() ? Capability.SECRETS : !this.snapshots.isEmpty() ? Capability.SNAPSHOTS
+								: mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
 		if (obstacle != null && mountsFolder) {
-			throw BadRequests.badRequest("The project mounts a folder or a file that is no small text, and " + obstacle
-					+ ": upgrade that host, or mount only text files, each by its own name");
+			throw BadRequests
+				.badRequest("The project mounts a secret of the cluster, a folder or a file that is no small text, and "
+						+ obstacle + ": upgrade that host, or mount only text files, each by its own name");
 		}
 		for (Use use : uses) {
 			if (obstacle == null) {
@@ -179,9 +188,15 @@ final class MountedFiles {
 	private @Nullable Use of(String service, String section, String folder, JsonNode entry) {
 		String name = entry.path("source").asString("");
 		String target = entry.path("target").asString(name);
-		return use(service, ComposeModel.text(this.model.entry(section, name).path("file")),
-				((ObjectNode) entry).deepCopy().put("target", target.startsWith("/") ? target : folder + target),
-				false);
+		ObjectNode mount = ((ObjectNode) entry).deepCopy()
+			.put("target", target.startsWith("/") ? target : folder + target);
+		Secret secret = section.equals("secrets")
+				? this.model.secrets().useFile(service, name, this.model.entry(section, name)) : null;
+		if (secret != null) {
+			this.secrets.put(name, secret.id());
+			return new Use(service, name, "", mount, false);
+		}
+		return use(service, ComposeModel.text(this.model.entry(section, name).path("file")), mount, false);
 	}
 
 	private @Nullable Use use(String service, String source, ObjectNode entry, boolean isWritable) {
@@ -201,13 +216,20 @@ final class MountedFiles {
 		if (snapshot != null) {
 			files.add(new MountedFile(volume, owner, "", UnixPaths.relativize(this.model.folder(), use.source()), "",
 					number(use.entry().path("mode"), OCTAL, -1), number(use.entry().path("uid"), 10, -1),
-					number(use.entry().path("gid"), 10, -1), snapshot));
+					number(use.entry().path("gid"), 10, -1), snapshot, null));
+		}
+		String secret = this.secrets.get(use.source());
+		if (secret != null) {
+			files.add(new MountedFile(volume, owner, "", use.source(), "",
+					number(use.entry().path("mode"), OCTAL, READABLE), number(use.entry().path("uid"), 10, 0),
+					number(use.entry().path("gid"), 10, 0), null, secret));
 		}
 		this.files.keySet()
 			.stream()
 			.filter((path) -> UnixPaths.isIn(path, List.of(use.source())))
 			.forEach((path) -> files.add(describe(path, use, volume, owner)));
-		String subpath = findSubpath(files).orElseGet(() -> ((snapshot != null) ? FileVolume.SNAPSHOTS + "/" : "")
+		String subpath = findSubpath(files).orElseGet(() -> ((snapshot != null) ? FileVolume.SNAPSHOTS + "/"
+				: (secret != null) ? FileVolume.SECRETS + "/" : "")
 				+ (isData ? versionOf(files) : RequestId.random().spanId()) + "-"
 				+ plain(use.source().substring(use.source().lastIndexOf('/') + 1)));
 		files.forEach((file) -> this.model.add(key, file.in(subpath)));
@@ -259,7 +281,7 @@ final class MountedFiles {
 		return new MountedFile(volume, owner, path.substring(use.source().length()), name, text,
 				number(entry.path("mode"), OCTAL, own.mode()) & DeployOptions.PERMISSIONS,
 				number(entry.path("uid"), 10, Objects.requireNonNullElse(own.user(), 0L)),
-				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)), null);
+				number(entry.path("gid"), 10, Objects.requireNonNullElse(own.group(), 0L)), null, null);
 	}
 
 	private static String plain(String name) {
@@ -276,7 +298,8 @@ final class MountedFiles {
 	/**
 	 * A service's use of a file, or of a folder of files.
 	 *
-	 * @param source the path that the file would have on the host
+	 * @param source the path that the file would have on the host, or the key of a secret
+	 * of the cluster
 	 * @param text its content
 	 * @param entry the {@code target}, and perhaps {@code uid}, {@code gid} and
 	 * {@code mode}

@@ -56,7 +56,7 @@ class BlobsController {
 
 	private JsonNode send(String verb, String name, @Nullable String node, HttpServletRequest request)
 			throws IOException {
-		Projects.Target target = this.projects.target(name, node, ObservedRequests.context(request));
+		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
 		Caller caller = target.context().caller();
 		NodeName receiver = this.projects.receiverOfBlobs(target);
 		try (PermitPool.Permit _ = this.uploads.acquire(caller, PATIENCE)) {

@@ -19,13 +19,16 @@ import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.secrets.SecretStore;
+import com.deblox.dockermod.features.secrets.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a request for a project to the node that does the work: to its home, or for a
  * deploy to a substitute while the home is unavailable.
  */
-record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployHolds holds, DeployTurns turns) {
+record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, DeployHolds holds, DeployTurns turns,
+		SecretStore secrets) {
 
 	static final String NO_DEPLOYS = "cannot deploy a project";
 
@@ -60,6 +63,9 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
 					+ " is unavailable, and has an older version of DockerMod, which "
 					+ "would undo the deploy of another node: bring it back, or use 'docker compose up -d' through a node");
+		}
+		if (!verb.matches("down|progress") && !this.secrets.of(project.owner(), project.name()).isEmpty()) {
+			home.require(Capability.SECRETS, Secrets.LACK);
 		}
 		boolean takesHold = !home.lacks(Capability.HOLDS);
 		if (!takesHold && CHANGES.contains(verb)) {

@@ -72,8 +72,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 					.filter((name) -> needsPull(run, step, found.apply(name))),
 						others.filter((name) -> !name.isEmpty() && found.apply(name).isMissing()))
 				.forEach((name) -> wanted
-					.computeIfAbsent(new Wanted(name, service.path("platform").asString(null)),
-							(key) -> new ArrayList<>())
+					.computeIfAbsent(new Wanted(name, run.model().platformOf(service)), (key) -> new ArrayList<>())
 					.addAll(run.draft().containers().getOrDefault(step.service(), List.of())));
 		}
 		wanted.entrySet()

@@ -54,6 +54,7 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 	private void end(ProjectId project) {
 		RunOutput progress = new RunOutput(() -> {
 		});
+		progress.concealWith(this.checks.concealer(project));
 		if (this.runs.last(project) == null) {
 			logger.info("A deploy of {} was interrupted, and this node ends it", project.name());
 			this.runs.remember(project, progress);

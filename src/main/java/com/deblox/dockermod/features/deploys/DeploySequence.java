@@ -90,7 +90,8 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			change(run, begun);
 		}
 		catch (DeployFailure ex) {
-			this.history.noteFailure(begun, String.valueOf(ex.getMessage()), run.progress().tail());
+			this.history.noteFailure(begun, run.progress().conceal(String.valueOf(ex.getMessage())),
+					run.progress().tail());
 			throw ex;
 		}
 	}
@@ -122,7 +123,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 				Rollout rollout = new Rollout(run, new Project(before), journal, this.compose, this.containers,
 						this.images, this.lifecycle);
 				rollout.run(plan, () -> checkOwn(begun));
-				deploy = advance(succeeded(run, deploy, plan, ReplacedLogs.read(run.project(),
+				deploy = advance(succeeded(run, deploy, plan, ReplacedLogs.read(run,
 						before.stream().filter((one) -> rollout.retired().contains(one.id())), rollout.client())));
 			}
 		}

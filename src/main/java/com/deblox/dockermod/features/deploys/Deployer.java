@@ -81,6 +81,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	RunOutput start(ProjectId project, ProjectChange.Kind kind, @Nullable String turn, Supplier<DeployOrder> reader,
 			RequestContext context) throws IOException, InterruptedException {
 		return this.runs.start(project, context, this.holds.take(project, kind, turn, context), (progress) -> {
+			progress.concealWith(this.checks.concealer(project));
 			this.settlement.settleEarlier(project, context, progress);
 			DeployOrder order = reader.get();
 			DeployRun run = this.sequence.prepare(this.checks.load(project, order, context), context, progress);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -59,10 +61,14 @@ final class DraftChecker {
 
 	private final LostReplicas lost;
 
+	private final SecretStore secrets;
+
 	private final DeploySnapshots snapshots;
 
 	DraftChecker(ComposeProgram program, ProjectContainers containers, ProjectPlaces places, ProjectFiles files,
-			FileHosts hosts, NodePorts ports, DeployPlanner planner, LostReplicas lost, DeploySnapshots snapshots) {
+			FileHosts hosts, NodePorts ports, DeployPlanner planner, LostReplicas lost, DeploySnapshots snapshots,
+			SecretStore secrets) {
+		this.secrets = secrets;
 		this.snapshots = snapshots;
 		this.lost = lost;
 		this.planner = planner;
@@ -82,7 +88,7 @@ final class DraftChecker {
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
-					context.caller());
+					this.secrets.of(project.owner(), project.name()), context.caller());
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
 					this.files.mounted(project));
 			Map<String, String> images = model.services()
@@ -122,12 +128,21 @@ final class DraftChecker {
 
 		}
 		else {
-			checkVariables(project, draft, loaded, references.unsetVariables(layout), context);
+			checkVariables(project, draft, loaded, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
 		if (order.rollbackTo() == null && (sent != null || draft.files().containsKey(DeployOptions.FILE))) {
-			checkLostValues(project, loaded, references.emptyVariables(layout), context);
+			checkLostValues(project, loaded, withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
 		return loaded;
+	}
+
+	private Set<String> withoutSecrets(ProjectId project, Set<String> variables) {
+		variables.removeAll(this.secrets.of(project.owner(), project.name()).keySet());
+		return variables;
+	}
+
+	UnaryOperator<String> concealer(ProjectId project) {
+		return this.secrets.concealer(project.owner(), project.name());
 	}
 
 	List<LostReplicas.Replica> findLost(ProjectId project, RequestContext context) {
@@ -210,8 +225,9 @@ final class DraftChecker {
 	ComposeModel read(ProjectId project, ProjectLayout layout, Map<String, String> texts, RequestContext context)
 			throws IOException, InterruptedException {
 		try (Workspace workspace = new Workspace()) {
-			return new ModelLoader(this.program, workspace, project, layout, this.hosts, context.caller()).load(texts,
-					Set.of(), List.of());
+			return new ModelLoader(this.program, workspace, project, layout, this.hosts,
+					this.secrets.of(project.owner(), project.name()), context.caller())
+				.load(texts, Set.of(), List.of());
 		}
 	}
 
@@ -274,7 +290,7 @@ final class DraftChecker {
 		}
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = new ModelLoader(this.program, workspace, project, loaded.layout(), this.hosts,
-					context.caller());
+					this.secrets.of(project.owner(), project.name()), context.caller());
 			ComposeModel model = loader.load(texts, Set.of(), this.files.mounted(project));
 			ComposePlan plan = new ComposePlan(model, loaded.containers());
 			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),
@@ -333,7 +349,7 @@ final class DraftChecker {
 		if (!lost.isEmpty()) {
 			loaded.findings()
 				.add(true, "The project would lose the value of " + MissingVariables.named(lost)
-						+ ": set each value in your shell or in .env.");
+						+ ": set each value in your shell, in .env, or with 'dockermod secret set'.");
 		}
 	}
 

@@ -14,12 +14,14 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Opens and removes the compose projects whose home is this host.
@@ -41,9 +43,11 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		Map<String, String> texts = opened.previous().isEmpty() ? opened.files() : opened.previous();
 		Map<String, Hooks> hooks = new TreeMap<>();
 		if (ProjectHooks.mayHaveHooks(texts)) {
-			this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts, context)
-				.services()
-				.forEach((name, service) -> hooks.put(name, ProjectHooks.of(service)));
+			ComposeModel model = this.checks.read(project, opened.onHost() ? layout : layout.withoutFiles(), texts,
+					context);
+			model.services()
+				.forEach((name, service) -> hooks.put(name,
+						ProjectHooks.of(JsonMapper.shared().readTree(model.secrets().reveal(service)))));
 		}
 		return hooks;
 	}

@@ -30,6 +30,8 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.secrets.SecretName;
+import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BodyReader;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Serves the compose projects of the cluster on the node that received the request. The
  * home of a project does the work, so this node can die during a run.
  */
-public final class Projects {
+public final class Projects implements Secrets.Deployments {
 
 	/** Names the operation in the message that refuses a viewer. */
 	static final String USE = "use the files of compose projects";
@@ -97,6 +99,20 @@ public final class Projects {
 			.findFirst()
 			.orElse(caller.defaultOwner());
 		return new Target(name, node, new RequestContext(caller.creatingFor(owner), context.id()));
+	}
+
+	@Override
+	public String ownerOf(String project, RequestContext context) {
+		return ProjectId.ownerOf((project.isEmpty() ? context : target(project, null, context).context()).caller());
+	}
+
+	@Override
+	public boolean isDeploying(SecretName secret) {
+		return this.history.unfinished()
+			.stream()
+			.map(Deploy::project)
+			.anyMatch((project) -> project.owner().equals(secret.owner())
+					&& List.of("", project.name()).contains(secret.project()));
 	}
 
 	private static Stream<String> ownersOf(Caller caller) {

@@ -148,7 +148,11 @@ class ProjectsController {
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {
-		Projects.Target target = this.projects.target(name, node, ObservedRequests.context(request));
+		return target(this.projects, name, node, request);
+	}
+
+	static Projects.Target target(Projects projects, String name, @Nullable String node, HttpServletRequest request) {
+		Projects.Target target = projects.target(name, node, ObservedRequests.context(request));
 		// name only the project in the audit log, because compose's own requests name the
 		// containers
 		String owner = Objects.requireNonNullElse(target.context().caller().ownerOfNew(null), "");

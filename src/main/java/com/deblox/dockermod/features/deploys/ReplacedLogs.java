@@ -30,7 +30,8 @@ final class ReplacedLogs {
 	 * Leaves out the containers of other owners, because a whole group can read the
 	 * history.
 	 */
-	static Map<String, String> read(ProjectId project, Stream<ContainerDetails> retired, EngineClient client) {
+	static Map<String, String> read(DeployRun run, Stream<ContainerDetails> retired, EngineClient client) {
+		ProjectId project = run.project();
 		List<ContainerDetails> own = retired
 			.filter((one) -> project.owner().isEmpty() || one.owner().equals(project.owner()))
 			.limit(MOST_REPLICAS)
@@ -39,8 +40,8 @@ final class ReplacedLogs {
 		StartupCheck reader = new StartupCheck(client.withDeadlines(() -> Deadline.in(Duration.ofSeconds(5))));
 		own.stream()
 			.gather(Gatherers.windowFixed(4))
-			.forEach((some) -> Concurrently.forEach(some,
-					(one) -> logs.put(one.name(), end(reader.lastLines(one, LINES), MOST_CHARACTERS / own.size()))));
+			.forEach((some) -> Concurrently.forEach(some, (one) -> logs.put(one.name(),
+					end(run.progress().conceal(reader.lastLines(one, LINES)), MOST_CHARACTERS / own.size()))));
 		return logs;
 	}
 

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
@@ -35,6 +36,8 @@ final class RunOutput {
 
 	private final Runnable whenOver;
 
+	private volatile UnaryOperator<String> concealer = UnaryOperator.identity();
+
 	private long written;
 
 	private boolean isOver;
@@ -49,9 +52,21 @@ final class RunOutput {
 		this.whenOver = whenOver;
 	}
 
+	/**
+	 * Hides the secrets of a project from now on, which a container's log or a daemon's
+	 * error can quote.
+	 */
+	void concealWith(UnaryOperator<String> concealer) {
+		this.concealer = concealer;
+	}
+
+	String conceal(String text) {
+		return this.concealer.apply(text);
+	}
+
 	synchronized void print(String line) {
 		if (!line.isBlank() && !this.isOver) {
-			add(Map.of("line", shorten(line)));
+			add(Map.of("line", shorten(conceal(line))));
 		}
 	}
 
@@ -71,7 +86,7 @@ final class RunOutput {
 		this.failure = failure;
 		Map<String, Object> last = new LinkedHashMap<>(Map.of("done", true));
 		if (failure != null) {
-			last.put("error", String.valueOf(failure.getMessage()));
+			last.put("error", conceal(String.valueOf(failure.getMessage())));
 		}
 		if (failure instanceof DeployFailure partial && partial.isPartial()) {
 			last.put("partial", true);
@@ -91,7 +106,8 @@ final class RunOutput {
 					"Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end");
 		}
 		if (this.failure != null) {
-			throw this.failure;
+			String message = String.valueOf(this.failure.getMessage());
+			throw conceal(message).equals(message) ? this.failure : new DeployFailure(conceal(message));
 		}
 	}
 

@@ -69,6 +69,7 @@ record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String,
 		});
 		mountedImages(service).forEach((target, image) -> texts.put(MOUNTED + target, this.imageIds
 			.apply(this.goal.model().services().containsKey(image) ? this.goal.model().imageOf(image) : image)));
+		this.goal.model().secrets().versions(name).forEach((secret, id) -> texts.put("secret " + secret, id));
 		texts.replaceAll((key, text) -> Sha256.hex(text).substring(0, DockerFormat.SHORT_ID));
 		return texts;
 	}

@@ -24,6 +24,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
@@ -215,12 +216,11 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 */
 	private void checkProjectFiles(MoveSelection selection, NodeName target) {
 		if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
-			Moves.require(this.hosts.nodes().get(target),
-					selection.containers()
-						.stream()
-						.flatMap((one) -> one.settings().mounts().stream())
-						.anyMatch((mount) -> mount.subpath().startsWith(FileVolume.SNAPSHOTS + "/"))
-								? Capability.SNAPSHOTS : Capability.FILE_MOUNTS,
+			Moves.require(this.hosts.nodes().get(target), selection.containers()
+				.stream()
+				.flatMap((one) -> one.settings().mounts().stream())
+				.anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(FileVolume.SNAPSHOTS, FileVolume.SECRETS)))
+						? Capability.SNAPSHOTS : Capability.FILE_MOUNTS,
 					"cannot mount the files of " + selection.order().name());
 		}
 	}

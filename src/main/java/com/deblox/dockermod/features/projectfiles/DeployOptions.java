@@ -182,10 +182,10 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 	}
 
 	/**
-	 * Writes the variables as an env file.
+	 * Writes variables as an env file.
 	 */
-	public String toEnvFile() {
-		return this.variables.entrySet()
+	public static String toEnvFile(Map<String, String> variables) {
+		return variables.entrySet()
 			.stream()
 			.filter((variable) -> variable.getKey().matches("\\w+"))
 			.map((variable) -> variable.getKey() + "=\""

@@ -138,6 +138,13 @@ public final class EnvReferences {
 		return empty;
 	}
 
+	/** Whether the files for the variables of the compose files set one. */
+	public boolean isInEnvFile(String variable, ProjectLayout layout) {
+		return envTexts(layout).stream()
+			.flatMap((text) -> ASSIGNMENT.matcher(text).results())
+			.anyMatch((found) -> found.group(1).equals(variable));
+	}
+
 	private List<String> envTexts(ProjectLayout layout) {
 		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : DeployOptions.of(this.files).envFiles();
 		return (named.isEmpty() ? List.of(".env") : named).stream()

@@ -66,7 +66,7 @@ public final class FileSupplyFilter implements EngineFilter {
 					// write all texts, because a backup can read the volume on any host
 					this.writer.write(volume,
 							files.stream()
-								.filter((file) -> !file.path().startsWith(FileVolume.SNAPSHOTS + "/")
+								.filter((file) -> !file.isCopy()
 										|| mounts(new CreateRequest(spec).settings().mounts(), file.subpath()))
 								.toList(),
 							(subpath) -> isUnused(subpath, volume, spec, host), request.context());
@@ -126,8 +126,7 @@ public final class FileSupplyFilter implements EngineFilter {
 	}
 
 	/**
-	 * Whether neither the project nor any container of this host needs a copy of a
-	 * snapshot.
+	 * Whether neither the project nor any container of this host needs a copy.
 	 */
 	private boolean isUnused(String subpath, String volume, JsonNode spec, EngineClient host) {
 		return this.store.findMounted(Provenance.ownerOfResource(spec), volume)

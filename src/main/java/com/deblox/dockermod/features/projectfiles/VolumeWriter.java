@@ -23,8 +23,9 @@ import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 
@@ -35,12 +36,11 @@ final class VolumeWriter {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-	/** Has a file for each copy of a snapshot, which is empty until the copy is whole. */
-	private static final String MARKS = "." + FileVolume.SNAPSHOTS;
-
 	private final HostFolders folders;
 
 	private final Snapshots snapshots;
+
+	private final SecretStore secrets;
 
 	private final Clock clock;
 
@@ -51,7 +51,8 @@ final class VolumeWriter {
 	 */
 	private final Lock turn = new ReentrantLock(true);
 
-	VolumeWriter(HostFolders folders, Snapshots snapshots, Clock clock) {
+	VolumeWriter(HostFolders folders, Snapshots snapshots, SecretStore secrets, Clock clock) {
+		this.secrets = secrets;
 		this.snapshots = snapshots;
 		this.folders = folders;
 		this.clock = clock;
@@ -60,32 +61,37 @@ final class VolumeWriter {
 	/**
 	 * Writes only the files that a volume lacks, because a container may have changed the
 	 * others.
-	 * @param isUnused selects the copies of snapshots to remove, by their subpaths
+	 * @param isUnused selects the copies of snapshots and secrets to remove, by their
+	 * subpaths
 	 */
 	void write(String volume, Collection<MountedFile> files, Predicate<String> isUnused, RequestContext context) {
-		Map<Boolean, List<MountedFile>> inSnapshot = files.stream()
-			.collect(Collectors.partitioningBy((file) -> file.path().startsWith(FileVolume.SNAPSHOTS + "/")));
+
 		awaitTurn(volume);
 		try (HostFolders.Folder folder = this.folders.openVolume(volume, context.privileged())) {
-			for (MountedFile file : inSnapshot.getOrDefault(false, List.of())) {
+			for (MountedFile file : files.stream().filter((one) -> !one.isCopy()).toList()) {
 				byte[] bytes = file.text().getBytes(StandardCharsets.UTF_8);
 				folder.add(TarHeaders.file(file.path(), bytes.length, file.mode(), file.user(), file.group(),
 						this.clock.instant().getEpochSecond()), bytes);
 			}
-			Map<String, List<MountedFile>> copies = inSnapshot.getOrDefault(true, List.of())
-				.stream()
+			Map<String, List<MountedFile>> copies = files.stream()
+				.filter(MountedFile::isCopy)
 				.collect(Collectors.groupingBy(MountedFile::subpath, TreeMap::new, Collectors.toList()));
-			(copies.isEmpty() ? Map.<String, Long>of() : folder.list(MARKS)).forEach((name, size) -> {
-				String subpath = FileVolume.SNAPSHOTS + "/" + name;
-				if (size == 0 || isUnused.test(subpath)) {
-					mark(folder, subpath, "");
-					folder.removeAll(subpath);
-					folder.remove("." + subpath);
-				}
-				else if (copies.containsKey(subpath) && folder.has(subpath)) {
-					copies.remove(subpath);
-				}
-			});
+			copies.keySet()
+				.stream()
+				.map(UnixPaths::parent)
+				.distinct()
+				.toList()
+				.forEach((kind) -> folder.list("." + kind).forEach((name, size) -> {
+					String subpath = kind + "/" + name;
+					if (size == 0 || isUnused.test(subpath)) {
+						mark(folder, subpath, "");
+						folder.removeAll(subpath);
+						folder.remove("." + subpath);
+					}
+					else if (copies.containsKey(subpath) && folder.has(subpath)) {
+						copies.remove(subpath);
+					}
+				}));
 			copies.forEach((subpath, parts) -> {
 				mark(folder, subpath, "");
 				folder.unpack(new TarStream(entriesOf(parts).entrySet().stream()));
@@ -97,6 +103,7 @@ final class VolumeWriter {
 		}
 	}
 
+	/** Each copy has a mark, which is empty until the copy is whole. */
 	private static void mark(HostFolders.Folder folder, String subpath, String text) {
 		folder.unpack(new TarStream(Stream.of(Map.entry("." + subpath, TreeFile.of(text)))));
 	}
@@ -111,7 +118,8 @@ final class VolumeWriter {
 				entries.putAll(this.snapshots.open(snapshot, part.path()));
 			}
 			TreeFile file = (snapshot != null) ? Objects.requireNonNull(entries.get(part.path()))
-					: TreeFile.of(part.text());
+					: (part.secret() != null) ? TreeFile.of(this.secrets.read(part.secret()), "")
+							: TreeFile.of(part.text());
 			Snapshot.Entry own = file.entry();
 			entries.put(part.path(), file.with((part.mode() < 0) ? own.mode() : part.mode(),
 					(part.user() < 0) ? own.user() : part.user(), (part.group() < 0) ? own.group() : part.group()));

@@ -17,6 +17,7 @@ import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.builds.UserBuilds;
 import com.deblox.dockermod.features.failover.ComposeUpFilter;
+import com.deblox.dockermod.features.secrets.SecretRoutes;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.OpenStreams;
@@ -72,12 +73,12 @@ class DockerApiConfiguration {
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
 			RoleRights rights, OpenStreams streams, Observations observations, ComposeUpFilter deploys,
-			UserBuilds builds) {
+			UserBuilds builds, SecretRoutes secrets) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);
-		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
-				new DockerApiFilter(paths, routes.withBuildsOfUsers(builds::execute).behind(deploys), versions,
-						new RequestReader(), rights, streams, new WaitingClients(new TaskClock()), observations));
+		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(new DockerApiFilter(paths,
+				routes.withBuildsOfUsers(builds::execute).behind(deploys).behind(secrets), versions,
+				new RequestReader(), rights, streams, new WaitingClients(new TaskClock()), observations));
 		registration.setOrder(AFTER_SECURITY);
 		return registration;
 	}

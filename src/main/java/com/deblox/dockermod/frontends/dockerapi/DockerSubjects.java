@@ -35,7 +35,7 @@ final class DockerSubjects {
 
 	private static final Map<String, Subject.Kind> KINDS = Map.of("containers", Subject.Kind.CONTAINER, "networks",
 			Subject.Kind.NETWORK, "volumes", Subject.Kind.VOLUME, "images", Subject.Kind.IMAGE, "build",
-			Subject.Kind.CACHE);
+			Subject.Kind.CACHE, "secrets", Subject.Kind.SECRET);
 
 	/**
 	 * The container of each new exec, since the request that starts it has only its id.

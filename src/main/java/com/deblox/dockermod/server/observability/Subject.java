@@ -30,7 +30,7 @@ public record Subject(Kind kind, String name, String id, String project, String 
 	 */
 	public enum Kind {
 
-		CONTAINER, NETWORK, VOLUME, IMAGE, PROJECT, CACHE;
+		CONTAINER, NETWORK, VOLUME, IMAGE, PROJECT, CACHE, SECRET;
 
 		/**
 		 * The lower-case name in the audit.

@@ -78,8 +78,9 @@ class DeployCommandTests {
 				web: It has a fixed port.
 				The project shop is deployed on node2.
 				""", ""));
-		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=600&rollback=false",
-				"POST " + PATH + "deploy/preview", "POST " + PATH + "deploy?node=node2&turn=t1");
+		assertThat(this.user.node.requests).containsExactly("GET /cluster/secrets?usage=false",
+				"POST " + PATH + "turn?wait=600&rollback=false", "POST " + PATH + "deploy/preview",
+				"POST " + PATH + "deploy?node=node2&turn=t1");
 		assertThat(((ObjectNode) this.user.sent("/options")).remove("model").propertyNames()).contains("web.image",
 				"db");
 		assertThat(this.user.deploys).containsExactly(CliJson
@@ -96,7 +97,8 @@ class DeployCommandTests {
 		model("\"build\": {},");
 		this.user.node.json(PATH + "turn", "{\"line\": \"It waits.\"}\n{\"done\": true, \"error\": \"It is held\"}");
 		assertThat(this.user.deploy("--max-wait", "5")).isEqualTo(new CommandResult(1, "It waits.\n", "It is held\n"));
-		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "turn?wait=5&rollback=false");
+		assertThat(this.user.node.requests).containsExactly("GET /cluster/secrets?usage=false",
+				"POST " + PATH + "turn?wait=5&rollback=false");
 	}
 
 	@Test
@@ -136,7 +138,8 @@ class DeployCommandTests {
 		CommandResult result = this.user.deploy("--dry-run", "--on", "node2");
 		assertThat(result.out()).contains("Builds: web", "stop-first", "New images can add").doesNotContain("DOCKER_");
 		assertThat(result.err()).isEqualTo("Warning: Look.\n");
-		assertThat(this.user.node.requests).containsExactly("POST " + PATH + "deploy/preview?node=node2");
+		assertThat(this.user.node.requests).containsExactly("GET /cluster/secrets?usage=false",
+				"POST " + PATH + "deploy/preview?node=node2");
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 import com.deblox.dockermod.cli.CommandResult;
 import com.deblox.dockermod.cli.output.CliJson;
@@ -134,7 +135,8 @@ class DeployDiscoveryTests {
 
 	private LocalProject find(Path folder) {
 		return new ComposeOptions()
-			.find(new LocalCompose(this.user.environment(OutputStream.nullOutputStream()), folder));
+			.locate(new LocalCompose(this.user.environment(OutputStream.nullOutputStream()), folder))
+			.read(Map.of());
 	}
 
 }

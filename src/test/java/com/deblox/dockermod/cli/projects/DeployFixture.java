@@ -48,6 +48,7 @@ public final class DeployFixture implements AutoCloseable {
 		this.variables.putAll(Map.of("DOCKERMOD_NODE", this.node.url(), "HOME", home.toString(), "PATH",
 				home.resolve("bin") + ":/usr/bin:/bin"));
 		preview("");
+		this.node.json("/cluster/secrets", "{\"secrets\": []}");
 		this.node.on(PATH + "blobs/missing",
 				(exchange) -> FakeNode.answer(exchange, 200,
 						JsonMapper.shared()

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import com.deblox.dockermod.cluster.membership.LocalCopy;
 import org.mockito.Answers;
 import org.mockito.Mockito;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.mockito.Mockito.mock;
 
@@ -25,6 +26,7 @@ public final class MemoryMap<V extends DurableMap.Value> {
 				case "copy" -> this.values;
 				case "put" -> put(call.getArgument(0));
 				case "isStored" -> true;
+				case "size" -> JsonMapper.shared().writeValueAsString(this.values.get(call.getArgument(0))).length();
 				case "failure" -> "has a full disk";
 				default -> Answers.RETURNS_DEFAULTS.answer(call);
 			}));

@@ -58,6 +58,8 @@ final class FirstUser {
 		create("/networks/create", "{\"Name\":\"roberts-spare\"}");
 		send("/volumes/create", "{\"Name\":\"roberts-spare\"}");
 		createContainers();
+		succeeded(node1.send("PUT", "/cluster/secrets/roberts-key?project=roberts-shop&owner=robert",
+				"{\"value\":\"top-secret\"}"));
 		this.variables.put("SHARE_ID",
 				succeeded(send("/cluster/shares", "{\"project\":\"roberts-site\"}")).path("id").asString());
 		if (Lab.hasLandlock()) {

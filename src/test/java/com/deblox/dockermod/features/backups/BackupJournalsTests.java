@@ -257,7 +257,7 @@ class BackupJournalsTests {
 			}).given(projects).start(any(), any(), any(), any());
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
-					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock());
+					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(), mock());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {

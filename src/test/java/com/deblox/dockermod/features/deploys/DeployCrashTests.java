@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -25,6 +26,8 @@ import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.secrets.Secret;
+import com.deblox.dockermod.features.secrets.SecretStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -290,7 +293,8 @@ class DeployCrashTests {
 			DeployPlanner planner = new DeployPlanner(new NetworkChanges(compose, containers, hosts), containers,
 					images, this.history, hosts, new DeployAdmission(mock(), mock(), mock()));
 			DraftChecker checks = new DraftChecker(DeployHost.program(), containers, places, files, hosts, mock(),
-					planner, (project, home, context) -> List.of(), mock());
+					planner, (project, home, context) -> List.of(), mock(),
+					new SecretStore(new MemoryMap<Secret>().map, DeployHost.NAME, Clock.systemUTC()));
 			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, mock(),
 					mock());
 			DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);

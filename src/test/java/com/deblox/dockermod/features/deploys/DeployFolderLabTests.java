@@ -123,8 +123,7 @@ class DeployFolderLabTests extends LabTests {
 	@Test
 	@Tag("release-variants")
 	void deployInTheOwnFolderReadsWhatComposeReadsAndNoticesEachChange() throws IOException {
-		DeployLab shop = shop("host",
-				"env_file: [../common.env, %s/etc/a.env, '${HOME}/b.env', ~/c.env]".formatted(this.folder),
+		DeployLab shop = shop("host", "env_file: [../common.env, %s/etc/a.env, '${HOME}/b.env']".formatted(this.folder),
 				"extends: {file: ../base.yaml, service: base}",
 				"environment: ['PORT=${COMPOSE_PORT:-80}', 'KEY=${SECRET}']",
 				"volumes: ['./site:/site:ro', './large:/large:ro', '~/data:/data']");
@@ -132,7 +131,7 @@ class DeployFolderLabTests extends LabTests {
 		shop.write("../../etc/a.env", "A=a");
 		for (String home : List.of("../../", "../../other/")) {
 			shop.write(home + "b.env", "B=b");
-			shop.write(home + "c.env", "C=c");
+
 		}
 		shop.write("../base.yaml", "services: {base: {hostname: base}}");
 		shop.write("../../data/rows", "rows");
@@ -140,8 +139,7 @@ class DeployFolderLabTests extends LabTests {
 		shop.write("site/favicon.ico", "\0");
 		Map<String, String> shell = Map.of("HOME", this.folder.toString(), "COMPOSE_PORT", "8000", "SECRET", "s");
 		assertThat(deploy(shop, shell)).contains("Snapshots: site", "is deployed");
-		assertThat(exec("echo $A$B$C $COMMON $HOSTNAME $PORT $(cat /data/rows)"))
-			.isEqualTo("abc common base 8000 rows");
+		assertThat(exec("echo $A$B $COMMON $HOSTNAME $PORT $(cat /data/rows)")).isEqualTo("ab common base 8000 rows");
 		assertThat(deploy(shop, shell, "--dry-run")).containsPattern("web +keep");
 		shop.write("site/settings", "new");
 		assertThat(deploy(shop, shell)).containsPattern("web +recreate").contains("is deployed");

@@ -87,7 +87,8 @@ class SnapshotLabTests extends LabTests {
 		assertThat(exec(probe)).isEqualTo("one logo.png 70:640 3000000");
 		Path archive = this.folder.resolve("shop.tar");
 		shop.run("backup", "--project", "shop", "--live", "-o", archive.toString());
-		assertThat(Files.size(archive)).isBetween(3_000_000L, 4_000_000L);
+		// two chunks of the large file are equal
+		assertThat(Files.size(archive)).isBetween(1_900_000L, 2_100_000L);
 		shop.clean();
 		for (String host : Lab.NODES) {
 			FileSystemUtils.deleteRecursively(lab.folder().resolve(host).resolve("snapshots"));

@@ -126,8 +126,8 @@ class ProjectStoreTests {
 	@Test
 	void mountedFilesSurviveARestartInEachVersionAndOnlyForTheirOwner() {
 		MountedFile now = new MountedFile("shop_dockermod-files", "", "2-.env", ".env", "PASSWORD=grüße-1234", 0, 1, 2,
-				null);
-		MountedFile old = new MountedFile("shop_dockermod-files", "", "1-.env", ".env", "", 0, 1, 2, null);
+				null, null);
+		MountedFile old = new MountedFile("shop_dockermod-files", "", "1-.env", ".env", "", 0, 1, 2, null, null);
 		start("a", SECRET).put(SHOP, ProjectLayout.of("/srv"), FILES, Map.of(), List.of(now, old), null, Caller.TOKEN);
 		ProjectStore store = restart("a", SECRET);
 		assertThat(store.of("").getFirst().toJson()).containsOnlyOnce("PASSWORD");

@@ -46,6 +46,7 @@ import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.features.moves.Rebalancer;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
+import com.deblox.dockermod.features.secrets.Secrets;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.features.updates.UpdateBeans;
 import com.deblox.dockermod.frontends.actions.ActionFixtures;
@@ -282,6 +283,11 @@ public abstract class ServedApi {
 
 		@Bean
 		Snapshots snapshots() {
+			return mock();
+		}
+
+		@Bean
+		Secrets secrets() {
 			return mock();
 		}
 

@@ -21,11 +21,13 @@ import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.OverlayPlanners;
 import com.deblox.dockermod.core.routing.FakeCluster;
 import com.deblox.dockermod.core.traffic.Departures;
+import com.deblox.dockermod.features.secrets.SecretRoutes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * The routes, and the documentation page that lists them.
@@ -39,10 +41,11 @@ class RouteTableTests {
 
 	private static final ClusterRequests REQUESTS = new ClusterRequests(CLUSTER, Deadline::untilCallerLeaves);
 
-	private static final RouteTable TABLE = RouteTable.of(REQUESTS, (order) -> List.of(),
-			ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
-			new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
-			new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()));
+	private static final RouteTable TABLE = RouteTable
+		.of(REQUESTS, (order) -> List.of(), ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
+				new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
+				new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()))
+		.behind(new SecretRoutes(CLUSTER.self(), mock()));
 
 	@Test
 	void pageHasTheRuleOfEveryOperation() throws IOException {

@@ -1,0 +1,189 @@
+package com.deblox.dockermod.features.secrets;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.server.web.BadRequests;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Stores the secrets on all nodes, encrypted, and limits their size. Thread-safe.
+ */
+public final class SecretStore {
+
+	/** Docker's own limit for a value, in bytes. */
+	static final int LARGEST = 500 * 1024;
+
+	/** The limits count the stored JSON, in which a value is a third longer. */
+	private static final int MOST_BYTES = 8_000_000;
+
+	private static final int MOST_BYTES_OF_USER = 1_500_000;
+
+	/** A node that returns within this time does not bring a removed secret back. */
+	private static final Duration DELETION_KEPT = Duration.ofDays(90);
+
+	/** A shorter value would hide ordinary words and numbers. */
+	private static final int SHORTEST_CONCEALED = 6;
+
+	private final DurableMap<Secret> map;
+
+	private final NodeName self;
+
+	private final Clock clock;
+
+	public SecretStore(DurableMap<Secret> map, NodeName self, Clock clock) {
+		this.map = map;
+		this.self = self;
+		this.clock = clock;
+		map.expire((secret) -> secret.data().isEmpty() && secret.changed() < clock.millis() - DELETION_KEPT.toMillis());
+	}
+
+	/** Returns the versions that still have their values. */
+	Stream<Secret> versions() {
+		return this.map.copy().all().values().stream().filter((secret) -> !secret.data().isEmpty());
+	}
+
+	/**
+	 * Returns the newest version of each secret. After a split, two versions can be left.
+	 */
+	Map<SecretName, Secret> current() {
+		return versions().filter((secret) -> !secret.removed())
+			.collect(Collectors.toMap(Secret::name, Function.identity(),
+					BinaryOperator.maxBy(Comparator.comparingLong(Secret::created).thenComparing(Secret::id))));
+	}
+
+	/**
+	 * Returns the secrets that a project can use, by their names. Its own take priority
+	 * over those of all projects.
+	 */
+	public Map<String, Secret> of(String owner, String project) {
+		Map<String, Secret> usable = new TreeMap<>();
+		current().forEach((name, secret) -> {
+			if (name.owner().equals(owner) && (name.project().equals(project)
+					|| (name.project().isEmpty() && !usable.containsKey(name.name())))) {
+				usable.put(name.name(), secret);
+			}
+		});
+		return usable;
+	}
+
+	/** Returns the versions that the label of a container names. */
+	public Stream<Secret> of(DockerObject container) {
+		return Stream.of(container.label(Labels.SECRETS).split(",", -1))
+			.flatMap((id) -> Stream.ofNullable(this.map.copy().get(id)));
+	}
+
+	/** Returns the value of a version. */
+	public byte[] read(String id) {
+		return versions().filter((secret) -> secret.id().equals(id))
+			.findAny()
+			.orElseThrow(() -> new EngineException(ErrorCode.CONFLICT, this.self, this.self
+					+ " does not have the version of a secret that this container mounts: deploy its project again"))
+			.bytes();
+	}
+
+	/**
+	 * Returns what hides the values that the containers of a project can have in a text,
+	 * such as their log.
+	 */
+	public UnaryOperator<String> concealer(String owner, String project) {
+		return (text) -> versions()
+			.filter((secret) -> secret.name().owner().equals(owner)
+					&& List.of("", project).contains(secret.name().project()))
+			.flatMap((secret) -> Stream.ofNullable(secret.text()))
+			.flatMap(String::lines)
+			.map(String::strip)
+			.filter((line) -> line.length() >= SHORTEST_CONCEALED && text.contains(line))
+			.sorted(Comparator.comparingInt(String::length).reversed())
+			.reduce(text, (rest, line) -> rest.replace(line, "***"));
+	}
+
+	/** Gives a secret a value. The value that it has already is no new version. */
+	synchronized Secret set(SecretName name, byte[] value, Map<String, String> labels, Caller caller) {
+		if (value.length == 0 || value.length > LARGEST) {
+			throw BadRequests.badRequest("The value of " + name
+					+ ((value.length == 0) ? " is empty: give it one" : " has more than 500 kB: put it into a volume"));
+		}
+		Secret before = current().get(name);
+		if (before != null && Arrays.equals(before.bytes(), value)) {
+			return before;
+		}
+		long now = Math.max(this.clock.millis(), (before != null) ? before.created() + 1 : 0);
+		Secret secret = new Secret(random(), name, now, now, caller.name(), (before != null) ? before.labels() : labels,
+				Base64.getEncoder().encodeToString(value), random(), false);
+		checkRoom(secret);
+		put(secret);
+		retire(name, secret.id());
+		return secret;
+	}
+
+	private static String random() {
+		return UUID.randomUUID().toString().replace("-", "");
+	}
+
+	private void checkRoom(Secret secret) {
+		String owner = secret.name().owner();
+		long size = JsonMapper.shared().writeValueAsString(secret).length();
+		// users cannot take the half that is reserved for the administrators
+		if (size + size((other) -> true) > MOST_BYTES
+				|| (!owner.isEmpty() && (size + size(owner::equals) > MOST_BYTES_OF_USER
+						|| size + size((other) -> !other.isEmpty()) > MOST_BYTES / 2))) {
+			throw new EngineException(ErrorCode.TOO_LARGE, null,
+					"The cluster keeps about 1 MB of secrets for one user, 3 MB for all users, and 6 MB in all: "
+							+ "remove some, or deploy the projects that still have old values, and try again in ten minutes");
+		}
+	}
+
+	private long size(Predicate<String> owners) {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((secret) -> owners.test(secret.name().owner()))
+			.mapToLong((secret) -> this.map.size(secret.id()))
+			.sum();
+	}
+
+	/**
+	 * Marks all versions of a secret but one as removed. They keep their values for the
+	 * containers that have them.
+	 */
+	synchronized void retire(SecretName name, String except) {
+		versions().filter((secret) -> secret.name().equals(name) && !secret.removed() && !secret.id().equals(except))
+			.toList()
+			.forEach((secret) -> put(secret.retired(this.clock.millis(), true)));
+	}
+
+	void erase(Secret version) {
+		put(version.retired(this.clock.millis(), false));
+	}
+
+	private void put(Secret secret) {
+		if (!this.map.put(secret)) {
+			throw new EngineException(ErrorCode.INTERNAL, this.self,
+					"The change holds, but a restart of all nodes can undo it, because " + this.self + " "
+							+ this.map.failure());
+		}
+	}
+
+}

@@ -1,0 +1,135 @@
+package com.deblox.dockermod.features.secrets;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.server.observability.Subject;
+import com.deblox.dockermod.server.rest.ApiController;
+import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.BadRequests;
+import com.deblox.dockermod.server.web.BodyReader;
+import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Sets, lists and removes secrets. Only an administrator's export reveals a value.
+ */
+@ApiController
+class SecretsController {
+
+	private final Secrets secrets;
+
+	private final RoleRights rights;
+
+	SecretsController(Secrets secrets, RoleRights rights) {
+		this.secrets = secrets;
+		this.rights = rights;
+	}
+
+	@GetMapping("/cluster/secrets")
+	Listed list(@RequestParam(required = false) @Nullable String project,
+			@RequestParam(defaultValue = "true") boolean usage, HttpServletRequest request) {
+		RequestContext context = ObservedRequests.context(request);
+		return describe(this.secrets.list(project, context), usage, context.caller());
+	}
+
+	@PutMapping("/cluster/secrets/{name}")
+	Listed set(@PathVariable String name, @RequestParam(defaultValue = "") String project,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) throws IOException {
+		SecretName secret = name(owner, project, name, request);
+		Caller caller = ObservedRequests.context(request).caller();
+		// a strict parser's error could quote the value
+		JsonNode body = DockerFormat
+			.readLeniently(BodyReader.read(request.getInputStream(), 2 * SecretStore.LARGEST, caller));
+		return describe(
+				List.of(this.secrets.set(
+						secret, body.path("value").isString()
+								? body.path("value").asString().getBytes(StandardCharsets.UTF_8) : decode(body, "data"),
+						Map.of(), caller)),
+				true, caller);
+	}
+
+	static byte[] decode(JsonNode body, String field) {
+		try {
+			return Base64.getDecoder().decode(body.path(field).isString() ? body.path(field).asString() : "?");
+		}
+		catch (IllegalArgumentException ex) {
+			throw BadRequests.badRequest("The body has no value of at most 500 kB: send it in Base64, as in {\"" + field
+					+ "\": \"c2VjcmV0\"}");
+		}
+	}
+
+	@DeleteMapping("/cluster/secrets/{name}")
+	Map<String, String> remove(@PathVariable String name, @RequestParam(defaultValue = "") String project,
+			@RequestParam(required = false) @Nullable String owner,
+			@RequestParam(defaultValue = "false") boolean preview, HttpServletRequest request) {
+		SecretName secret = name(owner, project, name, request);
+		if (preview) {
+			ObservedRequests.onlyReads(request);
+			this.secrets.checkUnused(secret, ObservedRequests.context(request).caller());
+		}
+		else {
+			this.secrets.remove(secret, ObservedRequests.context(request).caller());
+		}
+		return Map.of();
+	}
+
+	/** A POST, so that the audit has it, and no cache. */
+	@PostMapping("/cluster/secrets/{name}/export")
+	Map<String, String> export(@PathVariable String name, @RequestParam(defaultValue = "") String project,
+			@RequestParam(required = false) @Nullable String owner, HttpServletRequest request) {
+		this.rights.checkAdministration(ObservedRequests.context(request), "read the value of a secret");
+		return Map.of("data", this.secrets.get(name(owner, project, name, request)).data());
+	}
+
+	private SecretName name(@Nullable String owner, String project, String name, HttpServletRequest request) {
+		SecretName secret = this.secrets.name(owner, project, name, ObservedRequests.context(request));
+		ObservedRequests.about(request, (subjects) -> subjects
+			.add(new Subject(Subject.Kind.SECRET, name, "", project, "", "", secret.owner(), "")));
+		return secret;
+	}
+
+	private Listed describe(List<Secret> all, boolean withUsage, Caller caller) {
+		Secrets.Usage usage = (withUsage && !all.isEmpty()) ? this.secrets.usage()
+				: new Secrets.Usage(Map.of(), List.of());
+		return new Listed(all.stream()
+			.map((secret) -> new Described(secret.name().name(), secret.name().project(), secret.name().owner(),
+					Instant.ofEpochMilli(secret.created()).toString(), secret.by(), usage.of(secret::equals, caller),
+					usage.of((version) -> version.name().equals(secret.name()) && !version.equals(secret), caller)))
+			.toList(), usage.unasked());
+	}
+
+	/**
+	 * Some secrets.
+	 *
+	 * @param unasked the hosts whose containers are missing
+	 */
+	record Listed(List<Described> secrets, List<String> unasked) {
+	}
+
+	/**
+	 * A secret, without its value.
+	 *
+	 * @param usedBy the containers that have this value
+	 * @param outdated those that have an older one
+	 */
+	record Described(String name, String project, String owner, String changed, String by, List<String> usedBy,
+			List<String> outdated) {
+	}
+
+}
