@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -173,7 +174,7 @@ class PersonalAccessTests {
 			ByteArrayOutputStream out = new ByteArrayOutputStream();
 			DockerModCommand command = new DockerModCommand(user.environment(out));
 			new ProjectBuild(command).run(new LocalProject(new LocalCompose(command.environment(), machine), List.of(),
-					machine, List.of(), List.of(), List.of(), false, CliJson.read("{}")));
+					machine, List.of(), List.of(), List.of(), false, Set.of(), CliJson.read("{}")));
 			command.node().close();
 			assertThat(out.toString(StandardCharsets.UTF_8)).contains("DOCKER_HOST=" + tls.replace("https", "tcp"))
 				.doesNotContain("Bearer", "DOCKER_BUILDKIT");

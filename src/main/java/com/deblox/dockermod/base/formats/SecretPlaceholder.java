@@ -22,29 +22,31 @@ public final class SecretPlaceholder {
 	private SecretPlaceholder() {
 	}
 
-	/**
-	 * Returns the variables for some secrets, without the names that control compose
-	 * itself.
-	 */
+	/** Returns the variables for those of some secrets whose names allow that. */
 	public static Map<String, String> variables(Collection<String> names) {
 		return names.stream()
 			.distinct()
-			.filter((name) -> name.matches("(?!(COMPOSE|DOCKER|LD)_|(PATH|HOME|PWD)$)[A-Za-z_]\\w*"))
+			.filter((name) -> name.matches("[A-Za-z_]\\w*") && !controlsCompose(name))
 			.collect(Collectors.toMap(Function.identity(), (name) -> PREFIX + name + "-"));
+	}
+
+	/** Whether a variable would change how the program compose itself works. */
+	public static boolean controlsCompose(String name) {
+		return name.matches("PATH|HOME|PWD|LD_(PRELOAD|LIBRARY_PATH|AUDIT)|(COMPOSE|BUILDX|BUILDKIT)_.*"
+				+ "|DOCKER_(HOST|CONTEXT|CONFIG|TLS|TLS_VERIFY|CERT_PATH|API_VERSION|BUILDKIT|DEFAULT_PLATFORM|CUSTOM_HEADERS|CLI_.*)");
 	}
 
 	public static Stream<String> namesIn(String text) {
 		return PATTERN.matcher(text).results().map((found) -> found.group(1));
 	}
 
-	/** Adds the cause to an error that has a placeholder. */
+	/** Adds the cause to an error that has placeholders. */
 	public static String explain(String error) {
-		return namesIn(error).findFirst()
-			.map((name) -> PATTERN.matcher(error).replaceAll("\\${$1}") + "\n" + name
-					+ " is a secret of the cluster, which can stand only in an environment, a command, "
-					+ "a health check, a log option or a config: if others may see its value, run 'dockermod secret rm "
-					+ name + "', and set it in .env")
-			.orElse(error);
+		String names = namesIn(error).distinct().collect(Collectors.joining(" "));
+		return names.isEmpty() ? error : PATTERN.matcher(error).replaceAll("\\${$1}")
+				+ "\nA secret of the cluster can stand only in an environment, a command, "
+				+ "a health check, a log option or a config. If others may see the value, set it in .env under another name, "
+				+ "or under this one after 'dockermod secret rm " + names + "', which works while no container has it";
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -82,7 +83,8 @@ final class ComposeOptions {
 		// a node, too, runs compose in the project directory, so $PWD means the same
 		LocalCompose atHome = new LocalCompose(compose.environment(), home);
 		return new LocalProject(atHome, flags, home, found, allEnvFiles, active,
-				named.isEmpty() && settings.getOrDefault("COMPOSE_FILE", "").isBlank(), MissingNode.getInstance());
+				named.isEmpty() && settings.getOrDefault("COMPOSE_FILE", "").isBlank(), Set.of(),
+				MissingNode.getInstance());
 	}
 
 	private static void checkFile(Path file, Path home) {

@@ -1,15 +1,19 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.linux.ProgramRun;
@@ -93,8 +97,7 @@ public final class DeployCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.USAGE,
 					"--folder-moved and --from-checkout exclude each other: use one of them");
 		}
-		LocalProject located = this.compose.locate(LocalCompose.here(this.parent.environment()));
-		LocalProject project = located.read(SecretCommand.placeholders(this.parent.node(), located));
+		LocalProject project = read(this.compose.locate(LocalCompose.here(this.parent.environment())));
 		DeployFiles files = new DeployFiles(project);
 		List<String> built = this.noBuild ? List.of() : project.servicesWithBuild();
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
@@ -124,18 +127,58 @@ public final class DeployCommand implements Callable<Integer> {
 		return this.dryRun ? deploy.applyAsInt(run) : this.turn.during(run, this.node, false, deploy);
 	}
 
+	/**
+	 * Reads the model. If compose needs variables that this folder lacks, it gets those
+	 * of the project's folder on its host.
+	 */
+	private LocalProject read(LocalProject located) {
+		Map<String, String> secrets = SecretCommand.placeholders(this.parent.node(), located);
+		try {
+			return located.read(secrets);
+		}
+		catch (CommandException ex) {
+			Map<String, String> ofHost = (located.envFiles().isEmpty() && !this.compose.skipsDotEnv(located.compose()))
+					? readHostVariables(located) : Map.of();
+			if (ofHost.isEmpty()) {
+				throw ex;
+			}
+			return located.read(secrets, ofHost);
+		}
+	}
+
+	private Map<String, String> readHostVariables(LocalProject project) {
+		try {
+			JsonNode opened = this.parent.node()
+				.get(new ProjectRun(this.parent, project.name()).path("files", this.node));
+			// only its owner can read a temporary file
+			Path file = Files.createTempFile("dockermod", ".env");
+			try {
+				return opened.path("onHost").asBoolean(false)
+						? project.compose().readEnvFile(Files.writeString(file, opened.at("/files/.env").asString("")))
+						: Map.of();
+			}
+			finally {
+				Files.delete(file);
+			}
+		}
+		catch (CommandException | IOException ex) {
+			// the first error of compose says more
+			return Map.of();
+		}
+	}
+
 	private int deploy(ProjectRun run, LocalProject project, DeployFiles files, List<String> built, JsonNode request) {
 		ObjectNode options = request.withObjectProperty("options");
 		SentSnapshots snapshots = new SentSnapshots(this.parent.node(), project, files, this.node);
 		snapshots.addTo(options, false);
-		JsonNode preview = preview(run, request, snapshots.problems());
+		JsonNode preview = preview(run, request, files, snapshots.problems());
 		String home = text(preview, "dockerInstance");
 		checkBuilt(project, built, preview);
 		LinePrinter out = this.parent.out();
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (isSameFolder && !files.trees().isEmpty()) {
 			snapshots.addTo(options, true);
-			preview = this.dryRun ? preview(run, request, snapshots.problems()) : preview;
+			preview = this.dryRun ? preview(run, request, files, snapshots.problems()) : preview;
 		}
 		if (preview.has("folder")) {
 			out.print("Folder: " + text(preview, "folder") + " on " + home);
@@ -164,15 +207,19 @@ public final class DeployCommand implements Callable<Integer> {
 	}
 
 	/** Only the node knows whether it needs the files that cannot be sent. */
-	private JsonNode preview(ProjectRun run, JsonNode request, List<String> problems) {
-		String unsent = String.join("\n", problems) + "\n";
+	private JsonNode preview(ProjectRun run, JsonNode request, DeployFiles files, List<String> problems) {
 		JsonNode preview;
 		try {
 			preview = run.preview("deploy", this.node, null, request);
 		}
 		catch (CommandException ex) {
 			// a file that is not sent can be the cause
-			throw problems.isEmpty() ? ex : new CommandException(ex.status(), unsent + ex.getMessage(), ex);
+			throw new CommandException(ex.status(), Stream
+				.of(problems.stream(),
+						files.leftOut().filter((line) -> String.valueOf(ex.getMessage()).contains("mount")).stream(),
+						Stream.ofNullable(ex.getMessage()))
+				.flatMap(Function.identity())
+				.collect(Collectors.joining("\n")), ex);
 		}
 		boolean isSameFolder = preview.path("sameFolder").asBoolean(false);
 		if (!preview.has("readsHostFiles")) {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -77,6 +78,8 @@ final class DeployFiles {
 
 	private final Map<String, String> variables = new TreeMap<>();
 
+	private final Map<String, String> inodes = new TreeMap<>();
+
 	private final JsonNode proxies;
 
 	DeployFiles(LocalProject project) {
@@ -90,6 +93,7 @@ final class DeployFiles {
 			.forEach((file) -> addSource(file, project.nameOf(file), false));
 		ComposeSources sources = new ComposeSources(project);
 		this.variables.putAll(sources.variables());
+		this.variables.keySet().removeAll(project.ofHost());
 		this.variables.compute(PLATFORM, (name, value) -> (value != null) ? value : environment.variable(name));
 		sources.files()
 			.forEach((file, isRelative) -> addSource(file,
@@ -131,12 +135,26 @@ final class DeployFiles {
 
 	private void addMount(Path path) {
 		// follow links, so that none leads into a folder of data
-		if (Files.isDirectory(path) && this.writable.stream().anyMatch(real(path)::startsWith)) {
+		if (Files.isDirectory(path)
+				&& (this.writable.stream().anyMatch(real(path)::startsWith) || isFilledByProfile(path))) {
 			this.dataFolders.add(path);
+			return;
 		}
-		else if (!this.project.contains(path) || !addTexts(path)) {
+		if (Files.isDirectory(path)) {
+			this.inodes.put(this.project.nameOf(path), LocalTree.inodeOf(path));
+		}
+		if (!this.project.contains(path) || !addTexts(path)) {
 			this.trees.add(path);
 		}
+	}
+
+	/**
+	 * Whether a folder is empty here, and a service whose profile is off writes to it, as
+	 * a certbot does.
+	 */
+	private boolean isFilledByProfile(Path folder) {
+		return this.texts.values().stream().anyMatch((text) -> text.contains("profiles")) && !hasFiles(folder)
+				&& ProjectMounts.isWrittenByAny(this.project, folder);
 	}
 
 	/** Adds a mounted path if its texts say all about it, and fit. */
@@ -225,6 +243,7 @@ final class DeployFiles {
 		this.variables.forEach(options.putObject("variables")::put);
 		options.set("modes", this.modes);
 		addModesInTrees();
+		this.inodes.forEach((name, inode) -> options.withObjectProperty("inodes").put(name, inode));
 		if (Stream.of(this.texts, this.outside, this.variables)
 			.flatMap((all) -> all.values().stream())
 			.anyMatch((text) -> text.contains("~"))) {
@@ -275,11 +294,17 @@ final class DeployFiles {
 		if (!this.proxies.isEmpty()) {
 			out.print("Proxies, from Docker's config.json: " + String.join(", ", this.proxies.propertyNames()));
 		}
-		if (!this.dataFolders.isEmpty() && !isSameFolder) {
-			out.print("Left out, because a service may write there (:ro on each mount sends a folder): "
-					+ String.join(", ", this.dataFolders.stream().map(this.project::nameOf).sorted().toList()));
-		}
+		leftOut().filter((line) -> !isSameFolder).ifPresent(out::print);
 		out.flush();
+	}
+
+	/** Returns the line about the folders that count as data. */
+	Optional<String> leftOut() {
+		return this.dataFolders.stream()
+			.map(this.project::nameOf)
+			.sorted()
+			.reduce((all, name) -> all + ", " + name)
+			.map((names) -> "Left out, because a service may write there (:ro on each mount sends a folder): " + names);
 	}
 
 	/** Keeps a byte order mark and the line ends, as a mount does. */

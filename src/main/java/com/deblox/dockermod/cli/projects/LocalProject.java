@@ -2,9 +2,12 @@ package com.deblox.dockermod.cli.projects;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.cli.output.CliJson;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -17,16 +20,30 @@ import tools.jackson.databind.node.ObjectNode;
  * @param envFiles the files with variables for the compose files. The last one wins
  * @param isSearched whether nobody has named the compose files, so that an override file
  * counts
+ * @param ofHost the variables that come from the {@code .env} in the project's folder on
+ * its host
  * @param model the output of {@code docker compose config}
  */
 public record LocalProject(LocalCompose compose, List<String> flags, Path directory, List<Path> composeFiles,
-		List<Path> envFiles, List<String> profiles, boolean isSearched, JsonNode model) {
+		List<Path> envFiles, List<String> profiles, boolean isSearched, Set<String> ofHost, JsonNode model) {
 
 	/** Lets compose read the model, with further variables that take priority. */
 	LocalProject read(Map<String, String> variables) {
-		LocalCompose reader = this.compose.with(variables);
+		return read(variables, Map.of());
+	}
+
+	/**
+	 * Also gives compose the variables of the host's {@code .env} that nothing else sets.
+	 */
+	LocalProject read(Map<String, String> variables, Map<String, String> ofHost) {
+		Map<String, String> unset = new HashMap<>(ofHost);
+		// the host must not choose the code that runs on this machine
+		unset.keySet()
+			.removeIf((name) -> variables.containsKey(name) || this.compose.environment().env().containsKey(name)
+					|| SecretPlaceholder.controlsCompose(name) || name.matches("(DYLD|GIT|BASH)_.*"));
+		LocalCompose reader = this.compose.with(variables).with(unset);
 		return new LocalProject(reader, this.flags, this.directory, this.composeFiles, this.envFiles, this.profiles,
-				this.isSearched, reader.config(this.flags));
+				this.isSearched, unset.keySet(), reader.config(this.flags));
 	}
 
 	/**

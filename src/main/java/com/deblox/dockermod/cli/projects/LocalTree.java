@@ -79,15 +79,7 @@ final class LocalTree {
 			else if ((name + target).indexOf('\uFFFD') >= 0) {
 				this.fault = "the name " + path + " is not in UTF-8: rename it, or set LANG=C.UTF-8";
 			}
-			Map<String, Object> unix = path.getFileSystem().supportedFileAttributeViews().contains("unix")
-					? Files.readAttributes(path, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS) : Map.of();
-			this.items.add(new Item(path, file.lastModifiedTime(), new Snapshot.Entry(name,
-					file.isDirectory() ? Snapshot.Type.FOLDER
-							: file.isSymbolicLink() ? Snapshot.Type.LINK : Snapshot.Type.FILE,
-					file.isSymbolicLink() ? EXECUTABLE : (int) unix.getOrDefault("mode", EXECUTABLE) & Snapshot.MODE,
-					Integer.toUnsignedLong((int) unix.getOrDefault("uid", 0)),
-					Integer.toUnsignedLong((int) unix.getOrDefault("gid", 0)),
-					(file.isRegularFile() && !isEmpty) ? file.size() : 0, target)));
+			this.items.add(new Item(path, file.lastModifiedTime(), describe(path, name, file, isEmpty, target)));
 			if (file.isDirectory() && !isEmpty) {
 				addChildren(path, name);
 			}
@@ -96,6 +88,19 @@ final class LocalTree {
 			this.fault = unreadable(path,
 					(ex instanceof IOException direct) ? direct : new IOException(ex.getMessage()));
 		}
+	}
+
+	private static Snapshot.Entry describe(Path path, String name, BasicFileAttributes file, boolean isEmpty,
+			String target) throws IOException {
+		Map<String, Object> unix = path.getFileSystem().supportedFileAttributeViews().contains("unix")
+				? Files.readAttributes(path, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS) : Map.of();
+		return new Snapshot.Entry(name,
+				file.isDirectory() ? Snapshot.Type.FOLDER
+						: file.isSymbolicLink() ? Snapshot.Type.LINK : Snapshot.Type.FILE,
+				file.isSymbolicLink() ? EXECUTABLE : (int) unix.getOrDefault("mode", EXECUTABLE) & Snapshot.MODE,
+				Integer.toUnsignedLong((int) unix.getOrDefault("uid", 0)),
+				Integer.toUnsignedLong((int) unix.getOrDefault("gid", 0)),
+				(file.isRegularFile() && !isEmpty) ? file.size() : 0, target);
 	}
 
 	private void addChildren(Path folder, String name) throws IOException {
@@ -118,6 +123,16 @@ final class LocalTree {
 		String name = String.valueOf(file.getFileName());
 		return name.chars().allMatch((letter) -> letter < 0x80) ? name
 				: file.toUri().getPath().replaceFirst("(?s).*/([^/]+)/?", "$1");
+	}
+
+	/** Returns an empty string if the file system has no inodes. */
+	static String inodeOf(Path path) {
+		try {
+			return String.valueOf(Files.getAttribute(path, "unix:ino"));
+		}
+		catch (IOException | UnsupportedOperationException ex) {
+			return "";
+		}
 	}
 
 	static String unreadable(Path path, IOException ex) {

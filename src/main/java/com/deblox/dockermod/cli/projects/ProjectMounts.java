@@ -1,13 +1,16 @@
 package com.deblox.dockermod.cli.projects;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.cli.CommandException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -31,6 +34,23 @@ final class ProjectMounts {
 			mounts.keySet().removeIf((path) -> !project.contains(path) && !above.contains(path));
 		}
 		return mounts;
+	}
+
+	/** Whether a service of any profile may write to a path. */
+	static boolean isWrittenByAny(LocalProject project, Path path) {
+		Map<Path, Boolean> mounts = new HashMap<>();
+		try {
+			visit(project.compose()
+				.config(Stream.concat(project.flags().stream(), Stream.of("--profile=*")).toList(), "--no-consistency"),
+					(source, writes) -> mounts.merge(project.directory().resolve(source).normalize(), writes,
+							Boolean::logicalOr));
+			return mounts.getOrDefault(path, false);
+		}
+		catch (CommandException ex) {
+			// another profile can need files that this machine lacks, and the host's
+			// folder is the safe choice
+			return true;
+		}
 	}
 
 	private static Set<Path> writtenAsRelative(LocalProject project) {

@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * {@code dockermod secret}: sets, lists and removes the secrets of compose projects.
@@ -91,14 +92,17 @@ public final class SecretCommand implements Runnable {
 		scope.resolve(this.parent);
 		((envFile != null) ? readEnvFile(envFile, names) : Map.of(names.getFirst(), read(names.getFirst(), file)))
 			.forEach((name, value) -> {
-				List<String> outdated = dryRun ? List.of()
-						: CliJson.texts(
-								ask("PUT", scope.path(name), JsonNodeFactory.instance.objectNode().put("data", value))
-									.at("/secrets/0"),
-								"outdated");
+				JsonNode set = dryRun ? MissingNode.getInstance()
+						: ask("PUT", scope.path(name), JsonNodeFactory.instance.objectNode().put("data", value))
+							.at("/secrets/0");
+				List<String> outdated = CliJson.texts(set, "outdated");
 				this.parent.out()
-					.printNow(scope.describe(name) + (dryRun ? " would be set." : " is set.") + (outdated.isEmpty() ? ""
-							: " Until the next deploy, the old value stays in " + String.join(", ", outdated) + "."));
+					.printNow(scope.describe(name)
+							+ (dryRun ? " would be set."
+									: " is set, for the deploys of "
+											+ CliJson.text(set, "owner").replaceFirst("^$", "administrators") + ".")
+							+ (outdated.isEmpty() ? "" : " Until the next deploy, the old value stays in "
+									+ String.join(", ", outdated) + "."));
 			});
 		return ExitStatus.SUCCESS;
 	}

@@ -133,11 +133,8 @@ record HostRestore(BackupFilter.Services services) {
 			.map((folder) -> folder.asString(""))
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
-		boolean hasOnlyFiles = project.project() != null && paths.isEmpty() && choice.leave().isEmpty();
-		if (!choice.starts() && !hasOnlyFiles && volumes.isEmpty() && (paths.isEmpty() || !choice.folders())) {
-			throw DataHost.refusal("Nothing was restored, because "
-					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
-							: "only folders are left: add --folders"));
+		if (!choice.starts() && volumes.isEmpty()) {
+			checkFoldersLeft(paths, choice, project);
 		}
 		warnings.addAll(warnings(manifest, volumes, choice.folders() ? List.of() : paths, choice.starts()));
 		VolumeDetails unpacked = self.client()
@@ -153,6 +150,15 @@ record HostRestore(BackupFilter.Services services) {
 				});
 		folders.check(choice.leave());
 		return new Data(specs, folders, choice.leave());
+	}
+
+	/** Refuses a restore without volumes that would write nothing. */
+	private static void checkFoldersLeft(List<String> paths, RestoreSelection choice, ProjectRestore project) {
+		if (paths.isEmpty() ? (project.project() == null || !choice.leave().isEmpty()) : !choice.folders()) {
+			throw DataHost.refusal("Nothing was restored, because "
+					+ (paths.isEmpty() ? "--leave names all that the archive has: leave out less"
+							: "only folders are left: add --folders"));
+		}
 	}
 
 	static JsonNode unpack(HelperContainer helper, InputStream tar, boolean withFolders) {

@@ -21,7 +21,6 @@ import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
-import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,11 +37,6 @@ public final class ComposeModel {
 	private static final Pattern ENV_FILE = Pattern.compile("(?<![a-z])env(?![a-z])");
 
 	private static final String PLATFORM = "DOCKER_DEFAULT_PLATFORM";
-
-	private static final int MOST_CONTAINERS = 500;
-
-	/** These keys need another program, or the socket and the logins of the host. */
-	private static final List<String> REFUSED = List.of("provider", "models", "use_api_socket");
 
 	/**
 	 * Compose reads the JSON as YAML, which refuses or changes these characters unless
@@ -78,7 +72,7 @@ public final class ComposeModel {
 		this.json = json;
 		// compose has left out the services of inactive profiles
 		for (ObjectNode service : services().values()) {
-			service.remove("profiles");
+
 			if (service.get("depends_on") instanceof ObjectNode needed) {
 				needed.retain(json.path("services").propertyNames());
 			}
@@ -173,41 +167,6 @@ public final class ComposeModel {
 
 	public static long replicas(JsonNode service) {
 		return Math.clamp(service.path("scale").asLong(service.at("/deploy/replicas").asLong(1)), 0, Integer.MAX_VALUE);
-	}
-
-	/**
-	 * Refuses a project that cannot work here, and returns warnings.
-	 * @param isBuilt whether a client builds its images
-	 */
-	List<String> check(boolean isBuilt) {
-		if (services().isEmpty()) {
-			throw BadRequests
-				.badRequest("The project has no service: add one, or choose a profile with COMPOSE_PROFILES in .env");
-		}
-		if (services().values().stream().mapToLong(ComposeModel::replicas).sum() > MOST_CONTAINERS) {
-			throw BadRequests.badRequest("The project has more than " + MOST_CONTAINERS
-					+ " containers: split it, or start it with the docker command");
-		}
-		List<String> warnings = new ArrayList<>();
-		services().forEach((name, service) -> {
-			for (String key : REFUSED) {
-				if (service.has(key)) {
-					throw BadRequests.badRequest("The service " + name + " has \"" + key
-							+ ":\", which needs programs or files of the host: remove it, or start the project with the docker command");
-				}
-			}
-			if (service.path("volumes")
-				.valueStream()
-				.anyMatch((mount) -> (text(mount.path("source")) + "/").contains("/~/"))) {
-				throw BadRequests.badRequest("The service " + name
-						+ " mounts a path with ~, and compose has no home folder here: write the whole path");
-			}
-			if (service.has("build") && !isBuilt) {
-				warnings.add("The service " + name
-						+ " has \"build:\", and nothing is built here. It starts only if its image exists.");
-			}
-		});
-		return warnings;
 	}
 
 	/**
@@ -389,9 +348,13 @@ public final class ComposeModel {
 			.putObject(name)
 			.put("image", "none")
 			.putArray("profiles")
-			.add("inactive"));
+			.add("dockermod-inactive"));
 		List<String> arguments = new ArrayList<>(
 				List.of("--project-name=" + this.project, "--project-directory=" + this.folder, "--file=-"));
+		// the services keep their profiles, because compose before 2.30.2 hashes them
+		all("services").flatMap((service) -> service.path("profiles").valueStream().limit(1))
+			.distinct()
+			.forEach((profile) -> arguments.add("--profile=" + text(profile)));
 		arguments.addAll(List.of(words));
 		this.secrets.mark(input);
 		Map<String, String> values = new HashMap<>(this.variables);

@@ -90,7 +90,7 @@ public final class ModelLoader {
 		this.asRead = ModelDigest.settings(read);
 		model.setClient(this.options);
 		this.warnings.addAll(new TextMistakes(files, this.layout).warnings());
-		this.warnings.addAll(model.check(files.containsKey(DeployOptions.FILE)));
+		this.warnings.addAll(new ModelCheck(model.services()).run(files.containsKey(DeployOptions.FILE)));
 		this.warnings
 			.addAll(new MountedFiles(this.project, model, this.layout.hasFilesOnHost() ? Map.of() : files, mounted)
 				.embed(this.hosts));
@@ -100,8 +100,8 @@ public final class ModelLoader {
 			.variables()
 			.stream()
 			.filter((name) -> new EnvReferences(files).isInEnvFile(name, this.layout))
-			.forEach((name) -> this.warnings.add(
-					"The cluster's secret " + name + " counts, and not the value in your env file: delete that line."));
+			.forEach((name) -> this.warnings.add("The cluster's secret " + name
+					+ " counts, and not the value in your env file: delete that line. The history keeps that file, so give the secret another value."));
 		if (!model.services().keySet().containsAll(existing)) {
 			config("", "--profile=*", "--services").lines().forEach(model::keep);
 		}
@@ -182,6 +182,16 @@ public final class ModelLoader {
 				.toString();
 			if (names.isEmpty() && this.files.containsKey(".env")) {
 				names.add(".env");
+			}
+			for (int i = 0; i < names.size(); i++) {
+				// in compose, the shell also takes priority where one line of a file uses
+				// another
+				String text = this.files.getOrDefault(names.get(i), "");
+				String rest = EnvReferences.without(text, variables.keySet());
+				if (!rest.equals(text)) {
+					names.set(i, names.get(i) + "~");
+					this.workspace.write(this.layout.folder(), Map.of(names.get(i), rest));
+				}
 			}
 			names.addFirst(shell);
 			names.addLast(shell);

@@ -49,6 +49,9 @@ public final class ModelSecrets {
 
 	private final Set<String> missing = new TreeSet<>();
 
+	/** A sentence for each place where a value would show. */
+	private final Set<String> visible = new TreeSet<>();
+
 	ModelSecrets(String project, Map<String, Secret> usable) {
 		this.project = project;
 		this.usable = usable;
@@ -100,6 +103,12 @@ public final class ModelSecrets {
 			service.at("/build/secrets")
 				.forEach((use) -> checkPublic("The build of the service " + name, model.contentOf("secrets", use)));
 		});
+		Stream.of("configs", "secrets")
+			.forEach((section) -> model.all(section)
+				.forEach((entry) -> checkPublic("A path under " + section, entry.path("file").asString(""))));
+		if (!this.visible.isEmpty()) {
+			throw BadRequests.badRequest(SecretPlaceholder.explain(String.join("\n", this.visible)));
+		}
 		if (!this.missing.isEmpty()) {
 			throw BadRequests.badRequest("The cluster has no secret " + String.join(", ", this.missing)
 					+ " for the project " + this.project + ": run 'dockermod secret set -p " + this.project + " "
@@ -107,10 +116,10 @@ public final class ModelSecrets {
 		}
 	}
 
-	private static void checkPublic(String setting, String text) {
-		SecretPlaceholder.PATTERN.matcher(text).results().forEach((found) -> {
-			throw BadRequests.badRequest(SecretPlaceholder.explain(setting + " has " + found.group() + "."));
-		});
+	private void checkPublic(String setting, String text) {
+		SecretPlaceholder.PATTERN.matcher(text)
+			.results()
+			.forEach((found) -> this.visible.add(setting + " has " + found.group() + "."));
 	}
 
 	private void useVariables(String service, String text) {

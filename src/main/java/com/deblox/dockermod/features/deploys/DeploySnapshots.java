@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,19 +61,9 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 		if (!changed.isEmpty() && order.rollbackTo() == null) {
 			checkLimit(project, options);
 		}
-		SentFiles sent = order.sent();
 		for (String path : changed) {
-			if (order.draft().onHost() && !this.files.isHome(project)) {
-				throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path
-						+ ", which belongs into " + model.folder() + " on " + project.node()
-						+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
-			}
-			if (order.draft().onHost() && sent != null && !sent.isSameFolder() && UnixPaths.isIn(path, List.of(".."))
-					&& options.snapshots().containsKey(path)) {
-				findings.add(true,
-						"A service would mount " + UnixPaths.resolve(model.folder(), path) + " as " + project.node()
-								+ " has it, because no deploy writes above the project's folder: copy " + path
-								+ " there yourself.");
+			if (order.draft().onHost()) {
+				checkOnHost(project, order, path, findings);
 			}
 			if ((before.containsKey(path) || texts.containsKey(path))
 					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
@@ -81,7 +72,22 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 						+ "mount it with :ro if it holds no data.");
 			}
 		}
-		List<String> paths = this.folder.check(project, order, model, findings);
+		if (order.sent() != null && !order.draft().onHost()) {
+			checkDropped(project, model, findings);
+		}
+		return findOutdated(project, order, model, texts, findings);
+	}
+
+	private Set<String> findOutdated(ProjectId project, DeployOrder order, ComposeModel model,
+			Map<String, String> stored, ComposeWarnings findings) {
+		List<String> paths = new ArrayList<>(this.folder.check(project, order, model, findings));
+		// a container keeps the folder that a build has deleted
+		Map<String, String> inodes = DeployOptions.of(order.draft().files()).inodes();
+		DeployOptions.of(stored).inodes().forEach((path, inode) -> {
+			if (!inodes.getOrDefault(path, inode).equals(inode)) {
+				paths.add(UnixPaths.resolve(model.folder(), path));
+			}
+		});
 		return model.services()
 			.keySet()
 			.stream()
@@ -90,6 +96,48 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 				.anyMatch((source) -> UnixPaths.isIn(source, paths)
 						|| paths.stream().anyMatch((path) -> path.startsWith(source + "/"))))
 			.collect(Collectors.toSet());
+	}
+
+	/** Checks that the folder on the host can get a snapshot that has changed. */
+	private void checkOnHost(ProjectId project, DeployOrder order, String path, ComposeWarnings findings) {
+		String folder = order.layout().folder();
+		if (!this.files.isHome(project)) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path + ", which belongs into "
+					+ folder + " on " + project.node()
+					+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
+		}
+		SentFiles sent = order.sent();
+		if (sent != null && !sent.isSameFolder() && UnixPaths.isIn(path, List.of(".."))
+				&& DeployOptions.of(sent.files()).snapshots().containsKey(path)) {
+			findings.add(true,
+					"A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
+							+ " has it, because no deploy writes above the project's folder: copy " + path
+							+ " there yourself.");
+		}
+	}
+
+	/**
+	 * Objects if a path of the host would take the place of files that the last deploy
+	 * has sent.
+	 */
+	private void checkDropped(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+		List<String> had = this.files.mounted(project)
+			.stream()
+			.filter((file) -> file.secret() == null)
+			.map((file) -> UnixPaths.resolve(model.folder(), file.name()))
+			.filter((path) -> model.files()
+				.stream()
+				.noneMatch((file) -> UnixPaths.isIn(path, List.of(UnixPaths.resolve(model.folder(), file.name())))))
+			.toList();
+		model.services()
+			.keySet()
+			.forEach((service) -> model.sourcesOf(service)
+				.filter((source) -> had.contains(source) || (source.startsWith(model.folder() + "/")
+						&& had.stream().anyMatch((path) -> path.startsWith(source + "/"))))
+				.forEach((source) -> findings.add(true, "The last deploy has sent "
+						+ UnixPaths.relativize(model.folder(), source) + ", and this one does not, so the service "
+						+ service + " would get " + source
+						+ " of the host, which can be empty: check that your folder has it, and that it is mounted with :ro.")));
 	}
 
 	private void checkLimit(ProjectId project, DeployOptions options) {

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -59,7 +58,8 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 					.map((key) -> model.entry(kind, key))
 					.filter((one) -> one.path("external").asBoolean(false))
 					.map((one) -> ComposeModel.text(one.path("name")))
-					.filter((name) -> !FileVolume.isName(name) && !this.sequence.containers().has(kind, name, context))
+					.filter((name) -> model.files().stream().noneMatch((file) -> file.volume().equals(name))
+							&& !this.sequence.containers().has(kind, name, context))
 					.forEach((name) -> loaded.findings()
 						.add(true, "The file declares " + name + " as external, and it is not among the " + kind
 								+ " of any available host: create it first.")));

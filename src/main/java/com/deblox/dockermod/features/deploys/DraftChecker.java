@@ -131,7 +131,8 @@ final class DraftChecker {
 			checkVariables(project, draft, loaded, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
 		if (order.rollbackTo() == null && (sent != null || draft.files().containsKey(DeployOptions.FILE))) {
-			checkLostValues(project, loaded, withoutSecrets(project, references.emptyVariables(layout)), context);
+			new LostValues(this.containers, this.secrets, project, loaded).report(this.files.stored(project),
+					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
 		return loaded;
 	}
@@ -304,7 +305,7 @@ final class DraftChecker {
 		}
 	}
 
-	private static List<String> replaced(List<DeployStep> steps) {
+	static List<String> replaced(List<DeployStep> steps) {
 		return steps.stream().filter((step) -> step.is(Action.RECREATE)).map(DeployStep::service).toList();
 	}
 
@@ -323,33 +324,6 @@ final class DraftChecker {
 									+ ": deploy with the text that the host has.");
 				}
 			});
-		}
-	}
-
-	/** Objects to the variables that had a value in the last deploy or in a container. */
-	private void checkLostValues(ProjectId project, Loaded loaded, Set<String> unset, RequestContext context) {
-		StoredProject stored = this.files.stored(project);
-		Set<String> lost = new TreeSet<>(unset);
-		lost.retainAll(
-				(stored != null) ? new EnvReferences(stored.files()).assignedVariables(stored.layout()) : Set.of());
-		for (String service : replaced(loaded.steps())) {
-			JsonNode settings = loaded.model().entry("services", service);
-			// a value that the file itself spells as empty is meant so
-			if (MissingVariables.variablesOf(settings).containsValue("")
-					&& (!unset.isEmpty() || settings.path("environment").valueStream().anyMatch(JsonNode::isNull))) {
-				loaded.containers()
-					.getOrDefault(service, List.of())
-					.stream()
-					.findFirst()
-					.map((row) -> this.containers.inspect(row, context))
-					.ifPresent((found) -> lost
-						.addAll(new MissingVariables(service, settings, found.container(), found.image()).emptied()));
-			}
-		}
-		if (!lost.isEmpty()) {
-			loaded.findings()
-				.add(true, "The project would lose the value of " + MissingVariables.named(lost)
-						+ ": set each value in your shell, in .env, or with 'dockermod secret set'.");
 		}
 	}
 

@@ -23,6 +23,8 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 record FolderDiff(NavigableMap<String, TreeFile> wanted, Map<String, TreeFile> last,
 		NavigableMap<String, Snapshot.Entry> host) {
 
+	private static final int OTHERS_READ = 0b000_100_100;
+
 	/**
 	 * Returns the topmost paths that differ.
 	 * @param dropped the paths of the last deploy that the folder should no longer have
@@ -64,6 +66,21 @@ record FolderDiff(NavigableMap<String, TreeFile> wanted, Map<String, TreeFile> l
 	private boolean wasLast(String path, Snapshot.Entry entry) {
 		TreeFile file = this.last.get(path);
 		return file != null && file.entry().matches(entry);
+	}
+
+	/**
+	 * Returns the files whose permissions for others have changed since the last deploy,
+	 * and that keep those of the host.
+	 */
+	List<String> keptModes() {
+		return this.wanted.entrySet().stream().filter((file) -> {
+			Snapshot.Entry own = file.getValue().entry();
+			Snapshot.Entry there = this.host.getOrDefault(file.getKey(), own);
+			return own.type() == Snapshot.Type.FILE && there.type() == own.type() && own.runsLike(there)
+					&& ((own.mode() ^ there.mode())
+							& (own.mode() ^ this.last.getOrDefault(file.getKey(), file.getValue()).entry().mode())
+							& OTHERS_READ) != 0;
+		}).map(Map.Entry::getKey).toList();
 	}
 
 	boolean isLink(String path) {

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 	 */
 	List<String> check(ProjectId project, DeployOrder order, ComposeModel model, ComposeWarnings findings) {
 		return compare(project, order, model,
-				(tree, diff, dropped) -> choose(project, order, model, diff, dropped, findings))
+				(tree, diff, dropped) -> new FolderChoice(order, model, diff).choose(project, dropped, findings))
 			.stream()
 			.map((path) -> UnixPaths.resolve(model.folder(), path))
 			.toList();
@@ -56,7 +57,8 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 	List<String> save(DeployRun run, String change) {
 		return compare(run.project(), run.order(), run.model(), (tree, diff, dropped) -> {
 			ComposeWarnings findings = new ComposeWarnings();
-			List<String> paths = choose(run.project(), run.order(), run.model(), diff, dropped, findings);
+			List<String> paths = new FolderChoice(run.order(), run.model(), diff).choose(run.project(), dropped,
+					findings);
 			if (!run.draft().findings().objections().containsAll(findings.objections())) {
 				throw new DeployFailure(
 						"Somebody has just changed the files in " + run.model().folder() + ": try again");
@@ -95,43 +97,6 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 			.removeIf((path) -> !roots.contains(path) && !own.contains(path)
 					&& (!UnixPaths.isIn(path, roots) || UnixPaths.isIn(path, written)));
 		return (wanted.isEmpty() && dropped.isEmpty()) ? List.of() : open(model.folder(), wanted, last, dropped, use);
-	}
-
-	private static List<String> choose(ProjectId project, DeployOrder order, ComposeModel model, FolderDiff diff,
-			Set<String> dropped, ComposeWarnings findings) {
-		Map<String, String> stored = Objects.requireNonNull(order.sent()).stored();
-		boolean isRollback = order.rollbackTo() != null;
-		// a checkout lacks the files that somebody keeps only on the host
-		boolean isOfHost = (!stored.containsKey(DeployOptions.FILE) || DeployOptions.of(stored).cameFromOwnFolder())
-				&& !DeployOptions.of(order.draft().files()).cameFromOwnFolder();
-		List<String> mounted = relative(model.folder(), model.services().keySet().stream().flatMap(model::sourcesOf));
-		List<String> written = relative(model.folder(), model.writtenPaths().stream());
-		Map<Verdict, List<String>> paths = diff.paths(dropped).stream().collect(Collectors.groupingBy((path) -> {
-			if (!diff.wanted().containsKey(path)) {
-				return (diff.isUntouched(path) && !isOfHost && order.draft().files().containsKey(DeployOptions.FILE))
-						? Verdict.CHANGE : Verdict.STAYS;
-			}
-			if (diff.isLink(path) && mounted.stream().anyMatch((mount) -> UnixPaths.isIn(mount, List.of(path)))) {
-				return diff.isUnchanged(path) ? Verdict.SKIP : Verdict.BEHIND_LINK;
-			}
-			if (diff.isUnchanged(path) && (written.contains(path) ? diff.host().containsKey(path)
-					: (isRollback && !diff.isUntouched(path)))) {
-				return written.contains(path) ? Verdict.SKIP : Verdict.NEWER;
-			}
-			return (!diff.isUntouched(path)
-					|| (isOfHost && diff.host().containsKey(path) && model.isSecret(path.substring(2))))
-							? Verdict.OVERWRITE : Verdict.CHANGE;
-		}, TreeMap::new, Collectors.toList()));
-		paths.forEach((verdict, some) -> {
-			if (!verdict.sentence.isEmpty()) {
-				findings.add(verdict != Verdict.NEWER, "In " + model.folder() + " on " + project.node() + ", "
-						+ verdict.sentence.replace("PATHS", name(some)));
-			}
-		});
-		return Stream.of(Verdict.CHANGE, Verdict.OVERWRITE)
-			.flatMap((verdict) -> paths.getOrDefault(verdict, List.of()).stream())
-			.sorted()
-			.toList();
 	}
 
 	/**
@@ -182,8 +147,14 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 		wanted.keySet().removeIf((path) -> !UnixPaths.isIn(path, roots) || UnixPaths.isIn(path, written));
 		return open(folder, wanted, last, added, (tree, diff, dropped) -> {
 			List<String> paths = diff.paths(dropped).stream().filter(diff::isUntouched).toList();
-			return report(diff, paths, "Rolled back", () -> FolderWriter.swap(tree, paths,
-					diff.files(paths, before.cameFromOwnFolder()), change + COPIES + "-failed"));
+			List<String> lines = new ArrayList<>(report(diff, paths, "Rolled back", () -> FolderWriter.swap(tree, paths,
+					diff.files(paths, before.cameFromOwnFolder()), change + COPIES + "-failed")));
+			List<String> left = diff.paths(dropped).stream().filter((path) -> !diff.isUntouched(path)).toList();
+			if (!left.isEmpty()) {
+				lines.add("The rollback leaves " + name(left)
+						+ " alone, as a link or as changed by somebody. The old containers see that at their next start.");
+			}
+			return lines;
 		});
 	}
 
@@ -249,52 +220,37 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 		return name.equals(".") ? name : "./" + name;
 	}
 
-	private static List<String> relative(String folder, Stream<String> paths) {
+	static List<String> relative(String folder, Stream<String> paths) {
 		return paths.filter((path) -> UnixPaths.isIn(path, List.of(folder)))
 			.map((path) -> "." + path.substring(folder.length()))
 			.distinct()
 			.toList();
 	}
 
-	/** Runs a swap, unless it has no paths, and returns its line. */
+	/** Runs a swap, unless it has no paths, and returns its lines. */
 	private static List<String> report(FolderDiff diff, List<String> paths, String action, Supplier<String> swap) {
 		if (paths.isEmpty()) {
 			return List.of();
 		}
 		String kept = swap.get();
-		return List.of("Files " + name(paths) + "  " + action
-				+ (paths.stream().anyMatch(diff.host()::containsKey) ? ". What was there is kept in " + kept : ""));
+		return paths.stream()
+			.collect(Collectors.groupingBy(
+					(path) -> (diff.wanted().isEmpty() || diff.wanted().containsKey(path)) ? action : "Removed",
+					TreeMap::new, Collectors.toList()))
+			.entrySet()
+			.stream()
+			.map((some) -> "Files " + name(some.getValue()) + "  " + some.getKey()
+					+ (some.getValue().stream().anyMatch(diff.host()::containsKey)
+							? ". What was there is kept in " + kept : ""))
+			.toList();
 	}
 
-	private static String name(List<String> paths) {
+	static String name(List<String> paths) {
 		return paths.stream()
 			.limit(NAMED)
 			.map((path) -> DockerFormat.oneLine(path.substring(2)))
 			.collect(Collectors.joining(", "))
 				+ ((paths.size() > NAMED) ? " and " + (paths.size() - NAMED) + " more" : "");
-	}
-
-	/** What becomes of a path that differs, and what the client hears of it. */
-	private enum Verdict {
-
-		CHANGE(""), SKIP(""),
-
-		OVERWRITE(
-				"no deploy has put the content of PATHS there, and this one would replace it: copy it from there first."),
-
-		STAYS("a service would still see PATHS, which this deploy lacks: delete that there, unless only the host should have it."),
-
-		BEHIND_LINK(
-				"a service would not get the files of this deploy, because no deploy writes behind a link such as PATHS: copy them there yourself."),
-
-		NEWER("somebody has changed PATHS since the last deploy, and the rollback leaves that as it is.");
-
-		private final String sentence;
-
-		Verdict(String sentence) {
-			this.sentence = sentence;
-		}
-
 	}
 
 	/** Work on a folder that has been compared. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -28,6 +29,9 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 		}
 		String own = this.draft.layout().folder();
 		reportUnsent(order, context);
+		if (order.sent() != null) {
+			reportHidden();
+		}
 		DeployOptions options = DeployOptions.of(order.draft().files());
 		List<Bind> binds = new ArrayList<>();
 		this.draft.model()
@@ -80,6 +84,26 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 						+ ", because a folder that a service may write to is not sent: add :ro to its mounts, or copy it to "
 						+ this.draft.layout().folder() + " on " + this.project.node() + ".");
 		}
+	}
+
+	/**
+	 * Objects if sent files would take the place of a path of the host to which a service
+	 * could write.
+	 */
+	private void reportHidden() {
+		this.draft.model()
+			.services()
+			.forEach((service, settings) -> this.draft.containers()
+				.getOrDefault(service, List.of())
+				.stream()
+				.flatMap(ContainerSummary::mounts)
+				.filter((had) -> had.isBind() && had.isWritable() && settings.path("volumes")
+					.valueStream()
+					.anyMatch((mount) -> mount.path("source").asString("").endsWith(FileVolume.KEY)
+							&& UnixPaths.clean(ComposeModel.text(mount.path("target"))).equals(had.destination())))
+				.forEach((had) -> this.draft.findings()
+					.add(true, "The service " + service + " would see your files in the place of " + had.source()
+							+ ", where it could keep data: to keep that, mount it by this absolute path.")));
 	}
 
 	/** Finds the folder of the home that a service mounts at a path now. */

@@ -63,6 +63,11 @@ final class MissingVariables {
 		return this.missing.stream().filter(this.wanted::containsKey).toList();
 	}
 
+	/** Returns the variables that the new container would lack. */
+	Set<String> missing() {
+		return this.missing;
+	}
+
 	boolean isEmpty() {
 		return this.missing.isEmpty() && this.different.isEmpty();
 	}

@@ -156,11 +156,11 @@ record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String,
 			causes.add(IMAGE + " " + id.replaceFirst("^\\w+:(.{12}).*", "$1"));
 		});
 		if (this.goal.outdated().contains(name)) {
-			causes.addAll(
-					last()
-						.map((deploy) -> differences(deploy.versions().getOrDefault(name, Map.of()),
-								this.goal.versions().getOrDefault(name, Map.of())))
-						.orElse(List.of("files")));
+			causes.addAll(last()
+				.map((deploy) -> differences(deploy.versions().getOrDefault(name, Map.of()),
+						this.goal.versions().getOrDefault(name, Map.of())))
+				.filter((names) -> !names.isEmpty())
+				.orElse(List.of("files")));
 		}
 		if (replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED))) {
 			causes.add("undoes an update");

@@ -39,6 +39,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param snapshots the id of the snapshot of each mounted path that is not among the
  * texts. A text below such a path takes the place of the snapshot's file
  * @param proxies the client's entry under {@code proxies} in Docker's {@code config.json}
+ * @param inodes the inode of each read-only folder, if the client has read it on the host
  */
 public record DeployOptions(List<String> composeFiles, List<String> envFiles, List<String> profiles,
 		Map<String, String> variables, Map<String, Mode> modes,
@@ -48,7 +49,8 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ofHost,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean ownFolder,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> snapshots,
-		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> proxies) {
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> proxies,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> inodes) {
 
 	/** The node never writes this file into a folder of the host. */
 	public static final String FILE = ".dockermod.json";
@@ -71,6 +73,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		home = Objects.requireNonNullElse(home, "").matches("/\\P{Cntrl}*") ? home : "";
 		unsent = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(unsent, Map.of())));
 		ofHost = List.copyOf(Objects.requireNonNullElse(ofHost, List.of()));
+		inodes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(inodes, Map.of())));
 		proxies = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(proxies, Map.of())));
 		snapshots = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(snapshots, Map.of())));
 		snapshots.forEach((path, id) -> {
@@ -124,7 +127,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 					: mode;
 		});
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept, this.outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies);
+				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies, this.inodes);
 	}
 
 	/**
@@ -136,12 +139,12 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		digests.replaceAll((path, digest) -> "");
 		digests.putAll(seen.unsent);
 		return new DeployOptions(composeFiles, this.envFiles, this.profiles, this.variables, this.modes, this.outside,
-				home, digests, ofHost, this.ownFolder, this.snapshots, this.proxies);
+				home, digests, ofHost, this.ownFolder, this.snapshots, this.proxies, seen.inodes);
 	}
 
 	public DeployOptions inOwnFolder() {
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
-				this.outside, this.home, this.unsent, this.ofHost, true, this.snapshots, this.proxies);
+				this.outside, this.home, this.unsent, this.ofHost, true, this.snapshots, this.proxies, this.inodes);
 	}
 
 	public boolean cameFromOwnFolder() {
@@ -150,12 +153,13 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 
 	public DeployOptions withOutside(Map<String, String> outside) {
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes, outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies);
+				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies, this.inodes);
 	}
 
 	public DeployOptions withSnapshots(Map<String, String> snapshots) {
 		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
-				this.outside, this.home, this.unsent, this.ofHost, this.ownFolder, snapshots, this.proxies);
+				this.outside, this.home, this.unsent, this.ofHost, this.ownFolder, snapshots, this.proxies,
+				this.inodes);
 	}
 
 	/** Returns the snapshots by their paths in the project. */

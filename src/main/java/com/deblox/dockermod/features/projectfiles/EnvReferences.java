@@ -145,6 +145,15 @@ public final class EnvReferences {
 			.anyMatch((found) -> found.group(1).equals(variable));
 	}
 
+	/**
+	 * Returns an env file in which some variables have other names, so that they do not
+	 * count.
+	 */
+	public static String without(String text, Set<String> variables) {
+		return ASSIGNMENT.matcher(text)
+			.replaceAll((found) -> variables.contains(found.group(1)) ? "DOCKERMOD_UNUSED=" : "$0");
+	}
+
 	private List<String> envTexts(ProjectLayout layout) {
 		List<String> named = layout.hasFilesOnHost() ? layout.envFiles() : DeployOptions.of(this.files).envFiles();
 		return (named.isEmpty() ? List.of(".env") : named).stream()

@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.projectfiles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.BytePattern;
 import com.deblox.dockermod.base.client.CreateRequest;
@@ -23,7 +22,6 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +41,10 @@ public final class FileSupplyFilter implements EngineFilter {
 
 	private final VolumeWriter writer;
 
-	FileSupplyFilter(NodeName self, ProjectStore store, VolumeWriter writer) {
+	private final UnusedCopies unused;
+
+	FileSupplyFilter(NodeName self, ProjectStore store, VolumeWriter writer, UnusedCopies unused) {
+		this.unused = unused;
 		this.self = self;
 		this.store = store;
 		this.writer = writer;
@@ -64,12 +65,11 @@ public final class FileSupplyFilter implements EngineFilter {
 				findFiles(spec).forEach((volume, files) -> {
 					provide(volume, spec, host);
 					// write all texts, because a backup can read the volume on any host
-					this.writer.write(volume,
-							files.stream()
-								.filter((file) -> !file.isCopy()
-										|| mounts(new CreateRequest(spec).settings().mounts(), file.subpath()))
-								.toList(),
-							(subpath) -> isUnused(subpath, volume, spec, host), request.context());
+					this.writer.write(volume, files.stream()
+						.filter((file) -> !file.isCopy()
+								|| UnusedCopies.mounts(new CreateRequest(spec).settings().mounts(), file.subpath()))
+						.toList(), (subpath) -> this.unused.contains(Provenance.ownerOfResource(spec), volume, subpath),
+							request.context());
 				});
 			}
 			catch (DaemonError ex) {
@@ -123,23 +123,6 @@ public final class FileSupplyFilter implements EngineFilter {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					this.self + " has a volume " + name + " of another owner: remove that one, or rename the project");
 		}
-	}
-
-	/**
-	 * Whether neither the project nor any container of this host needs a copy.
-	 */
-	private boolean isUnused(String subpath, String volume, JsonNode spec, EngineClient host) {
-		return this.store.findMounted(Provenance.ownerOfResource(spec), volume)
-			.stream()
-			.noneMatch((file) -> file.subpath().equals(subpath))
-				&& host.list("volume", volume)
-					.stream()
-					.flatMap((row) -> Stream.ofNullable(host.find(row.id())))
-					.noneMatch((container) -> mounts(container.settings().mounts(), subpath));
-	}
-
-	private static boolean mounts(List<MountRequest> mounts, String subpath) {
-		return mounts.stream().anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(subpath)));
 	}
 
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -121,6 +123,18 @@ public final class ProjectStore {
 	 */
 	public @Nullable Collection<StoredProject> all() {
 		return this.map.isOpened() ? this.map.copy().all().values() : null;
+	}
+
+	/**
+	 * Tells of each mounted secret that a project no longer has. The listener must not
+	 * block.
+	 */
+	void onUnmountedSecret(Consumer<MountedFile> listener) {
+		this.map.copy()
+			.addListener((key, before, now) -> Stream.ofNullable(before)
+				.flatMap((stored) -> stored.mountedFiles().stream())
+				.filter((file) -> file.secret() != null && (now == null || !now.mountedFiles().contains(file)))
+				.forEach(listener));
 	}
 
 	public String failure() {

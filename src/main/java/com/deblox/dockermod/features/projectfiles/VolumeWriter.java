@@ -84,9 +84,7 @@ final class VolumeWriter {
 				.forEach((kind) -> folder.list("." + kind).forEach((name, size) -> {
 					String subpath = kind + "/" + name;
 					if (size == 0 || isUnused.test(subpath)) {
-						mark(folder, subpath, "");
-						folder.removeAll(subpath);
-						folder.remove("." + subpath);
+						remove(folder, subpath);
 					}
 					else if (copies.containsKey(subpath) && folder.has(subpath)) {
 						copies.remove(subpath);
@@ -101,6 +99,23 @@ final class VolumeWriter {
 		finally {
 			this.turn.unlock();
 		}
+	}
+
+	/** Removes a copy from a volume that exists. */
+	void remove(MountedFile copy) {
+		awaitTurn(copy.volume());
+		try (HostFolders.Folder folder = this.folders.openVolume(copy.volume(), RequestContext.ofNode())) {
+			remove(folder, copy.subpath());
+		}
+		finally {
+			this.turn.unlock();
+		}
+	}
+
+	private static void remove(HostFolders.Folder folder, String subpath) {
+		mark(folder, subpath, "");
+		folder.removeAll(subpath);
+		folder.remove("." + subpath);
 	}
 
 	/** Each copy has a mark, which is empty until the copy is whole. */

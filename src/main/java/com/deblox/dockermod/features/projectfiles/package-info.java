@@ -11,7 +11,7 @@
  */
 @ApplicationModule(id = "projectfiles",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "labels", "linux",
-				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets" })
+				"membership", "replication", "routing", "settings", "web", "helpers", "snapshots", "secrets", "tasks" })
 @NullMarked
 package com.deblox.dockermod.features.projectfiles;
 

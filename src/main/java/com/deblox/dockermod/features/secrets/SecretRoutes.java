@@ -11,12 +11,10 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -27,37 +25,45 @@ import tools.jackson.databind.JsonNode;
  * Answers {@code docker secret}. There, the secret of one project has the name
  * {@code PROJECT/NAME}.
  */
-public record SecretRoutes(NodeName self, Secrets secrets) implements EngineFilter {
+public record SecretRoutes(NodeName self, Secrets secrets) {
 
 	private static final int LONGEST_LABELS = 4096;
 
-	@Override
-	public boolean concerns(Operation operation) {
-		return operation.template().getFirst().equals("secrets") && !operation.rule().equals("refused");
+	/** Returns the handlers by the names of their operations. */
+	public Map<String, Engine> handlers() {
+		return Map.of("GET /secrets", this::list, "GET /secrets/**",
+				(request) -> EngineResponse.json(this.self, describe(find(request))), "POST /secrets/create",
+				(request) -> EngineResponse.json(this.self, HttpStatus.CREATED.value(),
+						Map.of("ID", create(request).id())),
+				"DELETE /secrets/**", this::remove);
 	}
 
-	@Override
-	public EngineResponse execute(EngineRequest request, Engine next) {
-		if (request.method().equals("POST")) {
-			return EngineResponse.json(this.self, HttpStatus.CREATED.value(), Map.of("ID", create(request).id()));
-		}
-		List<Secret> all = this.secrets.list(null, request.context());
+	private EngineResponse list(EngineRequest request) {
+		return EngineResponse.json(this.self,
+				this.secrets.list(null, request.context())
+					.stream()
+					.filter(filter(DockerFilters.of(request)))
+					.map(SecretRoutes::describe)
+					.toList());
+	}
+
+	private EngineResponse remove(EngineRequest request) {
+		this.secrets.remove(find(request).name(), request.caller());
+		return EngineResponse.of(this.self, HttpStatus.NO_CONTENT.value(), Map.of(), new byte[0]);
+	}
+
+	/**
+	 * An administrator reaches the secret of a user only by its id, or by the first
+	 * twelve digits of that.
+	 */
+	private Secret find(EngineRequest request) {
 		String reference = request.path().segments().stream().skip(1).collect(Collectors.joining("/"));
-		if (request.operation().name().equals("GET /secrets")) {
-			return EngineResponse.json(this.self,
-					all.stream().filter(filter(DockerFilters.of(request))).map(SecretRoutes::describe).toList());
-		}
-		// an administrator reaches the secret of a user only by its id
-		Secret secret = all.stream()
-			.filter((one) -> one.id().equals(reference)
+		return this.secrets.list(null, request.context())
+			.stream()
+			.filter((one) -> (reference.length() >= DockerFormat.SHORT_ID && one.id().startsWith(reference))
 					|| (one.name().toString().equals(reference) && one.name().equals(name(reference, request))))
 			.findFirst()
 			.orElseThrow(() -> Secrets.notFound(reference));
-		if (!request.method().equals("DELETE")) {
-			return EngineResponse.json(this.self, describe(secret));
-		}
-		this.secrets.remove(secret.name(), request.caller());
-		return EngineResponse.of(this.self, HttpStatus.NO_CONTENT.value(), Map.of(), new byte[0]);
 	}
 
 	private SecretName name(String text, EngineRequest request) {

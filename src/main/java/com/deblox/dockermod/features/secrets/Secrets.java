@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.SecretPlaceholder;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -105,6 +106,10 @@ public final class Secrets implements AutoCloseable {
 	}
 
 	Secret set(SecretName name, byte[] value, Map<String, String> labels, Caller caller) {
+		if (SecretPlaceholder.controlsCompose(name.name())) {
+			throw BadRequests.badRequest(
+					"A variable " + name.name() + " would control compose itself: give the secret another name");
+		}
 		this.cluster.nodes()
 			.stream()
 			.filter((node) -> !node.isLost())

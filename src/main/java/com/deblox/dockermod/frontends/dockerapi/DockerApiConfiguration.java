@@ -26,8 +26,10 @@ import com.deblox.dockermod.server.web.WaitingClients;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
+@Import(DockerApiConfiguration.Features.class)
 class DockerApiConfiguration {
 
 	/** After Spring Security's chain. */
@@ -72,15 +74,23 @@ class DockerApiConfiguration {
 
 	@Bean
 	FilterRegistrationBean<DockerApiFilter> dockerApiFilter(Nodes nodes, RouteTable routes, SupportedVersions versions,
-			RoleRights rights, OpenStreams streams, Observations observations, ComposeUpFilter deploys,
-			UserBuilds builds, SecretRoutes secrets) {
+			RoleRights rights, OpenStreams streams, Observations observations, Features features) {
 		DockerPathReader paths = new DockerPathReader(
 				(name) -> NodeName.isValid(name) && nodes.find(new NodeName(name)) != null);
-		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(new DockerApiFilter(paths,
-				routes.withBuildsOfUsers(builds::execute).behind(deploys).behind(secrets), versions,
-				new RequestReader(), rights, streams, new WaitingClients(new TaskClock()), observations));
+		FilterRegistrationBean<DockerApiFilter> registration = new FilterRegistrationBean<>(
+				new DockerApiFilter(paths, features.addTo(routes), versions, new RequestReader(), rights, streams,
+						new WaitingClients(new TaskClock()), observations));
 		registration.setOrder(AFTER_SECURITY);
 		return registration;
+	}
+
+	/** The features that answer or watch some operations. */
+	record Features(UserBuilds builds, ComposeUpFilter deploys, SecretRoutes secrets) {
+
+		RouteTable addTo(RouteTable routes) {
+			return routes.withBuildsOfUsers(this.builds::execute).with(this.secrets.handlers()).behind(this.deploys);
+		}
+
 	}
 
 }

@@ -79,6 +79,11 @@ final class RouteTable {
 		return this;
 	}
 
+	RouteTable with(Map<String, Engine> more) {
+		this.handlers.putAll(more);
+		return this;
+	}
+
 	/** Puts a filter in front of the handlers that it concerns. */
 	RouteTable behind(EngineFilter filter) {
 		for (Operation operation : Operations.all()) {

@@ -62,7 +62,8 @@ class DeployFolderLabTests extends LabTests {
 		assertThat(shop("ci", environment).tryDeploy(CHECKOUT).err()).contains("compose.override.yaml",
 				"would count from now on");
 		host.deploy();
-		assertThat(shop("ci", environment, "hostname: two").deploy(CHECKOUT)).contains("Folder: " + host.folder());
+		assertThat(shop("ci", "environment: ['KEY=${KEY:?}']", "hostname: two").deploy(CHECKOUT))
+			.contains("Folder: " + host.folder());
 		assertThat(exec("echo $KEY $MORE $HOSTNAME")).isEqualTo("real host two");
 
 		DeployLab laptop = shop("laptop", environment, "volumes: ['./logo.png:/logo.png:ro']");

@@ -89,7 +89,7 @@ class DeployLifeLabTests extends LabTests {
 		for (int step = 0; step < Integer.parseInt(System.getenv().getOrDefault("DOCKERMOD_DEPLOYS", "10")); step++) {
 			int kind = (step < 2) ? 0 : this.random.nextInt(5);
 			if (kind == 4) {
-				expect(0, run(host, "", "rollback", "shop"));
+				expect(0, run(host, "", "rollback", "shop", "--force=" + (place == Place.OWN_FOLDER)));
 				views.add(views.get(views.size() - 2));
 			}
 			else {

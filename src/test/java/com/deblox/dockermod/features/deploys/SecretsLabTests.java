@@ -97,14 +97,15 @@ class SecretsLabTests extends LabTests {
 
 	@Test
 	void valueReachesOnlyItsContainers() throws IOException {
-		write("V=1");
+		write("URL");
 		set("WORD", FIRST + "\n");
 		assertThat(deploy(1)).contains("no secret key for the project shop");
 		DeployLab.docker("secret", "create", "key",
 				Files.writeString(this.folder.resolve("key"), MARK + "\0k").toString());
-		shop().write(".env", "WORD=own");
+		shop().write(".env", "WORD=own\nURL=x:${WORD}");
 		assertThat(deploy(0)).contains("secret WORD counts");
 		assertThat(values()).isEqualTo(FIRST + "|70:400|" + MARK + "\0k");
+		assertThat(DeployLab.docker("exec", WEB, "env")).contains("URL=x:" + FIRST);
 		assertThat(deploy(0)).containsPattern("web +keep");
 		assertThat(lab.docker("node2", "secret", "rm", "key").output()).contains("in use by " + WEB);
 		shop().write("../new.env", "WORD='%s-2$b'".formatted(MARK));
@@ -144,6 +145,28 @@ class SecretsLabTests extends LabTests {
 		deploy(0);
 		assertThat(values()).endsWith("-new");
 		search();
+	}
+
+	@Test
+	@Tag("release-variants")
+	void secretTakesOverFromAnEnvFileAndLeavesTheHostAfterItsLastUse() throws IOException {
+		String name = "DOCKER_INFLUXDB_INIT_PASSWORD";
+		write(name + "=plain");
+		set("WORD", FIRST);
+		set("key", MARK);
+		deploy(0);
+		set(name, MARK);
+		write("V=1");
+		assertThat(deploy(1)).contains("would lose the variable " + name);
+		write(name);
+		shop().write("compose.override.yaml", "services: {web: {hostname: $WORD, labels: [a=$key]}}");
+		assertThat(deploy(1)).contains("hostname of the service web has ${WORD}",
+				"labels of the service web has ${key}");
+		shop().write("compose.override.yaml", "services: {web: {secrets: !reset []}}");
+		deploy(0);
+		assertThat(DeployLab.docker("exec", WEB, "env")).contains(name + "=" + MARK);
+		await(90).untilAsserted(() -> assertThat(MoveLab.folderOf("node1", "shop_dockermod-files").resolve("secrets"))
+			.isEmptyDirectory());
 	}
 
 	/**

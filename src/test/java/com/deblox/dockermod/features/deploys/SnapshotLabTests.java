@@ -102,6 +102,8 @@ class SnapshotLabTests extends LabTests {
 	void folderOfTheHostGetsTheFilesOfACheckoutAndLosesNone() throws IOException {
 		DeployLab host = shop("host", "");
 		host.deploy();
+		Files.move(host.folder().resolve("site"), host.folder().resolve("old"));
+		assertThat(shop("host", "").deploy("--dry-run")).containsPattern("web +recreate");
 		host.write("site/own.pem", "own");
 		DeployLab laptop = shop("laptop", "");
 		laptop.write("site/logo.png", "\0two");
@@ -114,6 +116,30 @@ class SnapshotLabTests extends LabTests {
 				"is rolled back");
 		assertThat(exec("cd /site; echo * $(cat logo.png css/a.css)")).isEqualTo("css logo.png own.pem uploads twoa");
 		assertThat(host.kept("logo.png")).containsExactlyInAnyOrder("\0one", "\0two", "\0three");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void deployNeverHidesWhatAServiceHasBehindAnEmptyFolder() throws IOException {
+		DeployLab shop = shop("laptop", "");
+		shop.write("compose.override.yaml", """
+				services:
+				  web: {profiles: [web], volumes: ['./app.db:/app.db', './certs:/certs:ro']}
+				  bot: {profiles: [bot], image: busybox, volumes: ['./certs:/certs']}
+				""");
+		shop.write(".env", "COMPOSE_PROFILES=web");
+		shop.write("app.db", "\0");
+		shop.write("certs/.gitkeep", "");
+		assertThat(shop.deploy(CHECKOUT)).contains("sends a folder): certs");
+		exec("echo rows >/app.db");
+		shop.write("site/logo.png", "\0two");
+		shop.deploy(CHECKOUT);
+		assertThat(exec("cat /site/logo.png /app.db")).isEqualTo("tworows");
+		assertThat(shop.deploy(CHECKOUT, "--dry-run")).containsPattern("web +keep");
+		shop.write("app.db", "\0of the laptop");
+		FileSystemUtils.deleteRecursively(shop.folder().resolve("site"));
+		assertThat(shop.tryDeploy(CHECKOUT).err()).contains("The last deploy has sent site",
+				"lose what it has written");
 	}
 
 	@Test

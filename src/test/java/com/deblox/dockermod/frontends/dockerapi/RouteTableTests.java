@@ -45,7 +45,7 @@ class RouteTableTests {
 		.of(REQUESTS, (order) -> List.of(), ThreeNodes.imageRoutes(REQUESTS), new FakeLocations(),
 				new NetworkSupply(CLUSTER::executeOn, new FakeNetworkUse(), REQUESTS.quick(), OverlayPlanners.idle()),
 				new SupportedVersions(CLUSTER), new Departures(CLUSTER.self()))
-		.behind(new SecretRoutes(CLUSTER.self(), mock()));
+		.with(new SecretRoutes(CLUSTER.self(), mock()).handlers());
 
 	@Test
 	void pageHasTheRuleOfEveryOperation() throws IOException {
