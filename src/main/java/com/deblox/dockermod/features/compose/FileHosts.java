@@ -27,6 +27,14 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 		return this.spreadsAll || model.all("networks").anyMatch(this::spans);
 	}
 
+	/** Whether a service is in such a network. */
+	public boolean spans(ComposeModel model, JsonNode service) {
+		return service.path("networks")
+			.propertyNames()
+			.stream()
+			.anyMatch((key) -> this.spreadsAll || spans(model.entry("networks", key)));
+	}
+
 	private boolean spans(JsonNode network) {
 		String name = ComposeModel.text(network.path("name"));
 		return network.path("labels").path(Labels.PLACEMENT).asString("").equals(Labels.SPREAD)

@@ -25,12 +25,13 @@ import tools.jackson.databind.JsonNode;
  * rollback are deploys, too.
  */
 record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, ProjectFiles files,
-		DeploySettlement settlement, DeploySequence sequence) {
+		DeploySettlement settlement, DeploySequence sequence, DeploySites sites) {
 
 	Checked check(ProjectId project, DeployOrder order, RequestContext context)
 			throws IOException, InterruptedException {
 		DraftChecker.Loaded loaded = this.checks.load(project, order, context);
 		this.sequence.findFormerVolumes(loaded, context);
+		this.sites.check(loaded, context);
 		SentFiles sent = order.sent();
 		if (sent != null) {
 			findMissing(loaded, context);
@@ -85,9 +86,13 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 			this.settlement.settleEarlier(project, context, progress);
 			DeployOrder order = reader.get();
 			DeployRun run = this.sequence.prepare(this.checks.load(project, order, context), context, progress);
+			this.sites.check(run.draft(), context);
 			checkAccepted(run);
 			Deploy deploy = this.sequence.begin(run);
-			return () -> this.sequence.run(run, deploy);
+			return () -> {
+				this.sequence.run(run, deploy);
+				this.sites.finish(run);
+			};
 		});
 	}
 

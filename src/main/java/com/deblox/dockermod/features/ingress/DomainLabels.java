@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -35,7 +36,8 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 		try {
 			return new DomainLabels(container.owner(), parseSites(container.label(Labels.DOMAIN)),
 					parsePort((container.hasLabel(Labels.PORT) && isRequested.test(Labels.PORT))
-							? container.label(Labels.PORT) : exposedPort(container)),
+							? container.label(Labels.PORT)
+							: exposedPort(container.config().path("ExposedPorts").propertyNames())),
 					null);
 		}
 		catch (IngressException ex) {
@@ -43,7 +45,7 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 		}
 	}
 
-	private static List<SiteAddress> parseSites(String label) {
+	static List<SiteAddress> parseSites(String label) {
 		try {
 			return SiteAddress.parseAll(label);
 		}
@@ -53,11 +55,8 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 		}
 	}
 
-	private static String exposedPort(ContainerDetails container) {
-		List<String> ports = container.config()
-			.path("ExposedPorts")
-			.propertyNames()
-			.stream()
+	static String exposedPort(Collection<String> exposed) {
+		List<String> ports = exposed.stream()
 			.map((port) -> port.replace("/tcp", ""))
 			.filter((port) -> !port.contains("/"))
 			.distinct()
@@ -69,7 +68,7 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 		return ports.getFirst();
 	}
 
-	private static int parsePort(String text) {
+	static int parsePort(String text) {
 		if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > LAST_PORT) {
 			throw new IngressException("\"" + BadRequests.shown(text) + "\" is no port",
 					"set the label " + Labels.PORT + " to a number from 1 to " + LAST_PORT);

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IngressProperties.class)
-@Import({ Sites.class, LocalReplicas.class, ProxyContainer.class, ProxySupply.class, IngressHost.class,
+@Import({ Sites.class, SitePlans.class, LocalReplicas.class, ProxyContainer.class, ProxySupply.class, IngressHost.class,
 		AcmeIssuer.class, Renewals.class, IngressTasks.Parts.class })
 class IngressConfiguration {
 

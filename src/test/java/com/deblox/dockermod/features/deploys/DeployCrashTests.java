@@ -303,7 +303,7 @@ class DeployCrashTests {
 			DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 			ComposeRuns runs = new ComposeRuns();
 			this.orders = new DeployOrders(containers, files, this.history, images, mock());
-			this.deployer = new Deployer(holds, runs, checks, files, settlement, sequence);
+			this.deployer = new Deployer(holds, runs, checks, files, settlement, sequence, mock());
 			this.recovery = new DeployRecovery(this.history, holds, runs, settlement, sequence, checks, this.store,
 					containers);
 		}

@@ -117,7 +117,8 @@ abstract class AbstractIngressLabTests extends LabTests {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		run("deploy", "--project-directory", this.folder.toString());
+		assertThat(run("deploy", "--project-directory", this.folder.toString()))
+			.contains("Site of web: https://" + this.shop);
 	}
 
 	/** Tells Pebble's name server where a domain leads. */

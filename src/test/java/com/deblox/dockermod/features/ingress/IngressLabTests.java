@@ -3,8 +3,10 @@ package com.deblox.dockermod.features.ingress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
+import java.nio.file.Path;
 
 import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,10 @@ class IngressLabTests extends AbstractIngressLabTests {
 		lab.nodes().forEach((host) -> visitor.await(host, this.shop, "/", "page of one"));
 		assertThat(orders()).isEqualTo(before + 1);
 		assertThat(run("domains")).containsPattern(this.shop + " +site/web +2/2 +acme");
+		Path rival = MoveLab.project(this.folder, "rival",
+				"services: {web: {image: busybox, labels: {dockermod.domain: " + this.shop + "}}}");
+		assertThat(Dockermod.run(node1, "deploy", "--project-directory", rival.toString()).err()).contains(
+				"site/web has " + this.shop, "exposes no port", "node2, node3 cannot reach it", "Nothing has changed");
 		try (Socket plain = Visitor.connect(node2, 80)) {
 			assertThat(Visitor.get(plain, this.shop, "/a?b")).contains("Location: https://" + this.shop + "/a?b");
 			assertThat(visitor.get(node2, this.shop, "/cgi-bin/env"))

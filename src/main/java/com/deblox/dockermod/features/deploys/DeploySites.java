@@ -1,0 +1,100 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.ingress.SitePlans;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Checks the domains of a deploy's services, and names their addresses at its end.
+ */
+record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
+
+	/**
+	 * Objects to a service that would not get the requests for its domains. An unchanged
+	 * one only gets a warning.
+	 */
+	void check(DraftChecker.Loaded draft, RequestContext context) {
+		findObstacles(services(draft, false, context),
+				(name, text) -> draft.findings()
+					.add(draft.goal().order().rollbackTo() == null && draft.steps()
+						.stream()
+						.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
+	}
+
+	/**
+	 * Prints the addresses.
+	 * @throws DeployFailure if a new image or another project has brought an obstacle
+	 * since the check
+	 */
+	void finish(DeployRun run) {
+		Map<String, SitePlans.Service> services = services(run.draft(), true, run.context());
+		services.forEach((name, service) -> this.plans.describe(service)
+			.forEach((address) -> run.progress().print("Site of " + name + ": " + address)));
+		findObstacles(services, (name, text) -> {
+			if (!run.draft().findings().objections().contains(text)
+					&& !run.draft().findings().warnings().contains(text)) {
+				throw DeployFailure.partial(
+						text + "\nApart from that, the new version of " + run.project().name() + " runs.", List.of());
+			}
+		});
+	}
+
+	private void findObstacles(Map<String, SitePlans.Service> services, BiConsumer<String, String> report) {
+		services.forEach((name, service) -> this.plans.findObstacles(service)
+			.forEach((obstacle) -> report.accept(name,
+					"The domain of the service " + name + " cannot work, because " + obstacle + ".")));
+	}
+
+	/** Before its build, the image of a service can still expose other ports. */
+	private Map<String, SitePlans.Service> services(DraftChecker.Loaded draft, boolean isBuilt,
+			RequestContext context) {
+		Map<String, SitePlans.Service> services = new TreeMap<>();
+		ProjectId project = draft.goal().project();
+		draft.model().services().forEach((name, service) -> {
+			UnaryOperator<String> label = (key) -> ComposeModel.text(service.path("labels").path(key));
+			if (!label.apply(Labels.DOMAIN).isBlank()) {
+				boolean spans = this.hosts.spans(draft.model(), service);
+				boolean hasAddress = List.of("bridge", "default")
+					.contains(service.path("network_mode").asString("default"));
+				services.put(name, new SitePlans.Service(
+						Objects.toString(context.caller().ownerOfNew(label.apply(Caller.OWNER)), ""), project.name(),
+						label.apply(Labels.DOMAIN), label.apply(Labels.PORT),
+						(isBuilt || !service.has("build"))
+								? exposed(service, this.images.find(draft.model().imageOf(name), context)) : null,
+						(host) -> spans || (hasAddress && host.equals(project.node()))));
+			}
+		});
+		return services;
+	}
+
+	private static @Nullable List<String> exposed(JsonNode service, ImageDetails image) {
+		return image.isMissing() ? null
+				: Stream
+					.of(image.config().path("ExposedPorts").propertyNames().stream(),
+							service.path("expose").valueStream().map(ComposeModel::text),
+							service
+								.path("ports")
+								.valueStream()
+								.map((port) -> port.path("target").asString("") + "/"
+										+ port.path("protocol").asString("tcp")))
+					.flatMap(Function.identity())
+					.toList();
+	}
+
+}

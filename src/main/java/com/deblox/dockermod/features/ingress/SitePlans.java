@@ -1,0 +1,106 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a deploy whether the ingress hosts will serve the domains of a service, before it
+ * has containers.
+ */
+public final class SitePlans {
+
+	private final IngressStore store;
+
+	private final Sites sites;
+
+	SitePlans(IngressStore store, Sites sites) {
+		this.store = store;
+		this.sites = sites;
+	}
+
+	/** Returns each reason why a service would get no requests, with its remedy. */
+	public List<String> findObstacles(Service service) {
+		List<String> obstacles = new ArrayList<>();
+		try {
+			DomainLabels.parseSites(service.domains())
+				.forEach((site) -> findOwnerObstacle(service, site).ifPresent(obstacles::add));
+			if (!service.port().isEmpty()) {
+				DomainLabels.parsePort(service.port());
+			}
+			else if (service.exposed() != null) {
+				DomainLabels.exposedPort(service.exposed());
+			}
+		}
+		catch (IngressException ex) {
+			obstacles.add(String.valueOf(ex.getMessage()));
+		}
+		List<String> apart = this.store.hosts()
+			.stream()
+			.map(NodeName::value)
+			.filter(service.isReachedBy().negate())
+			.toList();
+		if (this.store.hosts().isEmpty()) {
+			obstacles.add("the cluster has no ingress host: ask an administrator to run 'dockermod ingress add HOST'");
+		}
+		else if (!apart.isEmpty()) {
+			obstacles.add(String.join(", ", apart)
+					+ " cannot reach it: give it a network that spans hosts, as in \"networks: {default: {labels: {"
+					+ Labels.PLACEMENT + ": " + Labels.SPREAD + "}}}\"");
+		}
+		return obstacles;
+	}
+
+	private Optional<String> findOwnerObstacle(Service service, SiteAddress address) {
+		String owner = service.owner();
+		List<Site> ofDomain = this.sites.all()
+			.stream()
+			.filter((site) -> site.address().domain().equals(address.domain()))
+			.toList();
+		boolean isReserved = !owner.isEmpty() && ofDomain.stream().anyMatch((site) -> site.owner().isEmpty())
+				&& this.store.grants().noneMatch((grant) -> grant.name().equals(address.domain()));
+		if (!this.store.allows(owner, address.domain()) || isReserved) {
+			return Optional.of(owner + " may not use " + address.domain()
+					+ ": ask an administrator to run 'dockermod domains grant " + address.domain() + " " + owner + "'");
+		}
+		return ofDomain.stream()
+			.filter((site) -> site.address().equals(address))
+			.map((site) -> site.replicas().getFirst())
+			.filter((first) -> !first.owner().equals(owner) || !first.project().equals(service.project()))
+			.map((first) -> (first.owner().equals(owner) ? first.title() : "another owner") + " has " + address
+					+ ": choose another domain or path, or remove that one first")
+			.findFirst();
+	}
+
+	/** Returns a line for each address of a service without obstacles. */
+	public List<String> describe(Service service) {
+		return !findObstacles(service).isEmpty() ? List.of()
+				: DomainLabels.parseSites(service.domains())
+					.stream()
+					.map((site) -> "https://" + site
+							+ ((this.store.certificate(site.domain()) != null) ? ""
+									: ", once 'dockermod domains' shows its certificate"))
+					.toList();
+	}
+
+	/**
+	 * A service that asks for domains.
+	 *
+	 * @param owner the owner of its containers, or an empty string for the administrators
+	 * @param domains its label {@link Labels#DOMAIN}
+	 * @param port its label {@link Labels#PORT}, or an empty string
+	 * @param exposed its ports, as in {@code 80/tcp}, or {@code null} while its image is
+	 * not known
+	 * @param isReachedBy whether a host will have one of its networks
+	 */
+	public record Service(String owner, String project, String domains, String port,
+			@Nullable Collection<String> exposed, Predicate<String> isReachedBy) {
+	}
+
+}
