@@ -95,7 +95,8 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 		}
 		catch (IOException | JacksonException ex) {
 			throw new CommandException(ExitStatus.NO_NODE,
-					"The response broke off, and compose goes on: 'dockermod ps -a' shows the containers", ex);
+					"The response broke off. The node goes on, or rolls back if it has died: 'dockermod rollback --list' and 'dockermod ps -a' show the result",
+					ex);
 		}
 	}
 

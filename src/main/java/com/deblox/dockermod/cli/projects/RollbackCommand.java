@@ -103,6 +103,12 @@ public final class RollbackCommand implements Callable<Integer> {
 				new DockerLogins(this.parent.environment(), this.parent.err()::printNow).of(imagesOfTarget(deploys)));
 		this.skipped.forEach((job) -> request.withArrayProperty("skip").add(job));
 		JsonNode preview = run.preview("rollback", this.node, this.to, request);
+		deploys.valueStream()
+			.filter((deploy) -> deploy.path("number").equals(preview.path("rollbackTo")))
+			.forEach((deploy) -> this.parent.out()
+				.printNow("Back to deploy " + text(deploy, "number") + ", by " + text(deploy, "by") + " "
+						+ TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
+						+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + "."));
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {
 			run.printPlan(preview);

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps the data that replicas have in volumes without a name in the compose file. */
@@ -42,8 +45,8 @@ final class AnonymousVolumes {
 	}
 
 	/**
-	 * Finds the volumes of an earlier deploy at whose paths the replicas now have none,
-	 * and objects to those that are gone.
+	 * Finds the volumes of an earlier deploy at whose paths the replicas now have no
+	 * anonymous one, and objects to those that are gone.
 	 * @return the volumes by service and number, as in {@code db/1}, and by their paths
 	 */
 	static Map<String, Map<String, String>> findFormer(Deploy earlier, DraftChecker.Loaded draft,
@@ -59,7 +62,7 @@ final class AnonymousVolumes {
 					.flatMap(ContainerView::mounts)
 					.filter((mount) -> mount.isVolume() && mount.destination().equals(path))
 					.findFirst();
-				if (now.isPresent()) {
+				if (now.filter((mount) -> DockerFormat.isId(mount.name())).isPresent()) {
 					if (!now.get().name().equals(volume) && exists.test(volume)) {
 						draft.findings()
 							.add(false, "The service " + name + " keeps its current " + path + ". Its data of deploy "
@@ -67,6 +70,9 @@ final class AnonymousVolumes {
 					}
 				}
 				else if (exists.test(volume)) {
+					now.ifPresent((named) -> draft.findings()
+						.add(true, "The service " + name + " would get its anonymous volume " + volume + " at " + path
+								+ " again, and no longer see what " + named.name() + " has."));
 					found.computeIfAbsent(name + "/" + number, (key) -> new HashMap<>()).put(path, volume);
 				}
 				else {
@@ -78,6 +84,28 @@ final class AnonymousVolumes {
 				}
 			})));
 		return found;
+	}
+
+	/**
+	 * Returns the volumes that a step leaves without a container: those of surplus
+	 * replicas, and those in whose place the file now mounts something.
+	 */
+	static List<String> leftBy(DeployStep step, JsonNode service, Stream<ContainerSummary> replicas) {
+		List<String> taken = service.path("volumes")
+			.valueStream()
+			.filter((mount) -> mount.has("source"))
+			.map((mount) -> UnixPaths.clean(ComposeModel.text(mount.path("target"))))
+			.toList();
+		List<ContainerSummary> sorted = replicas
+			.sorted(Comparator.comparingInt((row) -> row.labels().path(Labels.NUMBER).asInt(0)))
+			.toList();
+		return sorted.stream()
+			.flatMap((row) -> row.mounts()
+				.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()))
+				.filter((mount) -> sorted.indexOf(row) >= step.containers()
+						|| (step.is(DeployStep.Action.RECREATE) && taken.contains(mount.destination())))
+				.map(MountPoint::name))
+			.toList();
 	}
 
 	/** Gives a new replica its volumes among those of {@link #findFormer}. */

@@ -25,6 +25,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import com.deblox.dockermod.features.deploys.DeployStep.Order;
 import com.deblox.dockermod.features.limits.ClusterUsage;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -77,6 +78,14 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 		// the replicas of an unavailable host still count, and their successors get their
 		// room
 		this.usage.findExcess(owner, ids.apply(changing.stream()), with.apply(0))
+			.or(() -> this.usage.findExcessOf(owner,
+					Stream.concat(created(goal, "volumes"),
+							goal.model()
+								.files()
+								.stream()
+								.filter((file) -> file.owner().equals(owner))
+								.map(MountedFile::volume)),
+					created(goal, "networks")))
 			.filter((excess) -> goal.waiting().lost().isEmpty())
 			.ifPresent((excess) -> {
 				throw new EngineException(ErrorCode.FORBIDDEN, null, excess);
@@ -119,6 +128,17 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 											/ service.path("cpu_period").asDouble(100_000))),
 					service.path("ports").size());
 		});
+	}
+
+	/**
+	 * Returns the names of the volumes or the networks that compose creates for the
+	 * project's owner.
+	 */
+	private static Stream<String> created(DeployPlanner.Goal goal, String section) {
+		return goal.model()
+			.all(section)
+			.filter((one) -> !one.path("external").asBoolean(false) && !one.path("labels").has(Caller.OWNER))
+			.map((one) -> ComposeModel.text(one.path("name")));
 	}
 
 	private void checkRights(DeployPlanner.Goal goal, String name, ImageDetails image, RequestContext context) {

@@ -19,7 +19,7 @@ final class DeployHistory {
 
 	private static final int FAILED_OF_OWNER = 30;
 
-	private static final int LONGEST_ERROR = 6000;
+	private static final int LONGEST_ERROR = 15_000;
 
 	/**
 	 * If an owner's deploys exceed these sizes, the history drops the oldest ones, but

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -100,6 +101,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		Deploy.Journal journal = Objects.requireNonNull(begun.journal());
 		Deploy deploy = begun;
 		List<DeployStep> plan;
+		List<ContainerDetails> before = new ArrayList<>();
 		try {
 			boolean hasPulled = this.pulls.pull(run);
 			Map<String, List<ContainerSummary>> existing = hasPulled ? list(run) : run.draft().containers();
@@ -117,7 +119,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 				deploy = advance(succeeded(run, deploy, plan, Map.of()));
 			}
 			else {
-				List<ContainerDetails> before = new ArrayList<>();
+
 				journal = journal.with(describe(run, plan, rows, before), this.places.unavailableHosts());
 				deploy = advance(deploy.with(journal));
 				Rollout rollout = new Rollout(run, new Project(before), journal, this.compose, this.containers,
@@ -128,7 +130,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			}
 		}
 		catch (DaemonError | EngineException ex) {
-			throw rollBack(run, deploy, ex);
+			throw rollBack(run, deploy, before, ex);
 		}
 		if (deploy.state() == Deploy.State.DONE) {
 			List<DeployStep> waiting = plan.stream().filter((step) -> step.is(Action.WAIT)).toList();
@@ -201,44 +203,15 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		return replicas;
 	}
 
-	private DeployFailure rollBack(DeployRun run, Deploy deploy, RuntimeException cause) {
+	private DeployFailure rollBack(DeployRun run, Deploy deploy, List<ContainerDetails> before,
+			RuntimeException cause) {
 		if (this.history.isTakenOver(deploy)) {
 			return takenOver();
 		}
-		boolean hasBegun = !Objects.requireNonNull(deploy.journal()).replicas().isEmpty();
-		run.progress().print(hasBegun ? "Rolling back" : "");
 		// the nodes can have a later record that the disk has refused
 		this.history.put(deploy);
-		DeploySettlement.Outcome outcome = this.settlement.settle(deploy, run.context(), run.progress());
-		List<String> lines = new ArrayList<>(List.of(String.valueOf(cause.getMessage())));
-		if (run.order().rollbackTo() != null) {
-			deploy.described()
-				.changes()
-				.keySet()
-				.stream()
-				.filter((name) -> run.model().isNeeded(name, Dependency.COMPLETED))
-				.forEach((job) -> run.progress()
-					.print("If the job " + job + " refuses the newer data, add --skip " + job + "."));
-		}
-		else if (hasBegun && !deploy.described().newImages().isEmpty()) {
-			run.progress()
-				.print("The tags still mean the new images, so the next deploy or 'docker compose up' can start those again.");
-		}
-		if (!outcome.faults().isEmpty()) {
-			lines.add("The rollback to the former version is not complete, because of " + outcome.faults().getFirst()
-					+ ". " + (outcome.isOver() ? "" : "The node keeps trying. ")
-					+ "'dockermod ps -a' shows the containers.");
-		}
-		else if (hasBegun) {
-			lines.add("The deploy is rolled back: all services are as they were" + (run.draft()
-				.goal()
-				.waiting()
-				.lost()
-				.isEmpty() ? "."
-						: " on the available hosts. The replicas of the others may be given up, until the next deploy creates them again."));
-		}
-		return outcome.faults().isEmpty() ? new DeployFailure(String.join("\n", lines))
-				: DeployFailure.partial(String.join("\n", lines), List.of());
+		return new FailedRun(run, deploy, before, this.containers.client(run.context())).rollBack(this.settlement,
+				cause);
 	}
 
 	/**
@@ -317,22 +290,37 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 				? this.settlement.settle(deploy, run.context(), run.progress())
 				: new DeploySettlement.Outcome(true, List.of());
 		this.settlement.settleEarlier(run.project(), run.context(), run.progress());
+		List<String> faults = new ArrayList<>(outcome.faults());
+		// a deploy without changes must not hide that the last one could not reload a
+		// proxy
+		if (deploy.described().changes().isEmpty() && this.history.of(run.project())
+			.stream()
+			.flatMap((one) -> Stream.ofNullable(one.failure()))
+			.anyMatch(DeployReport.Failure::open)) {
+			faults.addAll(new StaticProxies(this.containers.client(run.context())).reload(run.current(list(run))));
+		}
 		this.history.closeFailures(run.project());
-		this.history.mergeRepeated(deploy);
+		if (faults.isEmpty()) {
+			this.history.mergeRepeated(deploy);
+		}
 		this.images.release(this.history.trim(run.project()), this.history.all());
 		this.files.confirm(run);
-		run.order().images().pinned().forEach((service, image) -> {
-			String tag = run.draft().images().getOrDefault(service, image);
-			if (run.order().rollbackTo() != null && !tag.equals(image)) {
-				run.progress()
-					.print(tag + " still means another image than " + service
-							+ " runs now. The next deploy or 'docker compose up' brings that one back, unless you build or push a new one.");
-			}
-		});
-		if (!outcome.faults().isEmpty()) {
+		run.order()
+			.images()
+			.pinned()
+			.entrySet()
+			.stream()
+			.filter((pinned) -> run.order().rollbackTo() != null
+					&& !run.order().extras().skipped().contains(pinned.getKey()))
+			.flatMap((pinned) -> Stream.ofNullable(run.draft().images().get(pinned.getKey()))
+				.filter((tag) -> !tag.equals(pinned.getValue())))
+			.distinct()
+			.forEach((tag) -> run.progress()
+				.print(tag
+						+ " still means another image than the one that runs now. The next deploy or 'docker compose up' brings that one back, unless you build or push a new one."));
+		if (!faults.isEmpty()) {
 			throw new DeployFailure((outcome.isOver() ? "The deploy is not complete"
-					: "The node keeps trying to remove the old containers") + ", because of "
-					+ outcome.faults().getFirst());
+					: "The node keeps trying to remove the old containers") + ", because of " + faults.getFirst());
 		}
 	}
 

@@ -17,6 +17,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -38,7 +39,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 		}
 		return new Checked(project.node(), loaded.layout().folder(), order.draft().onHost(),
 				sent != null && sent.isSameFolder(), loaded.steps(), loaded.findings().warnings(),
-				loaded.findings().objections(), true);
+				loaded.findings().objections(), true, order.rollbackTo());
 	}
 
 	/**
@@ -47,6 +48,14 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	 */
 	private void findMissing(DraftChecker.Loaded loaded, RequestContext context) {
 		ComposeModel model = loaded.model();
+		loaded.steps()
+			.stream()
+			.filter((step) -> step.is(DeployStep.Action.START))
+			.flatMap((step) -> loaded.containers().getOrDefault(step.service(), List.of()).stream())
+			.filter((row) -> row.status().equals("paused"))
+			.forEach((row) -> loaded.findings()
+				.add(true, row.name() + " is paused, and no deploy changes that: run 'docker unpause " + row.name()
+						+ "'."));
 		DeployOrder.Images images = loaded.goal().order().images();
 		for (DeployStep step : loaded.steps()
 			.stream()
@@ -146,9 +155,11 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	 * @param objections the reasons why a run would be refused, unless it accepts them
 	 * @param readsHostFiles tells this node from an older one, which ignores the files
 	 * above the folder and the settings that only the host has
+	 * @param rollbackTo the number of the deploy to which a rollback returns
 	 */
 	record Checked(String dockerInstance, String folder, boolean onHost, boolean sameFolder, List<DeployStep> services,
-			Set<String> warnings, Set<String> objections, boolean readsHostFiles) {
+			Set<String> warnings, Set<String> objections, boolean readsHostFiles,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
 
 	}
 

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.NodePorts;
@@ -95,11 +97,17 @@ final class DraftChecker {
 				.keySet()
 				.stream()
 				.collect(Collectors.toMap(Function.identity(), model::imageOf));
+			// a rollback names an image otherwise if its tag has moved, which alone is no
+			// change
+			Map<String, String> asNamed = (order.rollbackTo() == null
+					|| images.entrySet().containsAll(order.images().pinned().entrySet())) ? Map.of()
+							: loader.hashes(new ComposePlan(model, existing).toHash());
 			model.setImages(order.images().pinned());
 			this.places.checkAlone(project, context.caller(), model.owners());
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
-			DeployPlanner.Goal goal = this.planner.goal(project, order, model, hashes, existing, waiting, context);
+			DeployPlanner.Goal goal = this.planner.goal(project, order, model,
+					preferExisting(hashes, asNamed, existing), existing, waiting, context);
 			ComposeWarnings findings = new ComposeWarnings();
 			goal.outdated().addAll(this.snapshots.check(project, order, model, findings));
 			Optional.ofNullable(order.sent())
@@ -135,6 +143,18 @@ final class DraftChecker {
 					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
 		return loaded;
+	}
+
+	private static Map<String, String> preferExisting(Map<String, String> hashes, Map<String, String> others,
+			Map<String, List<ContainerSummary>> existing) {
+		Map<String, String> chosen = new HashMap<>(hashes);
+		chosen.replaceAll((service, hash) -> existing.getOrDefault(service, List.of())
+			.stream()
+			.map((row) -> row.label(Labels.CONFIG_HASH))
+			.filter((had) -> had.equals(others.get(service)))
+			.findFirst()
+			.orElse(hash));
+		return chosen;
 	}
 
 	private Set<String> withoutSecrets(ProjectId project, Set<String> variables) {

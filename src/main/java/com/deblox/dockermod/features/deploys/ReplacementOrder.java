@@ -28,6 +28,8 @@ import tools.jackson.databind.JsonNode;
 record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<String, List<ContainerSummary>> existing,
 		boolean spans, Function<ContainerView, StaticProxies.Kind> programs) {
 
+	static final String ONCE = " may look its address up only once";
+
 	private static final String BRIDGE = "A proxy that finds it by name can lose requests, because Docker also names replicas "
 			+ "that start or stop. To avoid that, give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD
 			+ ".";
@@ -43,6 +45,11 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 		DeployStep chosen = findOrder(step, image, shares);
 		String reloaded = staying(step.service()).filter((other) -> kindOf(other) == StaticProxies.Kind.RELOADED)
 			.collect(Collectors.joining(" and "));
+		if (UpdateConfig.of(this.model.entry("services", step.service())).order() == null
+				&& (String.valueOf(chosen.reason()).contains(ONCE)
+						|| staying(step.service()).anyMatch((other) -> kindOf(other) == StaticProxies.Kind.STATIC))) {
+			chosen = chosen.withNote("If its address changes, the deploy restarts a proxy that it cannot reload.");
+		}
 		return reloaded.isEmpty() ? chosen
 				: chosen.withNote("The deploy reloads nginx in " + reloaded + ", so that it finds the new replicas.");
 	}
@@ -59,7 +66,7 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 		// Docker gives a new container the address that has just become free, as after
 		// compose's own recreate
 		if (obstacle.isEmpty() && !clients.isEmpty() && !this.spans && config.order() == null) {
-			obstacle = Optional.of(new Obstacle(clients + " may look its address up only once",
+			obstacle = Optional.of(new Obstacle(clients + ONCE,
 					"let that service look it up for each request, and set deploy.update_config.order to start-first")
 				.describe(isDown));
 		}

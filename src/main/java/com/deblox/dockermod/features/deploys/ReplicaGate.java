@@ -123,11 +123,12 @@ final class ReplicaGate implements UnaryOperator<Engine> {
 				aliases.removeIf((alias) -> alias.asString("").equals(given)).insert(0, name);
 			}
 		}
+		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
 		ContainerDetails old = slot.old();
 		if (old != null) {
 			AnonymousVolumes.inherit(old, this.template.image(), spec);
 		}
-		AnonymousVolumes.restore(this.template.formerVolumes(), spec);
+
 		String temporary = (old != null) ? old.id().substring(0, DockerFormat.SHORT_ID) + "_" + name : name;
 		NodeResponse.Answered response = NodeResponse.Answered
 			.of(next.execute(request.withPath(request.path().without("name").with("name", temporary))

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,11 +10,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
@@ -55,6 +57,12 @@ final class Rollout {
 	 * compose counts the new replicas from 1.
 	 */
 	private static final Pattern PROGRESS = Pattern.compile("\\s*Container \\S+\\s+(Creat|Start)(ing|ed)\\s*");
+
+	/**
+	 * After this time, a new service starts although one that it depends on is not well
+	 * yet, because that may need it.
+	 */
+	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
 
 	private final DeployRun run;
 
@@ -100,10 +108,12 @@ final class Rollout {
 
 	private final Lifecycle lifecycle;
 
-	private final StaticProxies proxies;
+	private final RolloutClients clients;
 
-	/** The running containers of the services that the plan does not replace. */
-	private List<ContainerDetails> staying = List.of();
+	private final List<ServiceRollout> changed = new CopyOnWriteArrayList<>();
+
+	/** Completes when a service has its first new container. */
+	private final Map<String, CompletableFuture<Boolean>> begun = new ConcurrentHashMap<>();
 
 	private Runnable checkOwn = () -> {
 	};
@@ -122,7 +132,7 @@ final class Rollout {
 		this.journal = journal;
 		this.before = before;
 		this.client = containers.client(run.context());
-		this.proxies = new StaticProxies(this.client);
+		this.clients = new RolloutClients(this, before);
 	}
 
 	/**
@@ -134,11 +144,7 @@ final class Rollout {
 		this.checkOwn = checkOwn;
 		Map<String, DeployStep> steps = plan.stream()
 			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
-		this.staying = plan.stream()
-			.filter((step) -> !step.is(Action.RECREATE, Action.REMOVE))
-			.flatMap((step) -> replicas(step.service()).stream())
-			.filter(ContainerDetails::isRunning)
-			.toList();
+
 		this.model
 			.dropVolumesOf(plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList());
 		plan.stream()
@@ -152,20 +158,24 @@ final class Rollout {
 			.flatMap((step) -> replicas(step.service()).stream())
 			.toList(), List.of(), false);
 		// as in compose, a service waits only for its own dependencies, because one
-		// without
-		// depends_on may not run until a later one does
+		// without depends_on may not run until a later one does
 		Map<String, CompletableFuture<?>> done = new HashMap<>();
 		for (String service : this.model.levels().stream().flatMap(List::stream).toList()) {
-			done.put(service,
-					CompletableFuture
-						.allOf(this.model.dependencies(service)
-							.stream()
-							.flatMap((one) -> Stream.ofNullable(done.get(one.service())))
-							.toArray(CompletableFuture<?>[]::new))
-						.thenRunAsync(() -> change(service, steps), Thread::startVirtualThread));
+			done.put(service, CompletableFuture
+				.allOf(this.model.dependencies(service)
+					.stream()
+					.flatMap((one) -> Stream.ofNullable(done.get(one.service()))
+						.map((end) -> (Objects.requireNonNull(steps.get(service)).is(Action.CREATE)
+								&& one.condition().equals("service_started"))
+										? CompletableFuture.anyOf(end,
+												begun(one.service()).thenApplyAsync(Function.identity(), LATER))
+										: end))
+					.toArray(CompletableFuture<?>[]::new))
+				.thenRunAsync(() -> change(service, steps), Thread::startVirtualThread));
 		}
 		done.values().forEach(CompletableFuture::join);
 		checkWanted();
+		this.clients.restartStale();
 		Set<String> ids = new HashSet<>(this.started);
 		this.before.containers().stream().filter(ContainerDetails::isWell).map(DockerObject::id).forEach(ids::add);
 		ids.removeAll(this.retired);
@@ -175,13 +185,19 @@ final class Rollout {
 			.map(DockerObject::id)
 			.forEach(this.proved::add);
 		await(ids);
+		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
+	}
+
+	private CompletableFuture<Boolean> begun(String service) {
+		return this.begun.computeIfAbsent(service, (same) -> new CompletableFuture<>());
 	}
 
 	private void change(String service, Map<String, DeployStep> steps) {
 		try {
 			checkWanted();
-			new ServiceRollout(this, Objects.requireNonNull(steps.get(service)))
-				.run(DeployPlanner.restarts(service, this.model, steps));
+			ServiceRollout one = new ServiceRollout(this, Objects.requireNonNull(steps.get(service)));
+			this.changed.add(one);
+			one.run(DeployPlanner.restarts(service, this.model, steps));
 		}
 		catch (RuntimeException ex) {
 			this.failure.compareAndSet(null, ex);
@@ -211,40 +227,24 @@ final class Rollout {
 				() -> !image.isMissing()
 						&& !this.images.find(this.model.imageOf(service), this.run.context()).id().equals(image.id()),
 				(this.model.dependencies(service).isEmpty()
-						&& !this.model.entry("services", service).has(ProjectHooks.PRE_START)) ? null : hashOf(service),
+						&& !this.model.entry("services", service).has(ProjectHooks.PRE_START)) ? null
+								: this.run.hashOf(service, this.containers, this.compose),
 				this.model.entry("services", service).has("container_name"), this.run.formerVolumes());
-	}
-
-	/**
-	 * The hash of a service that shares a namespace covers the id of the other container.
-	 */
-	private @Nullable String hashOf(String service) {
-		String known = this.run.draft().goal().hashes().get(service);
-		if (known != null && !new ComposePlan(this.model, Map.of()).shares(service)) {
-			return known;
-		}
-		Map<String, List<ContainerSummary>> now = this.run
-			.current(this.containers.list(this.run.project(), this.run.context()))
-			.stream()
-			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE)));
-		List<String> lines = new ArrayList<>();
-		this.compose.call(new ComposePlan(this.model, now).toHash().command("config", "--hash=*"),
-				this.run.context().caller(), UnaryOperator.identity(), lines::add);
-		return lines.stream()
-			.filter((line) -> line.startsWith(service + " "))
-			.map((line) -> line.substring(service.length() + 1))
-			.findFirst()
-			.orElse(null);
 	}
 
 	void restart(ContainerDetails replica, Hooks hooks) {
 		this.run.progress().print(replica.name(), "Restarting");
 		try {
+			this.clients.restarted(replica.id());
 			this.lifecycle.restart(replica, hooks, this.client);
 		}
 		catch (DaemonError ex) {
 			throw new DeployFailure(replica.name() + " does not run after its restart: " + ex.getMessage());
 		}
+	}
+
+	RunOutput progress() {
+		return this.run.progress();
 	}
 
 	EngineClient client() {
@@ -306,9 +306,14 @@ final class Rollout {
 	 * Notes a container that compose has started.
 	 * @param host the host of a new one, or {@code null}
 	 */
-	void started(String id, @Nullable NodeName host, String name) {
-		this.started.add(id);
-		Stream.ofNullable(host).forEach(this.hosts::add);
+	void started(String id, @Nullable NodeName host, String name, String service) {
+		this.clients.created(id, service);
+		begun(service).complete(true);
+		// an unchanged service that fails at its next start is no reason for a rollback
+		if (host != null) {
+			this.started.add(id);
+			this.hosts.add(host);
+		}
 		this.run.progress().print(name, (host != null) ? "Started on " + host : "Started");
 	}
 
@@ -330,7 +335,7 @@ final class Rollout {
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopping the old one"));
 		Runnable stop = () -> {
 			if (isReplaced) {
-				reloadProxies();
+				this.clients.reload(containers.getFirst().label(Labels.SERVICE));
 			}
 			Concurrently.forEach(old, (one) -> new Retirement(this.client).retire(one.id()));
 		};
@@ -344,12 +349,8 @@ final class Rollout {
 		running.forEach((one) -> this.run.progress().print(one.name(), "Stopped the old one"));
 	}
 
-	/**
-	 * A reload can fail while another service is stopped, so only that of the settlement
-	 * counts.
-	 */
-	void reloadProxies() {
-		this.proxies.reload(this.staying);
+	RolloutClients clients() {
+		return this.clients;
 	}
 
 	/** Waits until containers are healthy, have run for a while, or have ended well. */
@@ -364,14 +365,16 @@ final class Rollout {
 		if (rows.size() < ids.size()) {
 			throw new DeployFailure("A container of the project is gone, or its host does not answer: deploy it again");
 		}
-		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(
-				rows.stream().filter((row) -> !this.proved.contains(row.id()) || !isWell(row)).toList(),
-				this.run.progress());
+		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
+			.filter((row) -> !ServiceRollout.isOptionalJob(this.model, row.label(Labels.SERVICE)))
+			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
+			.toList(), this.run.progress());
 		this.proved.addAll(ids);
 	}
 
 	private boolean isWell(ContainerSummary row) {
-		return this.client.inspect(row.id()).isWell();
+		return this.model.isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED)
+				|| this.client.inspect(row.id()).isWell();
 	}
 
 	ServiceHealth health(List<ContainerSummary> proved) {

@@ -72,7 +72,8 @@ final class RunOutput {
 
 	/** Prints what happens to a container, as compose does. */
 	void print(String container, String event) {
-		print("Container " + TemporaryName.withoutComposePrefix(container) + "  " + event);
+		print("Container " + TemporaryName.withoutRetiredSuffix(TemporaryName.withoutComposePrefix(container)) + "  "
+				+ event);
 	}
 
 	private static String shorten(String line) {

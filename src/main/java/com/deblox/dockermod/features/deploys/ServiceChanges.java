@@ -129,23 +129,22 @@ record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String,
 	/** Adds the causes to a step, and what its client may not expect. */
 	DeployStep explain(DeployStep planned) {
 		String name = planned.service();
-		DeployStep step = planned.is(DeployStep.Action.RECREATE) ? planned.because(causes(name)) : planned;
+		DeployStep step = planned.is(DeployStep.Action.RECREATE) ? planned.because(causes(name))
+				: planned.is(DeployStep.Action.SCALE)
+						? planned.because(List.of("from " + replicas(name).count() + " to " + planned.containers()))
+						: planned;
 		if (step.is(DeployStep.Action.RECREATE) && this.goal.order().rollbackTo() == null
-				&& newImage(name).filter(this::isWithdrawn).isPresent()) {
+				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
 			step = step.withNote("It gets an image again that a rollback has withdrawn.");
 		}
 		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
 			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
 		}
-		List<String> volumes = AnonymousVolumes.of(replicas(name))
-			.values()
-			.stream()
-			.flatMap((paths) -> paths.values().stream())
-			.toList();
-		return (step.is(DeployStep.Action.REMOVE) && !volumes.isEmpty())
-				? step.withNote("Its data stays in the anonymous volume " + String.join(" and ", volumes)
-						+ ", until somebody prunes volumes.")
-				: step;
+		List<String> volumes = AnonymousVolumes.leftBy(step, this.goal.model().entry("services", name), replicas(name));
+		return volumes.isEmpty() ? step
+				: step.withNote("It leaves data behind in the anonymous volume " + String.join(" and ", volumes)
+						+ ", until somebody prunes volumes." + (this.goal.project().owner().isEmpty() ? ""
+								: " Only an administrator can then reach that, and no rollback."));
 	}
 
 	private List<String> causes(String name) {
@@ -183,12 +182,12 @@ record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String,
 	}
 
 	/** Whether the last deploy of an image has failed, or a rollback has replaced it. */
-	private boolean isWithdrawn(String id) {
+	private boolean isWithdrawn(String service, String id) {
 		boolean isRolledBack = false;
 		for (Deploy deploy : this.history) {
 			boolean isDone = deploy.state() == Deploy.State.DONE;
 			if (deploy.described().newImages().contains(id)
-					|| deploy.images().values().stream().anyMatch((image) -> image.id().equals(id))) {
+					|| Stream.ofNullable(deploy.images().get(service)).anyMatch((image) -> image.id().equals(id))) {
 				return isRolledBack || !isDone;
 			}
 			isRolledBack = isDone ? deploy.rollbackTo() != null : isRolledBack;

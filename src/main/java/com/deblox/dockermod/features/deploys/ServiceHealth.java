@@ -58,6 +58,10 @@ final class ServiceHealth {
 
 	private static final int LONGEST_TEXT = 1000;
 
+	private static final int LOG_LINES = 100;
+
+	private static final int LONGEST_LOG = 12_000;
+
 	private final ProjectId project;
 
 	private final EngineClient client;
@@ -228,12 +232,12 @@ final class ServiceHealth {
 		else if (container.isRunning() && container.health().equals("starting")) {
 			reason = "it is not healthy yet, and the node waits no longer. Apply the files again to wait once more";
 		}
+		// a rollback removes the container, and the cause can stand before a long stack
+		// trace
+		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
 		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
-				+ (failure.lastLines().isEmpty() ? ""
-						: failure.lastLines()
-							.lines()
-							.map(ServiceHealth::cut)
-							.collect(Collectors.joining("\n", ". Its last lines:\n", "")));
+				+ (log.isEmpty() ? "" : ". Its last lines:\n" + ReplacedLogs
+					.end(log.lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")), LONGEST_LOG));
 	}
 
 	private String advice(ContainerDetails container) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +44,9 @@ final class ServiceRollout {
 
 	/** The ids of all containers that the service has had until now. */
 	private final Set<String> known = new HashSet<>();
+
+	/** The new replicas as they were when they took over. */
+	private final List<ContainerDetails> proved = new ArrayList<>();
 
 	ServiceRollout(Rollout rollout, DeployStep step) {
 		this.rollout = rollout;
@@ -116,8 +120,11 @@ final class ServiceRollout {
 				this.rollout.retire(old, created, true);
 			}
 			if (!this.isJob) {
-				this.rollout.reloadProxies();
+				this.rollout.clients().reload(this.name);
 			}
+		}
+		if (!this.isJob && config.order() == null) {
+			this.rollout.clients().replaced(this.step);
 		}
 	}
 
@@ -130,6 +137,24 @@ final class ServiceRollout {
 			.filter((one) -> !this.isJob && Stream.ofNullable(one.old()).anyMatch(ContainerDetails::isWell))
 			.map((one) -> this.client.inspect(one.id()))
 			.toList();
+		this.proved.addAll(watched);
+		watch(watched, time);
+	}
+
+	/**
+	 * Watches the replicas that have restarted since they were well. They may only have
+	 * missed a service that was being replaced.
+	 */
+	void checkAgain() {
+		List<ContainerDetails> restarted = this.proved.stream()
+			.flatMap((first) -> Stream.of(this.client.inspect(first.id()))
+				.filter((now) -> now.restartCount() > first.restartCount()))
+			.toList();
+		restarted.forEach((one) -> this.rollout.progress().print(one.name(), "Waiting, because it has restarted"));
+		watch(restarted, restarted.isEmpty() ? Duration.ZERO : ServiceHealth.RESTARTS);
+	}
+
+	private void watch(List<ContainerDetails> watched, Duration time) {
 		Deadline end = Deadline.in(time);
 		do {
 			this.client.pause(end.remaining(Duration.ofSeconds(1)));
@@ -157,7 +182,7 @@ final class ServiceRollout {
 		this.hasStarted = true;
 		for (ReplicaGate.Created created : gate.created()) {
 			this.known.add(created.id());
-			this.rollout.started(created.id(), created.host(), created.name());
+			this.rollout.started(created.id(), created.host(), created.name(), this.name);
 		}
 		if (gate.created().size() != slots.size()) {
 			throw new DeployFailure(
@@ -189,7 +214,7 @@ final class ServiceRollout {
 			this.rollout.up(this.name, replicas.size(), gate(Set.of(), List.of(), (created) -> {
 			}), !this.hasStarted);
 			this.hasStarted = true;
-			stopped.forEach((one) -> this.rollout.started(one.id(), null, one.name()));
+			stopped.forEach((one) -> this.rollout.started(one.id(), null, one.name(), this.name));
 			awaitIfNeeded(stopped.stream().map(DockerObject::id).toList());
 		}
 	}
@@ -204,9 +229,22 @@ final class ServiceRollout {
 		}
 	}
 
+	/** Whether each service that waits for a job has {@code required: false} for it. */
+	static boolean isOptionalJob(ComposeModel model, String name) {
+		return model.isNeeded(name, Dependency.COMPLETED) && model.all("services")
+			.map((other) -> other.path("depends_on").path(name))
+			.noneMatch((needed) -> needed.isObject() && needed.path("required").asBoolean(true));
+	}
+
 	private void await(List<String> ids) {
 		if (this.isJob) {
-			ids.forEach((id) -> Lifecycle.awaitEnd(this.client.inspect(id), this.client));
+			for (String id : ids) {
+				ContainerDetails job = Lifecycle.awaitEnd(this.client.inspect(id), this.client);
+				if (isOptionalJob(this.model, this.name)) {
+					this.rollout.progress()
+						.print(job.name(), "Exited with code " + job.exitCode(0) + ", and is not required");
+				}
+			}
 		}
 		this.rollout.await(ids);
 	}

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class StaticProxies {
 
-	private static final Pattern MASTER = Pattern.compile("nginx: master process (\\S+)(.*)");
+	private static final Pattern MASTER = Pattern.compile("nginx: master process ([^/\\s]+|/\\S+)( .*|)");
 
 	private static final Pattern OPTION = Pattern.compile(" (-g) (.*;)| (-[cpe]) (\\S+)");
 
@@ -77,8 +77,9 @@ final class StaticProxies {
 				this.client.pause(execs.isEmpty() ? Duration.ZERO : HANDOVER);
 			}
 			catch (DaemonError | EngineException ex) {
-				faults.add(one.name() + ", which may still use old addresses (" + ex.getMessage()
-						+ "): run 'nginx -t' in it, and restart it");
+				faults.add(one.name() + ", which may still use old addresses ("
+						+ String.valueOf(ex.getMessage()).replace("its hook", "the reload of")
+						+ "): mend what 'nginx -t' in it reports, and deploy again");
 			}
 		});
 		return faults;

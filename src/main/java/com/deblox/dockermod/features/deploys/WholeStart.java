@@ -95,6 +95,7 @@ final class WholeStart {
 					}
 				}).stream().filter(this.journal::hasCreated))
 			.forEach((row) -> all.putIfAbsent(row.id(), row));
+		all.values().removeIf((row) -> ServiceRollout.isOptionalJob(this.run.model(), row.label(Labels.SERVICE)));
 		health.await(List.copyOf(all.values()), this.run.progress());
 	}
 

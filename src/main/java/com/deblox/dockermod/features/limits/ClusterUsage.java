@@ -154,6 +154,23 @@ public final class ClusterUsage {
 						one.runs() ? new ResourceUse.Size(one.memory(), Math.round(one.cpus() * Limit.PROCESSOR),
 								one.ports()) : null)))
 			.toList());
+		return findExcess(owner, now, after);
+	}
+
+	/**
+	 * Describes the limit that some volumes and networks of an owner would exceed. They
+	 * may exist already.
+	 */
+	public Optional<String> findExcessOf(String owner, Stream<String> volumes, Stream<String> networks) {
+		OwnerUsage now = of(owner, (key, use) -> !ResourceUse.isClaim(key, use));
+		List<ResourceUse> all = new ArrayList<>(now.uses());
+		Map.of(Limit.VOLUMES, volumes, Limit.NETWORKS, networks)
+			.forEach((kind, names) -> names.filter(Predicate.not(now.parts(kind)::containsKey))
+				.forEach((name) -> all.add(new ResourceUse(owner, kind, name, name, new NodeName("planned"), null))));
+		return findExcess(owner, now, new OwnerUsage(now.limits(), all));
+	}
+
+	private static Optional<String> findExcess(String owner, OwnerUsage now, OwnerUsage after) {
 		return Limit.SUMS.stream()
 			.filter((limit) -> after.sum(limit) > Math.max(now.sum(limit),
 					now.limits().getOrDefault(limit, Long.MAX_VALUE)))

@@ -79,8 +79,9 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	static Problem of(FailedDeploys.Failed deploy) {
 		return new Problem(Kind.DEPLOY_FAILED, deploy.home(), "", deploy.project() + " on " + deploy.home(),
 				deploy.owner().isEmpty() ? null : deploy.owner(), deploy.began().getEpochSecond(), 0,
-				"'dockermod rollback " + deploy.project() + " --show " + deploy.number()
-						+ "' says why, and which version runs",
+				"'dockermod rollback " + deploy.project() + " --show " + deploy.number() + "' "
+						+ (deploy.owner().isEmpty() ? "says" : "tells its owner " + deploy.owner())
+						+ " why, and which version runs",
 				shortened(deploy.error(), MAX_TEXT));
 	}
 

@@ -103,6 +103,27 @@ class DeployHistoryLabTests extends LabTests {
 	}
 
 	@Test
+	void rollbackReturnsToAnAnonymousVolumeAndKeepsAServiceWhoseTagHasMoved() throws IOException {
+		String file = "volumes: {data: }\n" + SITE.formatted("1") + "    volumes: ['%s/data']\n"
+				+ "  db: {image: shop-rows, command: sleep 1000, stop_signal: SIGKILL, healthcheck: {test: 'true', interval: 500ms}}\n";
+		DeployLab.docker("tag", "busybox", "shop-rows");
+		try {
+			deploy(file.formatted(""), "--pull=never");
+			DeployLab.docker("exec", "shop-web-1", "touch", "/data/rows");
+			assertThat(deploy(file.formatted("data:"), "--pull=never")).contains("leaves data behind");
+			DeployLab.docker("commit", "shop-db-1", "shop-rows");
+			assertThat(Dockermod.run(node1, "rollback", "shop").toString()).contains("Back to deploy 1",
+					"no longer see what shop_data has");
+			assertThat(this.shop.run("rollback", "shop", "--force")).containsPattern("db +keep");
+			assertThat(DeployLab.docker("exec", "shop-web-1", "ls", "/data")).isEqualTo("rows");
+		}
+		finally {
+			this.shop.clean();
+			lab.docker("node1", "rmi", "shop-rows");
+		}
+	}
+
+	@Test
 	void planOfAUserFitsRightsAndLimits() throws IOException {
 		this.shop = new DeployLab(this.shop.folder(), as("greedy"));
 		long limit = this.shop.node()

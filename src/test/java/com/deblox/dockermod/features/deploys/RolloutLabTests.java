@@ -71,6 +71,74 @@ class RolloutLabTests extends LabTests {
 	}
 
 	@Test
+	void proxyIsRestartedIfItsServerCannotKeepItsAddress() throws IOException {
+		String proxy = """
+				  proxy:
+				    image: busybox
+				    command: [sh, -c, 'ping -c1 web | sed -n "1s/.*(\\(.*\\)).*/\\1/p" >/address; sleep 1000']
+				    stop_signal: SIGKILL
+				    healthcheck: {test: 'test -s /address', interval: 500ms}
+				    depends_on: [web]
+				""";
+		String web = "services:\n  web:\n    WEB\n    environment: [V]\n";
+		this.shop.write("compose.yaml", web + "    depends_on: [old]\n  old:\n    WEB\n" + proxy);
+		succeed("1");
+		this.shop.write("compose.yaml", web + proxy);
+		assertThat(succeed("2")).contains("shop-proxy-1  Restarting");
+		assertThat(DeployLab.docker("exec", "shop-proxy-1", "sh", "-c", "timeout 2 wget -qO- $(cat /address)"))
+			.isEqualTo("2");
+	}
+
+	@Test
+	void failureLeavesAStoppedServiceStoppedAndNamesOneThatStaysUnhealthy() throws IOException {
+		this.shop.write("compose.yaml",
+				"""
+						services:
+						  worker:
+						    WEB
+						  job: {image: busybox, volumes: ['flags:/f'], depends_on: [worker], command: [sh, -c, 'touch /f/$V; sleep 3; echo CAUSE; seq 30; [ $V = 1 ]']}
+						  optional: {image: busybox, command: 'false $V'}
+						  app:
+						    image: busybox
+						    command: sleep 1000
+						    stop_signal: SIGKILL
+						    volumes: ['flags:/f']
+						    healthcheck: {test: '[ ! -e /f/3 ]', interval: 500ms, retries: 1}
+						    depends_on: {job: {condition: service_completed_successfully}, optional: {condition: service_completed_successfully, required: false}}
+						volumes: {flags: }
+						""");
+		succeed("1");
+		DeployLab.docker("stop", "shop-worker-1");
+		List<String> before = DeployLab.containers();
+		assertThat(deploy("2").toString()).contains("status=1", "CAUSE", "and is not required");
+		assertThat(DeployLab.containers()).isEqualTo(before);
+		assertThat(deploy("3").toString()).contains("status=4", "shop-app-1, which was well before");
+	}
+
+	@Test
+	void versionThatKeepsCrashingDuringTheDeployIsRolledBack() throws IOException {
+		this.shop.write("compose.yaml",
+				"""
+						x-all: &all {image: busybox, stop_signal: SIGKILL, restart: always, healthcheck: {test: 'test -e /ok', interval: 500ms}}
+						services:
+						  web: {<<: *all, command: [sh, -c, 'touch /ok; sleep 6; [ $V = 1 ] && sleep 1000']}
+						  slow: {<<: *all, command: [sh, -c, '[ $V = 1 ] || sleep 9; touch /ok; sleep 1000']}
+						""");
+		succeed("1");
+		assertThat(deploy("2").toString()).contains("status=1", "shop-web-1 has failed");
+	}
+
+	@Test
+	void serviceMayNeedANewOneThatDependsOnIt() throws IOException {
+		String web = "services:\n  web: {image: busybox, command: sleep 1000, stop_signal: SIGKILL, healthcheck: {test: '%s', interval: 500ms}}\n";
+		this.shop.write("compose.yaml", web.replace("%s", "true"));
+		succeed("1");
+		this.shop.write("compose.yaml",
+				web.replace("%s", "timeout 1 wget -qO- ws") + "  ws:\n    WEB\n    depends_on: [web]\n");
+		succeed("2");
+	}
+
+	@Test
 	void serviceMayNeedALaterOneAndBeUnhealthyUntilThen() throws IOException {
 		this.shop.write("compose.yaml", """
 				services:
