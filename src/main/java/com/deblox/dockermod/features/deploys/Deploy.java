@@ -95,7 +95,12 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, this.by,
 				this.rollbackTo, this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null,
 				(failure() != null) ? this.report
-						: described().with(new DeployReport.Failure("The deploy was interrupted.", "", true)));
+						: described().with(
+								new DeployReport.Failure(
+										"The deploy was interrupted, and "
+												+ ((this.journal != null && this.journal.whole() == null)
+														? "is rolled back." : "what it has created stays."),
+										"", true)));
 	}
 
 	DeployReport described() {

@@ -18,8 +18,9 @@ class SnapshotFuzzTarget extends FuzzTarget {
 	protected boolean check(byte[] input) {
 		List<Snapshot.Entry> entries = Stream.of(text(input).split("\n", -1))
 			.filter((line) -> !line.isEmpty())
-			.map((line) -> new Snapshot.Entry(line.substring(1), Snapshot.Type.values()[line.charAt(0) % 3], 0, 0, 0, 0,
-					""))
+			.map((line) -> new Snapshot.Entry(line.substring(1),
+					List.of(Snapshot.Type.FILE, Snapshot.Type.FOLDER, Snapshot.Type.LINK).get(line.charAt(0) % 3), 0, 0,
+					0, 0, ""))
 			.toList();
 		try {
 			assertThat(new Snapshot(entries, List.of()).size()).isZero();
