@@ -420,10 +420,14 @@ give() {
   chown -R --reference=. -- "$1" 2>/dev/null || true
 }
 
-# restage CHANGE EARLIER stages the copies that an earlier change has kept.
+# restage CHANGE EARLIER stages the copies that an earlier change has kept. It links them where it can, because a running
+# container may still mount such a file, and write to it.
 restage() {
   unstage "$2"
-  (cd "$KEPT/$2" && existing | "${CREATE[@]}" --null --verbatim-files-from --files-from=-) | stage "$1"
+  unstage "$1"
+  mkdir -m 700 "$KEPT/$1.new"
+  (cd "$KEPT/$2" && existing | xargs -0r cp -al --parents -t "../$1.new" -- 2>/dev/null) ||
+    (cd "$KEPT/$2" && existing | "${CREATE[@]}" --null --verbatim-files-from --files-from=-) | stage "$1"
 }
 
 # swap CHANGE moves what has the noted paths into a new folder for copies, whose name it prints, and gives these paths to the staged files.

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.docker.LogReader;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -91,6 +92,12 @@ public final class StartupCheck {
 
 	public void await(String id) {
 		Failure failure = findFailure(id, 0, ChronoUnit.FOREVER.getDuration());
+		// this error reaches the problems and the node's log
+		if (failure != null && !failure.container().label(Labels.SECRETS).isEmpty()) {
+			throw new DaemonError(CONFLICT,
+					(failsCheck(failure.container()) ? "its health check fails" : failure.reason())
+							+ ". Its output can have secrets, so only 'dockermod deploy' quotes it");
+		}
 		if (failure != null) {
 			boolean showsLog = !failsCheck(failure.container()) && !failure.lastLines().isEmpty();
 			throw new DaemonError(CONFLICT,

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -357,8 +356,7 @@ public final class ComposeModel {
 			.forEach((profile) -> arguments.add("--profile=" + text(profile)));
 		arguments.addAll(List.of(words));
 		this.secrets.mark(input);
-		Map<String, String> values = new HashMap<>(this.variables);
-		values.replaceAll((name, value) -> this.secrets.reveal(value, UnaryOperator.identity()));
+		Map<String, String> values = this.secrets.reveal(this.variables);
 		return new ComposeProgram.Command(arguments, values, NOT_YAML.matcher(this.secrets.reveal(input))
 			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))), this.config);
 	}

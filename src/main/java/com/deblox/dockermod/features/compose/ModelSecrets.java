@@ -165,14 +165,20 @@ public final class ModelSecrets {
 
 	/** Returns the JSON of a model, or of a part of it, with the values. */
 	public String reveal(JsonNode part) {
-		return reveal(part.toString(), (value) -> {
+		return reveal(part.toString(), new AtomicLong(), (value) -> {
 			String quoted = JsonMapper.shared().writeValueAsString(value.replace("$", "$$"));
 			return quoted.substring(1, quoted.length() - 1);
 		});
 	}
 
-	String reveal(String text, UnaryOperator<String> escape) {
+	Map<String, String> reveal(Map<String, String> variables) {
 		AtomicLong size = new AtomicLong();
+		Map<String, String> revealed = new TreeMap<>(variables);
+		revealed.replaceAll((name, value) -> reveal(value, size, UnaryOperator.identity()));
+		return revealed;
+	}
+
+	private String reveal(String text, AtomicLong size, UnaryOperator<String> escape) {
 		return SecretPlaceholder.PATTERN.matcher(text).replaceAll((found) -> {
 			String value = this.values.getOrDefault(found.group(1), found.group());
 			if (size.addAndGet(value.length()) > MOST_CHARACTERS) {

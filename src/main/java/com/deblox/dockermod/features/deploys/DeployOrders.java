@@ -64,7 +64,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		Map<String, String> before = (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files()
 				: Map.of();
 		DeployOptions options = DeployOptions.of(texts).keepModes(texts, before);
-		options = options.snapshots().isEmpty() ? options : this.snapshots.keepLike(project, options, before);
+		ComposeWarnings findings = new ComposeWarnings();
+		Place place = locate(project, texts, json, findings, context);
+		// the owners in the own folder count, because a rollback writes them
+		options = (options.snapshots().isEmpty() || place.isSame()) ? options
+				: this.snapshots.keepLike(project, options, before);
 		texts.put(DeployOptions.FILE, options.toJson());
 		ProjectDraft.check(texts);
 		String pull = json.path("pull").asString("always");
@@ -72,7 +76,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			throw BadRequests
 				.badRequest("The field \"pull\" is " + BadRequests.shown(pull) + ": use always, missing or never");
 		}
-		return order(project, texts, json,
+		return order(project, texts, json, place, findings,
 				new DeployOrder.Images(pull,
 						json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()),
 						Map.of(), json.path("logins")),
@@ -111,15 +115,15 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")
 							+ " of " + project.name() + ": 'dockermod rollback --list " + project.name()
 							+ "' shows those that it has"));
-		return order(project, earlier.files(), json,
-				DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);
+		ComposeWarnings findings = new ComposeWarnings();
+		return order(project, earlier.files(), json, locate(project, earlier.files(), json, findings, context),
+				findings, DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier,
+				context);
 	}
 
-	private DeployOrder order(ProjectId project, Map<String, String> sent, JsonNode json, DeployOrder.Images images,
-			@Nullable Deploy earlier, RequestContext context) {
+	private DeployOrder order(ProjectId project, Map<String, String> sent, JsonNode json, Place place,
+			ComposeWarnings findings, DeployOrder.Images images, @Nullable Deploy earlier, RequestContext context) {
 		StoredProject stored = this.files.stored(project);
-		ComposeWarnings findings = new ComposeWarnings();
-		Place place = locate(project, sent, json, findings, context);
 		Map<String, String> texts = complete(project, place, sent, (earlier != null) ? null : json, findings, context);
 		DeployOptions options = DeployOptions.of(texts);
 		ProjectLayout layout = new ProjectLayout(place.folder(), options.composeFiles(), options.envFiles());

@@ -70,7 +70,7 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 		}
 		progress.end(failure);
 		if (failure != null && this.history.unfinished(project).stream().anyMatch(this.holds::isOwn)) {
-			throw failure;
+			throw progress.conceal(failure);
 		}
 	}
 

@@ -339,7 +339,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			.filter((row) -> !run.model().isNeeded(row.label(Labels.SERVICE), Dependency.COMPLETED)
 					&& !client.inspect(row.id()).isWell())
 			.toList();
-		this.containers.health(run.project(), now, run.context()).await(unwell, run.progress());
+		this.containers.health(run.project(), now, run.context(), run.progress()).await(unwell, run.progress());
 		for (ContainerSummary row : unwell) {
 			String stopped = Project.describeStopped(row.name(), client.find(row.id()));
 			if (stopped != null && !journal.hasCreated(row) && journal.hasRun(row)) {

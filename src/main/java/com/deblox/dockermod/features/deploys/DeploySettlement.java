@@ -73,7 +73,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 			.flatMap((row) -> Stream.ofNullable(client.find(row.id())))
 			.collect(Collectors.partitioningBy((one) -> isDone || isSuperseded(deploy, one.label(Labels.SERVICE))));
 		DeployRollback containers = new DeployRollback(journal, rows, client, this.lifecycle,
-				() -> this.containers.health(deploy.project(), Map.of(), context), progress);
+				() -> this.containers.health(deploy.project(), Map.of(), context, progress), progress);
 		containers.discard(staysNew.getOrDefault(true, List.of()));
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {

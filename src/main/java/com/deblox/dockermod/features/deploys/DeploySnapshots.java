@@ -146,7 +146,8 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 		long bytes = 0;
 		for (SnapshotId snapshot : options.snapshotsOf(project).values()) {
 			Snapshot index = this.snapshots.index(snapshot);
-			count += index.entries().size();
+			// the command ends a chunk only when it is full, or with a file
+			count += Math.max(index.entries().size(), index.chunks().size() - index.size() / Snapshot.LARGEST_CHUNK);
 			bytes += index.size();
 			if (!limit.allows(count, bytes)) {
 				throw new EngineException(ErrorCode.TOO_LARGE, null,

@@ -27,6 +27,7 @@ import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the files of a deploy, and gives the former ones back after a failure.
@@ -134,7 +135,7 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		this.files.rollBack(deploy.layout(), failed, texts, nameOf(deploy), context).forEach(progress::print);
 		if (!former.applied()) {
 			((deploy.rollbackTo() == null && DeployOptions.of(deploy.files()).cameFromOwnFolder())
-					? this.folder.revert(deploy, last, old, nameOf(deploy))
+					? this.folder.revert(deploy, last, old, containers, nameOf(deploy))
 					: this.folder.undo(deploy, nameOf(deploy), context))
 				.forEach(progress::print);
 		}
@@ -155,12 +156,26 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 	boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
 		Deploy.FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
 		return former != null && this.files.isHome(deploy.project())
-				&& deploy.versions()
+				&& (deploy.versions()
 					.getOrDefault(container.label(Labels.SERVICE), Map.of())
 					.keySet()
 					.stream()
-					.anyMatch(former.onHost()::containsKey)
+					.anyMatch(former.onHost()::containsKey) || mountsNewSnapshot(deploy, former.stored(), container))
 				&& Instant.parse(container.startedAt()).toEpochMilli() >= deploy.began();
+	}
+
+	private static boolean mountsNewSnapshot(Deploy deploy, @Nullable StoredProject former,
+			ContainerDetails container) {
+		if (former == null) {
+			return false;
+		}
+		Map<String, String> changed = new HashMap<>(DeployOptions.of(deploy.files()).snapshots());
+		changed.entrySet().removeAll(DeployOptions.of(former.files()).snapshots().entrySet());
+		List<String> roots = changed.keySet()
+			.stream()
+			.map((root) -> UnixPaths.resolve(deploy.layout().folder(), root))
+			.toList();
+		return container.mounts().anyMatch((mount) -> UnixPaths.isIn(mount.source(), roots));
 	}
 
 	/** Returns the old containers of the services that a deploy has begun to replace. */

@@ -109,12 +109,28 @@ final class DraftChecker {
 			DeployPlanner.Goal goal = this.planner.goal(project, order, model,
 					preferExisting(hashes, asNamed, existing), existing, waiting, context);
 			ComposeWarnings findings = new ComposeWarnings();
-			goal.outdated().addAll(this.snapshots.check(project, order, model, findings));
+			Set<String> rewritten = this.snapshots.check(project, order, model, findings);
+			goal.outdated().addAll(rewritten);
 			Optional.ofNullable(order.sent())
 				.ifPresent((sent) -> sent.compare(loader.asRead(), layout.folder(), findings));
 			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context), findings);
 			loaded.findings().warnings().addAll(loader.warnings());
+			loaded.steps()
+				.stream()
+				.filter((step) -> step.is(Action.WAIT) && rewritten.contains(step.service()) && order.sent() != null
+						&& !order.sent().isSameFolder())
+				.forEach((step) -> findings.add(true, "The service " + step.service()
+						+ " must wait, and its old container would get the new mounted files: leave them as they were, or deploy when all hosts are back."));
 		}
+		check(project, order, loaded, context);
+		return loaded;
+	}
+
+	private void check(ProjectId project, DeployOrder order, Loaded loaded, RequestContext context)
+			throws IOException, InterruptedException {
+		ProjectDraft draft = order.draft();
+		ProjectLayout layout = order.layout();
+		Map<String, List<ContainerSummary>> existing = loaded.containers();
 		HostConflicts conflicts = new HostConflicts(project, loaded.model(), loaded.findings());
 		conflicts.checkPorts(this.ports.ofNode(), existing);
 		if (!loaded.model().volumes().isEmpty()) {
@@ -133,7 +149,6 @@ final class DraftChecker {
 		if (sent != null) {
 			sent.check(project, loaded.model(), loaded.findings());
 			checkWaitingFiles(project, loaded, sent);
-
 		}
 		else {
 			checkVariables(project, draft, loaded, withoutSecrets(project, references.unsetVariables(layout)), context);
@@ -142,7 +157,6 @@ final class DraftChecker {
 			new LostValues(this.containers, this.secrets, project, loaded).report(this.files.stored(project),
 					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
-		return loaded;
 	}
 
 	private static Map<String, String> preferExisting(Map<String, String> hashes, Map<String, String> others,

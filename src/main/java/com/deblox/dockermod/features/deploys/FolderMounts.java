@@ -111,7 +111,8 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 		}
 		return HostTree.use(this.hosts, this.tools, folder, (tree) -> {
 			List<String> changed = tree.changedBy(change + COPIES);
-			FolderDiff diff = describe(tree, new TreeMap<>(), entries(failed.project(), failed.files(), true), changed);
+			FolderDiff diff = describe(tree, new TreeMap<>(), entries(failed.project(), failed.files(), true),
+					changed.stream().flatMap((path) -> Stream.of(path, UnixPaths.parent(path))).toList());
 			List<String> paths = changed.stream()
 				.filter((path) -> diff.isUntouched(path) && diff.host().containsKey(UnixPaths.parent(path)))
 				.toList();
@@ -121,16 +122,22 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 	}
 
 	/**
-	 * Gives some containers the snapshots of the last deploy back, after a deploy in the
-	 * folder itself has failed.
+	 * Gives some old containers the snapshots of the last deploy back, after a deploy in
+	 * the folder itself has failed.
 	 * @param former the files of the last deploy
+	 * @param containers all containers of the project, whose data stays
 	 */
-	List<String> revert(Deploy failed, Map<String, String> former, List<ContainerDetails> containers, String change) {
+	List<String> revert(Deploy failed, Map<String, String> former, List<ContainerDetails> old,
+			List<ContainerDetails> containers, String change) {
 		String folder = failed.layout().folder();
 		DeployOptions now = DeployOptions.of(failed.files());
 		DeployOptions before = DeployOptions.of(former);
-		List<MountPoint> mounts = containers.stream().flatMap(ContainerView::mounts).toList();
-		List<String> written = relative(folder, mounts.stream().filter(MountPoint::isWritable).map(MountPoint::source));
+		List<MountPoint> mounts = old.stream().flatMap(ContainerView::mounts).toList();
+		List<String> written = relative(folder,
+				containers.stream()
+					.flatMap(ContainerView::mounts)
+					.filter(MountPoint::isWritable)
+					.map(MountPoint::source));
 		List<String> roots = Stream.of(now, before)
 			.flatMap((options) -> options.snapshots().keySet().stream())
 			.filter((root) -> !Objects.equals(now.snapshots().get(root), before.snapshots().get(root))

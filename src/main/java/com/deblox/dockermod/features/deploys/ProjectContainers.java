@@ -181,8 +181,10 @@ final class ProjectContainers {
 	}
 
 	/** Prepares the wait for the containers that a run is about to start. */
-	ServiceHealth health(ProjectId project, Map<String, List<ContainerSummary>> before, RequestContext context) {
-		return new ServiceHealth(project, this.cluster, context, before, ServiceHealth.LIMIT, ServiceHealth.RESTARTS);
+	ServiceHealth health(ProjectId project, Map<String, List<ContainerSummary>> before, RequestContext context,
+			RunOutput progress) {
+		return new ServiceHealth(project, this.cluster, context, before, ServiceHealth.LIMIT, ServiceHealth.RESTARTS,
+				progress::conceal);
 	}
 
 	/** Inspects a listed container, and its image. */

@@ -378,7 +378,7 @@ final class Rollout {
 	}
 
 	ServiceHealth health(List<ContainerSummary> proved) {
-		return this.containers.health(this.run.project(), Map.of("", proved), this.run.context());
+		return this.containers.health(this.run.project(), Map.of("", proved), this.run.context(), this.run.progress());
 	}
 
 }

@@ -64,6 +64,11 @@ final class RunOutput {
 		return this.concealer.apply(text);
 	}
 
+	RuntimeException conceal(RuntimeException failure) {
+		String message = String.valueOf(failure.getMessage());
+		return conceal(message).equals(message) ? failure : new DeployFailure(conceal(message));
+	}
+
 	synchronized void print(String line) {
 		if (!line.isBlank() && !this.isOver) {
 			add(Map.of("line", shorten(conceal(line))));
@@ -107,8 +112,7 @@ final class RunOutput {
 					"Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end");
 		}
 		if (this.failure != null) {
-			String message = String.valueOf(this.failure.getMessage());
-			throw conceal(message).equals(message) ? this.failure : new DeployFailure(conceal(message));
+			throw conceal(this.failure);
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,6 +73,8 @@ final class ServiceHealth {
 
 	private final Duration restarts;
 
+	private final UnaryOperator<String> concealer;
+
 	private volatile boolean isOver;
 
 	/**
@@ -79,9 +82,10 @@ final class ServiceHealth {
 	 * @param before the listed containers before the run, by service
 	 * @param limit the time for the health checks
 	 * @param restarts the time in which a container may restart
+	 * @param concealer hides the secrets in a text, which it would miss after a cut
 	 */
 	ServiceHealth(ProjectId project, Engine cluster, RequestContext context, Map<String, List<ContainerSummary>> before,
-			Duration limit, Duration restarts) {
+			Duration limit, Duration restarts, UnaryOperator<String> concealer) {
 		this.project = project;
 		this.client = new EngineClient((request) -> {
 			if (this.isOver) {
@@ -97,6 +101,7 @@ final class ServiceHealth {
 			.collect(Collectors.toSet());
 		this.limit = limit;
 		this.restarts = restarts;
+		this.concealer = concealer;
 	}
 
 	/**
@@ -224,7 +229,7 @@ final class ServiceHealth {
 		if (this.project.owner().startsWith(Caller.GROUP) && !container.owner().equals(this.project.owner())) {
 			return failed + ": read its log";
 		}
-		String reason = failure.reason();
+		String reason = this.concealer.apply(failure.reason());
 		if (isRestarted(container)) {
 			// Docker forgets the exit code when it starts the container again
 			reason = (container.isRestarting() ? reason : "it has exited") + ", and Docker keeps restarting it";
@@ -236,8 +241,9 @@ final class ServiceHealth {
 		// trace
 		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
 		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
-				+ (log.isEmpty() ? "" : ". Its last lines:\n" + ReplacedLogs
-					.end(log.lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")), LONGEST_LOG));
+				+ (log.isEmpty() ? "" : ". Its last lines:\n" + ReplacedLogs.end(
+						this.concealer.apply(log).lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")),
+						LONGEST_LOG));
 	}
 
 	private String advice(ContainerDetails container) {

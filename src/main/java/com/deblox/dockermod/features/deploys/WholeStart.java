@@ -71,7 +71,8 @@ final class WholeStart {
 		boolean recreates = this.run.current(existing)
 			.stream()
 			.anyMatch((row) -> !this.journal.hasCreated(row) || TemporaryName.hasComposePrefix(row.name()));
-		ServiceHealth health = this.containers.health(this.run.project(), existing, this.run.context());
+		ServiceHealth health = this.containers.health(this.run.project(), existing, this.run.context(),
+				this.run.progress());
 		try {
 			this.compose.call(
 					this.run.model()

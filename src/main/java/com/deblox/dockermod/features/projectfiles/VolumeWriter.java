@@ -36,6 +36,9 @@ final class VolumeWriter {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+	/** The most unused copies that one write removes, because others wait for it. */
+	private static final int MOST_REMOVED = 10;
+
 	private final HostFolders folders;
 
 	private final Snapshots snapshots;
@@ -66,6 +69,7 @@ final class VolumeWriter {
 	 */
 	void write(String volume, Collection<MountedFile> files, Predicate<String> isUnused, RequestContext context) {
 
+		files.stream().flatMap((file) -> Stream.ofNullable(file.snapshot())).distinct().forEach(this::prefetch);
 		awaitTurn(volume);
 		try (HostFolders.Folder folder = this.folders.openVolume(volume, context.privileged())) {
 			for (MountedFile file : files.stream().filter((one) -> !one.isCopy()).toList()) {
@@ -76,28 +80,60 @@ final class VolumeWriter {
 			Map<String, List<MountedFile>> copies = files.stream()
 				.filter(MountedFile::isCopy)
 				.collect(Collectors.groupingBy(MountedFile::subpath, TreeMap::new, Collectors.toList()));
-			copies.keySet()
-				.stream()
-				.map(UnixPaths::parent)
-				.distinct()
-				.toList()
-				.forEach((kind) -> folder.list("." + kind).forEach((name, size) -> {
-					String subpath = kind + "/" + name;
-					if (size == 0 || isUnused.test(subpath)) {
-						remove(folder, subpath);
-					}
-					else if (copies.containsKey(subpath) && folder.has(subpath)) {
-						copies.remove(subpath);
-					}
-				}));
-			copies.forEach((subpath, parts) -> {
-				mark(folder, subpath, "");
-				folder.unpack(new TarStream(entriesOf(parts).entrySet().stream()));
-				mark(folder, subpath, "whole");
-			});
+			if (files.stream().allMatch(MountedFile::isPortable)) {
+				writeCopies(folder, copies, isUnused);
+			}
+			else {
+				copies.forEach((subpath, parts) -> writeOnce(folder, subpath, parts));
+			}
 		}
 		finally {
 			this.turn.unlock();
+		}
+	}
+
+	/** Keeps a slow transfer out of the turn. */
+	private void prefetch(SnapshotId snapshot) {
+		try {
+			this.snapshots.provide(snapshot);
+		}
+		catch (EngineException ex) {
+			// the volume may have its copy, and otherwise the write fails
+		}
+	}
+
+	private void writeCopies(HostFolders.Folder folder, Map<String, List<MountedFile>> copies,
+			Predicate<String> isUnused) {
+		Map<String, Long> marks = new TreeMap<>();
+		copies.keySet()
+			.stream()
+			.map(UnixPaths::parent)
+			.distinct()
+			.forEach((kind) -> folder.list("." + kind).forEach((name, size) -> marks.put(kind + "/" + name, size)));
+		marks.entrySet()
+			.stream()
+			.filter((mark) -> !copies.containsKey(mark.getKey())
+					&& (mark.getValue() == 0 || isUnused.test(mark.getKey())))
+			.limit(MOST_REMOVED)
+			.forEach((mark) -> remove(folder, mark.getKey()));
+		copies.forEach((subpath, parts) -> {
+			if (marks.getOrDefault(subpath, 0L) == 0 || !folder.has(subpath)) {
+				mark(folder, subpath, "");
+				folder.unpack(new TarStream(entriesOf(parts).entrySet().stream()));
+				mark(folder, subpath, "whole");
+			}
+		});
+	}
+
+	/**
+	 * Writes a file that containers can change. Its mark exists only during the write,
+	 * because a power cut can empty a new mark.
+	 */
+	private void writeOnce(HostFolders.Folder folder, String subpath, List<MountedFile> parts) {
+		if (!folder.has(subpath) || folder.has("." + subpath)) {
+			mark(folder, subpath, "");
+			folder.unpack(new TarStream(entriesOf(parts).entrySet().stream()));
+			folder.remove("." + subpath);
 		}
 	}
 
@@ -118,7 +154,7 @@ final class VolumeWriter {
 		folder.remove("." + subpath);
 	}
 
-	/** Each copy has a mark, which is empty until the copy is whole. */
+	/** Each read-only copy has a mark, which is empty until the copy is whole. */
 	private static void mark(HostFolders.Folder folder, String subpath, String text) {
 		folder.unpack(new TarStream(Stream.of(Map.entry("." + subpath, TreeFile.of(text)))));
 	}

@@ -56,6 +56,9 @@ public final class Snapshots {
 	/** The nodes that keep a snapshot, apart from those that have used it. */
 	private static final int KEEPERS = 2;
 
+	/** The most ids in {@link #listed}. */
+	private static final int MOST_LISTED = 50_000;
+
 	private static final int LARGEST_BLOB = 64 * 1024 * 1024;
 
 	private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -79,12 +82,16 @@ public final class Snapshots {
 
 	public Snapshot index(SnapshotId snapshot) {
 		try {
-			return JsonMapper.shared().readValue(read(snapshot, snapshot.index()), Snapshot.class);
+			Snapshot index = JsonMapper.shared().readValue(read(snapshot, snapshot.index()), Snapshot.class);
+			if (index != null) {
+				return index;
+			}
 		}
 		catch (JacksonException ex) {
-			throw BadRequests.badRequest(
-					"A snapshot of " + snapshot.project() + " is malformed: send the files with 'dockermod deploy'");
+			logger.debug("A snapshot is malformed: {}", ex.getOriginalMessage());
 		}
+		throw BadRequests.badRequest(
+				"A snapshot of " + snapshot.project() + " is malformed: send the files with 'dockermod deploy'");
 	}
 
 	/** Returns {@code null} if no available node has the index. */
@@ -112,6 +119,7 @@ public final class Snapshots {
 
 	private List<String> blobsOf(SnapshotId snapshot) {
 		return Stream.concat(Stream.of(snapshot.index()), index(snapshot).chunks().stream().map(Snapshot.Chunk::id))
+			.distinct()
 			.toList();
 	}
 
@@ -195,11 +203,11 @@ public final class Snapshots {
 		boolean isKnown = true;
 		for (SnapshotId snapshot : inUse) {
 			boolean isKeeper = ranked(snapshot).limit(KEEPERS).anyMatch(this.blobs.self()::equals);
+			List<String> ids = List.of();
 			try {
 				if (isKeeper ? fetch(snapshot, List.of(snapshot.index()))
 						: Files.exists(this.blobs.pathOf(snapshot.owner(), snapshot.index()))) {
-					List<String> ids = this.listed.computeIfAbsent(snapshot, this::blobsOf);
-					ids.forEach((id) -> needed.add(this.blobs.pathOf(snapshot.owner(), id)));
+					ids = list(snapshot);
 					fetch(snapshot,
 							ids.stream()
 								.filter((id) -> isKeeper && !Files.exists(this.blobs.pathOf(snapshot.owner(), id)))
@@ -207,15 +215,30 @@ public final class Snapshots {
 				}
 			}
 			catch (EngineException ex) {
-				isKnown &= ex.errorCode() == ErrorCode.BAD_REQUEST || this.listed.containsKey(snapshot)
+				isKnown &= ex.errorCode() == ErrorCode.BAD_REQUEST || !ids.isEmpty()
 						|| !Files.exists(this.blobs.pathOf(snapshot.owner(), snapshot.index()));
 				logger.warn("This node has no copy of the mounted files of {}: {}", snapshot.project(),
 						ex.getMessage());
 			}
+			ids.stream()
+				.map((id) -> this.blobs.pathOf(snapshot.owner(), id))
+				.filter(Files::exists)
+				.forEach(needed::add);
 		}
 		if (isKnown) {
 			this.blobs.retain(needed);
 		}
+	}
+
+	private List<String> list(SnapshotId snapshot) {
+		List<String> ids = this.listed.get(snapshot);
+		if (ids == null) {
+			ids = blobsOf(snapshot);
+			if (ids.size() + this.listed.values().stream().mapToInt(List::size).sum() <= MOST_LISTED) {
+				this.listed.put(snapshot, ids);
+			}
+		}
+		return ids;
 	}
 
 	private Stream<NodeName> others(SnapshotId snapshot) {

@@ -47,8 +47,8 @@ class WrongSettingsTests {
 			dockermod.bus.max-sessions | many | is many: use a whole number
 			dockermod.cluster-address | my cluster | is 'my cluster': use letters, digits, '_', '.' and '-', at most 64
 			dockermod.compose.folder | stacks | is stacks: use an absolute path
-			dockermod.compose.max-files | 0 | is 0: use a number from 1
-			dockermod.compose.max-size | 1KB | use a size from 1MB to 10GB
+			dockermod.compose.max-files | 0 | is 0: use a number from 1 to 100000
+			dockermod.compose.max-size | 1KB | is 1024B: use a size from 1MB to 10GB
 			dockermod.compose.program | compose | is compose: use an absolute path
 			dockermod.docker.cert-path | /nowhere | is /nowhere: use a folder with ca.pem, cert.pem, key.pem, which this user can read
 			dockermod.docker.host | http://localhost | is 'http://localhost': use unix:///path or tcp://host:port

@@ -102,6 +102,21 @@ class DeployFolderLabTests extends LabTests {
 	}
 
 	@Test
+	void failedDeployFromElsewhereLeavesARunningServiceWithItsFile() throws IOException {
+		String mount = "volumes: ['./db/app.db:/app.db']";
+		DeployLab host = shop("host", mount);
+		host.write("db/app.db", "\0old");
+		host.deploy();
+		DeployLab laptop = shop("laptop", mount,
+				"depends_on: {job: {condition: service_completed_successfully}}\n  job:", "image: busybox",
+				"network_mode: none", "command: 'false'");
+		laptop.write("db/app.db", "\0new");
+		assertThat(laptop.tryDeploy("--force").toString()).contains("app.db  Rolled back");
+		exec("printf ' row' >>/app.db");
+		assertThat(host.folder().resolve("db/app.db")).hasContent("\0old row");
+	}
+
+	@Test
 	@Tag("release-variants")
 	void deployAfterAMoveOfTheFolderNeverStartsWithoutTheData() throws IOException {
 		DeployLab old = shop("old", "volumes: ['./data:/data']");

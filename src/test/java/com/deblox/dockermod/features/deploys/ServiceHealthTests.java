@@ -22,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ServiceHealthTests {
 
+	private static final String SECRET = "s3cret  ".repeat(200).strip();
+
 	private static final ContainerSummary ROW = new ContainerSummary(JsonMapper.shared().readTree("""
 			{"Id": "a1", "Names": ["/shop-web-1"], "State": "running", "Status": "Exited (3) 1 second ago"}"""));
 
@@ -86,6 +88,13 @@ class ServiceHealthTests {
 	}
 
 	@Test
+	void awaitHidesASecretBeforeItShortensTheText() {
+		assertThat(
+				await(0, "'Running': true, 'Health': {'Status': 'unhealthy', 'Log': [{'Output': '" + SECRET + "'}]}"))
+			.contains("fails: ***");
+	}
+
+	@Test
 	void awaitWhenDaemonIsDownFails() {
 		this.engine.fails(ErrorCode.ENGINE_DOWN);
 		assertThat(failure()).contains("cannot tell whether the containers run");
@@ -128,7 +137,7 @@ class ServiceHealthTests {
 
 	private ServiceHealth health() {
 		return new ServiceHealth(new ProjectId("shop", this.owner, "node1"), this.engine, Requests.ORIGIN, this.before,
-				Duration.ZERO, this.restarts);
+				Duration.ZERO, this.restarts, (text) -> text.replace(SECRET, "***"));
 	}
 
 }

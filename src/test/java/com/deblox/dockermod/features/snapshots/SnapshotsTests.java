@@ -117,6 +117,14 @@ class SnapshotsTests {
 	}
 
 	@Test
+	void tidyGoesOnAfterAnIndexThatIsNone() throws IOException {
+		node("a").store("ben", TarStream.ofBlobs("", List.of("1"), (id) -> "null".getBytes(StandardCharsets.UTF_8)));
+		this.clock = Clock.offset(this.clock, Duration.ofDays(1));
+		node("a").tidy(Set.of(new SnapshotId("ben", "shop", Sha256.hex("null"))));
+		assertThat(disk("a").read("ann", CHUNK)).isNull();
+	}
+
+	@Test
 	void userNeitherSeesTheBlobsOfAnotherNorExceedsTheQuota() {
 		assertThat(disk("a").missing("ben", List.of(CHUNK))).containsExactly(CHUNK);
 		assertThatExceptionOfType(EngineException.class)
