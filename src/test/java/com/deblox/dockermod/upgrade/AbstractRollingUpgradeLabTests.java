@@ -26,7 +26,8 @@ abstract class AbstractRollingUpgradeLabTests extends AbstractUpgradeLabTests {
 				new UpgradeWorkloads.Overlay(), this.failover, new UpgradeCredentials.Tokens(this.folder),
 				new UpgradeCredentials.Teams(this.folder), new UpgradeCredentials.Certificates(this.folder),
 				new UpgradeRecords.StoredProjects(), new UpgradeRecords.Backups(this.folder),
-				new UpgradeRecords.Audit(this.folder), new UpgradeRecords.Logins(), new UpgradeRecords.Grants());
+				new UpgradeRecords.Audit(this.folder), new UpgradeRecords.Logins(), new UpgradeRecords.Grants(),
+				new UpgradeRecords.ProjectSecrets());
 		use(features, node1, node3);
 		use(features, node3, node1);
 

@@ -199,6 +199,35 @@ final class UpgradeRecords {
 
 	}
 
+	/**
+	 * A secret is refused while a node is older, and else stays on the disk of the node
+	 * that stored it.
+	 */
+	static final class ProjectSecrets implements UpgradeFeature {
+
+		private final Map<String, List<String>> names = new HashMap<>();
+
+		@Override
+		public void use(LabNode via, LabNode host, int round) {
+			String name = "round" + round;
+			if (via.send("PUT", "/cluster/secrets/" + name + "?project=vault", "{\"value\": \"a\"}").status() == 200) {
+				this.names.computeIfAbsent(via.name(), (node) -> new ArrayList<>()).add(name);
+			}
+		}
+
+		@Override
+		public void checkStored(LabNode via) {
+			// an older node lacks the route
+			if (via.send("GET", "/cluster/secrets?usage=false").status() == 200) {
+				this.names.getOrDefault(via.name(), List.of())
+					.forEach((name) -> assertThat(
+							via.send("POST", "/cluster/secrets/" + name + "/export?project=vault").text())
+						.contains("YQ=="));
+			}
+		}
+
+	}
+
 	/** A registry login stays on the disk of the node that stored it. */
 	static final class Logins implements UpgradeFeature {
 
