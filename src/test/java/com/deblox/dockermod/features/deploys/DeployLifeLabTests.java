@@ -74,7 +74,7 @@ class DeployLifeLabTests extends LabTests {
 	@EnumSource
 	void containersSeeWhatComposeShowsThemAndNoContentIsLost(Place place) throws IOException {
 		logger.info("DOCKERMOD_SEED={}", SEED);
-		this.random.setSeed(SEED * Place.values().length + place.ordinal());
+		this.random.setSeed(SEED * Place.values().length + place.name().hashCode());
 		DeployLab host = begin("host");
 		DeployLab source = (place == Place.OWN_FOLDER) ? host : begin("laptop");
 		String[] deploy = (place == Place.OWN_FOLDER) ? source.words() : source.words("--from-checkout");
