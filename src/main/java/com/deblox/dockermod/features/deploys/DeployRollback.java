@@ -94,6 +94,10 @@ final class DeployRollback {
 		return this.owesRestart;
 	}
 
+	boolean hasRemoved(ContainerSummary container) {
+		return this.removed.contains(container.id());
+	}
+
 	List<String> faults() {
 		return Stream.concat(this.refused.stream(), this.unwell.stream()).toList();
 	}

@@ -83,7 +83,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 							|| hasMissedRestart(deploy, one, toRollBack));
 		}
 		List<String> faults = new ArrayList<>(containers.faults());
-		faults.addAll(reloadProxies(journal, rows, client));
+		faults.addAll(reloadProxies(journal, rows, containers, client));
 		if (containers.isComplete() && !hasFiles.get()) {
 			missing.add(new NodeName(deploy.project().node()));
 		}
@@ -110,13 +110,14 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 	 * Reloads the proxies that are left, if another service has got or lost a container.
 	 */
 	private static List<String> reloadProxies(Deploy.Journal journal, List<ContainerSummary> rows,
-			EngineClient client) {
+			DeployRollback containers, EngineClient client) {
 		Set<String> changed = rows.stream()
 			.filter((row) -> journal.hasCreated(row) || journal.findRetired(row).isPresent())
 			.map((row) -> row.label(Labels.SERVICE))
 			.collect(Collectors.toSet());
-		return new StaticProxies(client)
-			.reload(rows.stream().filter((row) -> !Set.of(row.label(Labels.SERVICE)).containsAll(changed)).toList());
+		return new StaticProxies(client).reload(rows.stream()
+			.filter((row) -> !containers.hasRemoved(row) && !Set.of(row.label(Labels.SERVICE)).containsAll(changed))
+			.toList());
 	}
 
 	/** A later attempt must not start what somebody stops until then. */
