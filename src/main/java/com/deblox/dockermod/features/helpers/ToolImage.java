@@ -26,9 +26,9 @@ final class ToolImage {
 
 	static final String PATH = "/usr/bin:/bin:/usr/local/bin";
 
-	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "chown", "comm", "cut",
-			"dirname", "head", "ln", "mkdir", "mv", "rm", "rmdir", "sed", "sha256sum", "sleep", "sort", "stat", "sync",
-			"timeout", "tr", "wc");
+	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "chown", "comm", "cp",
+			"cut", "dirname", "head", "ln", "mkdir", "mv", "rm", "rmdir", "sed", "sha256sum", "sleep", "sort", "stat",
+			"sync", "timeout", "tr", "wc");
 
 	private static final String PACK = """
 			set -euo pipefail
