@@ -39,8 +39,8 @@ final class Bench {
 			NetworkMeasurements.speed(), NetworkMeasurements.names(), NetworkMeasurements.outages(),
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
-			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), BuildMeasurement.create(),
-			FailoverMeasurement.create());
+			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), IngressMeasurement.create(),
+			BuildMeasurement.create(), FailoverMeasurement.create());
 
 	private Bench() {
 	}

@@ -83,6 +83,16 @@ final class BenchLab {
 		return socketAddress(host).replace("/api/docker.sock", "/docker.sock");
 	}
 
+	/**
+	 * Runs a command in bash, where docker and dockermod use the node of the first host.
+	 */
+	void shell(String command) throws IOException {
+		String socket = socketAddress(first());
+		run(List.of("bash", "-ec",
+				"eval \"$(script/cluster env)\"; export DOCKER_CONFIG=$LAB_DOCKER_CONFIG DOCKER_HOST=" + socket
+						+ " DOCKERMOD_NODE=" + socket + "; " + command));
+	}
+
 	/** The folder in {@code dockermod.placement.shared-folders} of the lab's nodes. */
 	static Path sharedFolder() throws IOException {
 		return Path.of(env().getOrDefault("LAB_DOCKER_CONFIG", "")).resolveSibling("shared");

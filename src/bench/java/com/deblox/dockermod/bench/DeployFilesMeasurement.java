@@ -79,9 +79,7 @@ final class DeployFilesMeasurement {
 
 	private static double time(BenchLab lab, String command) throws IOException {
 		long start = System.nanoTime();
-		BenchLab.run(List.of("bash", "-ec",
-				"eval \"$(script/cluster env)\"; export DOCKER_CONFIG=$LAB_DOCKER_CONFIG DOCKERMOD_NODE="
-						+ lab.socketAddress(lab.first()) + "; " + command));
+		lab.shell(command);
 		return (System.nanoTime() - start) / 1e9;
 	}
 

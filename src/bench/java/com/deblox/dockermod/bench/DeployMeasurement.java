@@ -73,6 +73,8 @@ final class DeployMeasurement {
 			networks: {default: {labels: {dockermod.placement: spread}}}
 			""";
 
+	private final BenchLab lab;
+
 	private final BenchHost host;
 
 	private final String socket;
@@ -87,6 +89,7 @@ final class DeployMeasurement {
 	private volatile boolean isOver;
 
 	private DeployMeasurement(BenchLab lab) throws IOException {
+		this.lab = lab;
 		this.host = lab.first();
 		this.socket = lab.socketAddress(this.host);
 	}
@@ -103,7 +106,7 @@ final class DeployMeasurement {
 			}
 			finally {
 				measurement.isOver = true;
-				measurement.shell("script/dockermod projects remove bench-deploy || true");
+				lab.shell("script/dockermod projects remove bench-deploy || true");
 				lab.first().node().delete("/cluster/projects/bench-deploy/files").send();
 			}
 		});
@@ -111,7 +114,7 @@ final class DeployMeasurement {
 
 	private void measure(Report report) throws IOException {
 		Files.writeString(Files.createDirectories(FOLDER).resolve("compose.yaml"), COMPOSE);
-		shell("docker load -q -i \"$(script/cluster stand-ins | tail -n 1)\"");
+		this.lab.shell("docker load -q -i \"$(script/cluster stand-ins | tail -n 1)\"");
 		deploy("1", 200, "");
 		List<Endpoint> proxies = PORTS.values().stream().map(this::proxy).toList();
 		await(proxies, "1");
@@ -179,14 +182,8 @@ final class DeployMeasurement {
 	private double time(String name, String command) throws IOException {
 		this.step = name;
 		long start = System.nanoTime();
-		shell(command);
+		this.lab.shell(command);
 		return (System.nanoTime() - start) / 1e9;
-	}
-
-	private void shell(String command) throws IOException {
-		BenchLab.run(List.of("bash", "-ec",
-				"eval \"$(script/cluster env)\"; export DOCKER_CONFIG=$LAB_DOCKER_CONFIG DOCKER_HOST=" + this.socket
-						+ " DOCKERMOD_NODE=" + this.socket + "; " + command));
 	}
 
 }
