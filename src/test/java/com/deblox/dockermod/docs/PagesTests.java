@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the links, the commands and the length of the pages.
+ * Tests the links and the commands of the pages.
  */
 class PagesTests {
 

@@ -36,9 +36,9 @@ final class SettingsPage {
 		GROUPS.put("TLS for clients", List.of("dockermod.tls.", "server.ssl."));
 		GROUPS.put("Requests",
 				List.of("dockermod.task-timeout", "dockermod.new-container-timeout", "dockermod.max-instances"));
-		GROUPS.put("Compose in the browser", List.of("dockermod.compose."));
+		GROUPS.put("Deploys", List.of("dockermod.compose."));
 		GROUPS.put("Placement", List.of("dockermod.placement."));
-		GROUPS.put("Restarts on other hosts", List.of("dockermod.restart."));
+		GROUPS.put("Failover", List.of("dockermod.restart."));
 		GROUPS.put("Updates", List.of("dockermod.update."));
 		GROUPS.put("The bus", List.of("dockermod.bus."));
 		GROUPS.put("The webhook", List.of("dockermod.webhook."));
