@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.server.security.CertificateAuthority.AlternativeName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,18 +58,17 @@ final class NodeNames implements Supplier<Set<String>> {
 	 * Encodes a subject alternative name, or returns {@code null} if the name is not
 	 * valid for one.
 	 */
-	static byte @Nullable [] encode(String name) {
+	static @Nullable AlternativeName encode(String name) {
 		if (name.matches("[\\d.]+|.*:.*")) {
 			try {
-				return CertificateAuthority.alternativeName(CertificateAuthority.IP_ADDRESS,
-						InetAddress.ofLiteral(name).getAddress());
+				return new AlternativeName(CertificateAuthority.IP_ADDRESS, InetAddress.ofLiteral(name).getAddress());
 			}
 			catch (IllegalArgumentException ex) {
 				return null;
 			}
 		}
-		return HOST.matcher(name).matches() ? CertificateAuthority.alternativeName(CertificateAuthority.DNS_NAME,
-				name.getBytes(StandardCharsets.US_ASCII)) : null;
+		return HOST.matcher(name).matches()
+				? new AlternativeName(CertificateAuthority.DNS_NAME, name.getBytes(StandardCharsets.US_ASCII)) : null;
 	}
 
 	@Override

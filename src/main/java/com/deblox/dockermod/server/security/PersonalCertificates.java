@@ -86,7 +86,7 @@ public final class PersonalCertificates {
 			.map((part) -> URLEncoder.encode(part, StandardCharsets.UTF_8))
 			.collect(Collectors.joining(":"));
 		return authority.issue(token.caller().name(), key, CertificateAuthority.FOR_CLIENTS,
-				List.of(CertificateAuthority.alternativeName(CertificateAuthority.URI_NAME,
+				List.of(new CertificateAuthority.AlternativeName(CertificateAuthority.URI_NAME,
 						name.getBytes(StandardCharsets.US_ASCII))),
 				token.issued().minus(CertificateAuthority.CLOCKS), token.expires());
 	}

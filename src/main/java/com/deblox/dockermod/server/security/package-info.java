@@ -5,8 +5,7 @@
  * Personal tokens use HS256: each node may issue tokens anyway, and public keys would be
  * a second secret to distribute. Spring Security's {@code JwtDecoder} would need one
  * decoder for each secret. Strangers see the CA's public key, so PBKDF2 makes each guess
- * of the secret slow, and a node derives the key only at its first use. {@code Der} takes
- * the place of Bouncy Castle, which is large, and a test compares the two. Spring's
+ * of the secret slow, and a node derives the key only at its first use. Spring's
  * {@code server.ssl.client-auth} does not switch client certificates on: a node that
  * already has this setting would suddenly need no token, and without a trust store Java
  * trusts every public CA.

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.Requests;
@@ -63,7 +64,22 @@ class ReleasedCredentialsTests {
 			assertThat(today.getIssuerX500Principal()).isEqualTo(trusted.getSubjectX500Principal());
 			assertThat(today.getSubjectAlternativeNames()).containsAll(released.getSubjectAlternativeNames());
 			assertThat(today.getExtendedKeyUsage()).containsAll(released.getExtendedKeyUsage());
-			assertThat(today.getNotAfter()).isEqualTo(released.getNotAfter());
+			assertSameBytes(today, released);
+			assertSameBytes(authority.certificate(), trusted);
+		}
+	}
+
+	/** Go's clients compare names and key ids as bytes. */
+	private static void assertSameBytes(X509Certificate today, X509Certificate released) {
+		assertThat(today.getIssuerX500Principal().getEncoded())
+			.isEqualTo(released.getIssuerX500Principal().getEncoded());
+		assertThat(today.getSubjectX500Principal().getEncoded())
+			.isEqualTo(released.getSubjectX500Principal().getEncoded());
+		assertThat(today.getNotBefore()).isEqualTo(released.getNotBefore());
+		assertThat(today.getNotAfter()).isEqualTo(released.getNotAfter());
+		assertThat(today.getCriticalExtensionOIDs()).isEqualTo(released.getCriticalExtensionOIDs());
+		for (String id : List.of("2.5.29.14", "2.5.29.15", "2.5.29.19", "2.5.29.35")) {
+			assertThat(today.getExtensionValue(id)).as(id).isEqualTo(released.getExtensionValue(id));
 		}
 	}
 
