@@ -35,6 +35,8 @@ const NAMED: Record<string, string> = {
   'DELETE /cluster/ingress/hosts/{name}': 'ingress remove',
   'POST /cluster/ingress/certificates': 'ingress add-certificate',
   'DELETE /cluster/ingress/certificates/{name}': 'ingress remove-certificate',
+  'PUT /cluster/ingress/middlewares/{name}': 'ingress add-middleware',
+  'DELETE /cluster/ingress/middlewares/{name}': 'ingress remove-middleware',
   'PUT /cluster/domains/{name}/grant': 'domains grant',
   'DELETE /cluster/domains/{name}/grant': 'domains revoke',
   'GET /cluster/files': 'file list',

@@ -82,6 +82,8 @@ class DryRunTests {
 			unregister node2                     | 0 | the cluster would forget it
 			ingress add node1                    | 0 | would run a proxy on node1.
 			ingress add node9                    | 1 | Nothing is here
+			ingress add-middleware a hazelcast.yaml | 0 | would check and store hazelcast.yaml.
+			ingress add-middleware a mvnw        | 1 | mvnw is no YAML map (line
 			domains grant a.test @pom.xml        | 0 | a.test would be granted to @pom.xml.
 			token rm ann                         | 0 | ann:1 would be revoked.
 			token revoke ann:7                   | 1 | No such token

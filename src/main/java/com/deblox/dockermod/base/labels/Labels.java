@@ -81,6 +81,9 @@ public final class Labels {
 	/** The port of a container that gets the requests for its domains. */
 	public static final String PORT = "dockermod.port";
 
+	/** The middlewares that the requests for its domains pass, separated by commas. */
+	public static final String MIDDLEWARES = "dockermod.middlewares";
+
 	/** Marks the proxy of an ingress host, with a digest of its settings. */
 	public static final String INGRESS = "dockermod.ingress";
 

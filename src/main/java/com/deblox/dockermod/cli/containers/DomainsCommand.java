@@ -42,7 +42,7 @@ public final class DomainsCommand implements Runnable {
 	@Override
 	public void run() {
 		Listing listing = this.output.listing(this.json, "Domain",
-				List.of("Domain", "Service", "Ready", "Certificate", "Expires"));
+				List.of("Domain", "Service", "Ready", "Certificate", "Expires", "Middlewares"));
 		JsonNode answer = ask("GET", PATH, null);
 		if (this.json) {
 			this.parent.out().printNow(CliJson.pretty(answer));
@@ -54,7 +54,9 @@ public final class DomainsCommand implements Runnable {
 					String.join(",", CliJson.texts(site, "services")),
 					site.path("ready").asInt(0) + "/" + site.path("replicas").asInt(0),
 					certificate.isObject() ? CliJson.text(certificate, "source") : "pending",
-					certificate.isObject() ? CliJson.text(certificate, "expires") : Listing.NONE);
+					certificate.isObject() ? CliJson.text(certificate, "expires") : Listing.NONE,
+					site.path("middlewares").isEmpty() ? Listing.NONE
+							: String.join(",", CliJson.texts(site, "middlewares")));
 		}
 		listing.print(this.parent.out());
 		CliJson.texts(answer, "problems").forEach(this.parent.err()::printNow);

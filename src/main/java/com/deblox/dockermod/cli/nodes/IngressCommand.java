@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -18,22 +20,29 @@ import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.ListOptions;
 import com.deblox.dockermod.cli.output.Listing;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code dockermod ingress}: chooses the hosts that serve the domains, and adds
- * certificates.
+ * certificates and middlewares.
  */
 @Command(name = "ingress",
-		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates that you have added. Only administrators may use it.")
+		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates and middlewares that you have added. Only administrators may use it.")
 public final class IngressCommand implements Runnable {
 
 	private static final DockerPath PATH = DockerPath.of("cluster", "ingress");
@@ -67,6 +76,11 @@ public final class IngressCommand implements Runnable {
 		listing.print(this.parent.out());
 		if (!this.output.isSet()) {
 			ingress.path("certificates").forEach(this::printCertificate);
+			ingress.path("middlewares")
+				.forEach((middleware) -> this.parent.out()
+					.printNow("The cluster has your middleware " + CliJson.text(middleware, "name") + " ("
+							+ CliJson.text(middleware, "type") + ")"
+							+ (middleware.has("problem") ? ", but " + CliJson.text(middleware, "problem") : "") + "."));
 		}
 	}
 
@@ -152,6 +166,59 @@ public final class IngressCommand implements Runnable {
 		ask("DELETE", DockerPath.of("cluster", "ingress", "certificates", name), null);
 		this.parent.out().printNow("Your certificate for " + name + " is removed.");
 		return ExitStatus.SUCCESS;
+	}
+
+	@Command(name = "add-middleware",
+			description = "Stores a middleware of Traefik on all nodes, encrypted, such as a password. It replaces one with the same name. A container uses it with the label dockermod.middlewares.")
+	int addMiddleware(@Parameters(paramLabel = "NAME", description = "The name for the label") String name, @Parameters(
+			paramLabel = "FILE",
+			description = "A YAML or JSON file with one middleware, which starts with its type, such as basicAuth") Path file,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		JsonNode definition = readYaml(file);
+		if (dryRun) {
+			return preview("check and store " + file);
+		}
+		changeMiddleware("PUT", name, definition);
+		this.parent.out()
+			.printNow("The middleware " + name + " is stored. It applies to the containers with the label "
+					+ Labels.MIDDLEWARES + "=" + name + ".");
+		return ExitStatus.SUCCESS;
+	}
+
+	@Command(name = "remove-middleware", description = "Removes a middleware that no container uses.")
+	int removeMiddleware(@Parameters(paramLabel = "NAME", description = "The name of the middleware") String name,
+			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		if (dryRun) {
+			return preview("have no middleware " + name);
+		}
+		changeMiddleware("DELETE", name, null);
+		this.parent.out().printNow("The middleware " + name + " is removed.");
+		return ExitStatus.SUCCESS;
+	}
+
+	private void changeMiddleware(String method, String name, @Nullable JsonNode definition) {
+		this.parent.node()
+			.exchangeIfKnown(method, DockerPath.of("cluster", "ingress", "middlewares", name), definition,
+					NodeClient.TIMEOUT, "knows no middlewares: upgrade it first");
+	}
+
+	private static JsonNode readYaml(Path file) {
+		LoaderOptions options = new LoaderOptions();
+		options.setAllowDuplicateKeys(false);
+		String place = "";
+		try {
+			if (new Yaml(new SafeConstructor(options)).load(read(file)) instanceof Map<?, ?> map) {
+				return JsonMapper.shared().valueToTree(map);
+			}
+		}
+		catch (YAMLException | JacksonException ex) {
+			// its message would quote the file
+			if (ex instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
+				place = " (line " + (marked.getProblemMark().getLine() + 1) + ")";
+			}
+		}
+		throw new CommandException(ExitStatus.FAILED,
+				file + " is no YAML map" + place + ": write it as in \"ipAllowList: {sourceRange: [192.0.2.0/24]}\"");
 	}
 
 	private int preview(String change) {

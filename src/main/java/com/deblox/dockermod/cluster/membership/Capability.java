@@ -83,7 +83,10 @@ public enum Capability {
 	SECRETS,
 
 	/** It takes holds for its changes, and lets another node deploy in its place. */
-	HOLDS;
+	HOLDS,
+
+	/** It reports the middlewares of its containers, and gives them to its proxy. */
+	MIDDLEWARES;
 
 	/** The member attribute with the names, separated by commas. */
 	static final String ATTRIBUTE = "dockermod.capabilities";

@@ -10,8 +10,10 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -288,6 +290,7 @@ public final class Placement implements MeterBinder {
 
 	/**
 	 * An older node would neither honor the reschedule policy, nor tell the copies apart.
+	 * It would also serve a domain without its password.
 	 */
 	private void checkVersions(CreateOrder order) {
 		// a failover continues: an older node refuses the container, and the next one
@@ -298,6 +301,12 @@ public final class Placement implements MeterBinder {
 			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(),
 					older.getFirst() + " has an older version of DockerMod, which has no failover: upgrade "
 							+ older.getFirst() + " first, or leave out the reschedule policy");
+		}
+		boolean hasMiddlewares = !order.spec().path("Labels").path(Labels.MIDDLEWARES).asString("").isBlank();
+		older = (hasMiddlewares && !order.caller().equals(Caller.NODE)) ? this.nodes.lacking(Capability.MIDDLEWARES)
+				: List.of();
+		if (!older.isEmpty()) {
+			throw NodeCalls.older(older.getFirst(), "ignores the label " + Labels.MIDDLEWARES);
 		}
 	}
 

@@ -74,7 +74,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 					.contains(service.path("network_mode").asString("default"));
 				services.put(name, new SitePlans.Service(
 						Objects.toString(context.caller().ownerOfNew(label.apply(Caller.OWNER)), ""), project.name(),
-						label.apply(Labels.DOMAIN), label.apply(Labels.PORT),
+						label.apply(Labels.DOMAIN), label.apply(Labels.PORT), label.apply(Labels.MIDDLEWARES),
 						(isBuilt || !service.has("build"))
 								? exposed(service, this.images.find(draft.model().imageOf(name), context)) : null,
 						(host) -> spans || (hasAddress && host.equals(project.node()))));

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.labels.Labels;
@@ -16,11 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param sites its addresses; none if its labels do not count
  * @param mistake what is wrong with the labels, if anything
  */
-record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable IngressException mistake) {
+record DomainLabels(String owner, List<SiteAddress> sites, int port, List<String> middlewares,
+		@Nullable IngressException mistake) {
 
-	static final DomainLabels NONE = new DomainLabels("", List.of(), 0, null);
+	static final DomainLabels NONE = new DomainLabels("", List.of(), 0, List.of(), null);
 
 	private static final int LAST_PORT = 65_535;
+
+	private static final int MOST_MIDDLEWARES = 10;
 
 	/**
 	 * Reads the labels. They do not count for the containers of {@code compose run},
@@ -34,14 +38,20 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 			return NONE;
 		}
 		try {
+			List<String> middlewares = parseMiddlewares(container.label(Labels.MIDDLEWARES));
+			if (!middlewares.isEmpty() && !isRequested.test(Labels.MIDDLEWARES)) {
+				// to ignore it could publish a site without its password
+				throw new IngressException("its label " + Labels.MIDDLEWARES + " comes from its image",
+						"set it for the container, also if it is empty");
+			}
 			return new DomainLabels(container.owner(), parseSites(container.label(Labels.DOMAIN)),
 					parsePort((container.hasLabel(Labels.PORT) && isRequested.test(Labels.PORT))
 							? container.label(Labels.PORT)
 							: exposedPort(container.config().path("ExposedPorts").propertyNames())),
-					null);
+					middlewares, null);
 		}
 		catch (IngressException ex) {
-			return new DomainLabels(container.owner(), List.of(), 0, ex);
+			return new DomainLabels(container.owner(), List.of(), 0, List.of(), ex);
 		}
 	}
 
@@ -53,6 +63,16 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, @Nullable I
 			throw new IngressException("its label " + Labels.DOMAIN + " is wrong, because " + ex.getMessage(),
 					"write it as in shop.example.com,example.com/shop");
 		}
+	}
+
+	static List<String> parseMiddlewares(String label) {
+		List<String> names = label.isBlank() ? List.of()
+				: Stream.of(label.split(",", MOST_MIDDLEWARES + 1)).map(String::strip).toList();
+		if (names.size() > MOST_MIDDLEWARES || !names.stream().allMatch(Middleware::isName)) {
+			throw new IngressException("its label " + Labels.MIDDLEWARES + " is wrong",
+					"write up to " + MOST_MIDDLEWARES + " names, as in office,password");
+		}
+		return names;
 	}
 
 	static String exposedPort(Collection<String> exposed) {

@@ -65,9 +65,10 @@ class DomainsController {
 				site.replicas().stream().map(Replica::title).distinct().sorted().toList(),
 				site.replicas()
 					.stream()
-					.filter((replica) -> replica.ready() && this.sites.isMember(replica.node()))
+					.filter((replica) -> replica.canServe() && this.sites.isMember(replica.node()))
 					.count(),
-				site.replicas().size(), (certificate != null) ? ShownCertificate.of(certificate) : null);
+				site.replicas().size(), site.middlewares(),
+				(certificate != null) ? ShownCertificate.of(certificate) : null);
 	}
 
 	@PostMapping("/cluster/domains/{name}/renew")
@@ -123,7 +124,7 @@ class DomainsController {
 	/** A site. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Domain(String domain, String path, @Nullable String owner, List<String> services, long ready, int replicas,
-			@Nullable ShownCertificate certificate) {
+			List<String> middlewares, @Nullable ShownCertificate certificate) {
 	}
 
 }

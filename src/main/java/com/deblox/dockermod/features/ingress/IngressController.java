@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
@@ -28,12 +29,13 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets administrators choose the ingress hosts, and add certificates. No response has a
- * key.
+ * Lets administrators choose the ingress hosts, and add certificates and middlewares. No
+ * response has a key, or the options of a middleware.
  */
 @ApiController
 class IngressController {
@@ -62,7 +64,10 @@ class IngressController {
 	Ingress show(HttpServletRequest request) {
 		checkRights(request);
 		return new Ingress(this.store.hosts().stream().map(this::describe).toList(),
-				this.store.ownCertificates().map(ShownCertificate::of).toList());
+				this.store.ownCertificates().map(ShownCertificate::of).toList(),
+				this.store.middlewares()
+					.map((each) -> new ShownMiddleware(each.name(), each.type(), each.flaw()))
+					.toList());
 	}
 
 	private Host describe(NodeName host) {
@@ -90,6 +95,9 @@ class IngressController {
 		List<NodeName> older = this.nodes.lacking(Capability.INGRESS);
 		if (!older.isEmpty()) {
 			throw NodeCalls.older(older.getFirst(), "gives its containers no domains");
+		}
+		if (this.store.middlewares().findAny().isPresent()) {
+			checkMiddlewaresAreKnown();
 		}
 		this.store.addHosts(hosts, email);
 		return show(request);
@@ -131,6 +139,43 @@ class IngressController {
 		return show(request);
 	}
 
+	@PutMapping("/cluster/ingress/middlewares/{name}")
+	Ingress addMiddleware(@PathVariable String name, HttpServletRequest request) throws IOException {
+		checkRights(request);
+		if (!Middleware.isName(name)) {
+			throw BadRequests
+				.badRequest("\"" + BadRequests.shown(name) + "\" is no name of a middleware: use " + Middleware.NAMES);
+		}
+		ObjectNode definition = JsonBodies.read(request.getInputStream(), ObservedRequests.context(request).caller());
+		String flaw = MiddlewareTypes.findFlaw(definition);
+		if (flaw != null) {
+			throw BadRequests.badRequest("The middleware " + name + " is not stored, because " + flaw);
+		}
+		checkMiddlewaresAreKnown();
+		this.store.putMiddleware(name, definition.toString());
+		return show(request);
+	}
+
+	private void checkMiddlewaresAreKnown() {
+		this.sites.findOlderNode().ifPresent((node) -> {
+			throw NodeCalls.older(node, "knows no middlewares");
+		});
+	}
+
+	@DeleteMapping("/cluster/ingress/middlewares/{name}")
+	Ingress removeMiddleware(@PathVariable String name, HttpServletRequest request) {
+		checkRights(request);
+		if (this.store.middleware(name) == null) {
+			throw missing("middleware", name);
+		}
+		this.sites.all().stream().filter((site) -> site.middlewares().contains(name)).findFirst().ifPresent((site) -> {
+			throw new EngineException(ErrorCode.CONFLICT, null, site.address() + " uses the middleware " + name
+					+ ": take it out of the label " + Labels.MIDDLEWARES + " of its containers first");
+		});
+		this.store.putMiddleware(name, null);
+		return show(request);
+	}
+
 	private static EngineException missing(String kind, String name) {
 		return new EngineException(ErrorCode.NOT_FOUND, null,
 				"There is no " + kind + " " + BadRequests.shown(name) + ": 'dockermod ingress' lists them");
@@ -158,8 +203,13 @@ class IngressController {
 		return body;
 	}
 
-	/** The ingress hosts, and the certificates that administrators have added. */
-	record Ingress(List<Host> hosts, List<ShownCertificate> certificates) {
+	/** The ingress hosts, and what administrators have added. */
+	record Ingress(List<Host> hosts, List<ShownCertificate> certificates, List<ShownMiddleware> middlewares) {
+	}
+
+	/** A middleware without its options. */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record ShownMiddleware(String name, String type, @Nullable String problem) {
 	}
 
 	/** An ingress host. */

@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account, @Nullable Report report,
-		@Nullable SiteCertificate certificate, @Nullable Attempt attempt,
-		@Nullable Grant grant) implements DurableMap.Value {
+		@Nullable SiteCertificate certificate, @Nullable Attempt attempt, @Nullable Grant grant,
+		@Nullable Middleware middleware) implements DurableMap.Value {
 
 	static IngressEntry of(String key, long changed, @Nullable Object value) {
 		return new IngressEntry(key, changed, (value instanceof String host) ? host : null,
 				(value instanceof Account account) ? account : null, (value instanceof Report report) ? report : null,
 				(value instanceof SiteCertificate certificate) ? certificate : null,
-				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null);
+				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null,
+				(value instanceof Middleware middleware) ? middleware : null);
 	}
 
 	/**

@@ -130,7 +130,7 @@ final class IngressHost implements AutoCloseable {
 			.filter((replica) -> this.sites.isMember(replica.node()))
 			.flatMap((replica) -> this.routes.problemOf(replica).stream())
 			.toList();
-		return TraefikFile.of(targets,
+		return TraefikFile.of(all, targets, this.store.middlewares().toList(),
 				all.stream()
 					.map((site) -> this.store.certificate(site.address().domain()))
 					.filter(Objects::nonNull)

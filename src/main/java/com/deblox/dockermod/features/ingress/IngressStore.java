@@ -33,6 +33,8 @@ final class IngressStore {
 
 	private static final String GRANT = "grant/";
 
+	private static final String MIDDLEWARE = "middleware/";
+
 	private static final String ISSUED = "issued/";
 
 	private static final String OWN = "own/";
@@ -128,6 +130,19 @@ final class IngressStore {
 		putOnDisk(GRANT + name, (owner != null) ? new Grant(name, owner) : null);
 	}
 
+	Stream<Middleware> middlewares() {
+		return all(MIDDLEWARE, IngressEntry::middleware);
+	}
+
+	@Nullable Middleware middleware(String name) {
+		return find(MIDDLEWARE + name, IngressEntry::middleware);
+	}
+
+	/** Sets a middleware, or removes it if there is no definition. */
+	void putMiddleware(String name, @Nullable String definition) {
+		putOnDisk(MIDDLEWARE + name, (definition != null) ? new Middleware(name, definition) : null);
+	}
+
 	/** Whether a certificate for a domain stays within the limit of its grant. */
 	boolean hasRoomFor(Site site) {
 		String domain = site.address().domain();
@@ -198,7 +213,6 @@ final class IngressStore {
 	}
 
 	private <T> Stream<T> all(String prefix, Function<IngressEntry, @Nullable T> value) {
-
 		List<T> values = new ArrayList<>();
 		for (IngressEntry entry : this.map.copy().all().subMap(prefix, prefix + Character.MAX_VALUE).values()) {
 			T one = value.apply(entry);

@@ -142,7 +142,7 @@ final class LocalReplicas {
 			.filter((site) -> this.store.allows(asked.owner(), site.domain()))
 			.map((site) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service, site,
 					claims.getOrDefault(new Claimant(asked.owner(), project, site), container.created()), endpoint,
-					isReady))
+					isReady && asked.middlewares().isEmpty(), new Replica.Guard(asked.middlewares(), isReady)))
 			.toList();
 	}
 

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +13,26 @@ import org.jspecify.annotations.Nullable;
  * @param claimed since when its project has asked for the site, in seconds since 1970. A
  * container inherits it from the one that it replaces
  * @param endpoint where it listens, or {@code null} if it does not run
- * @param ready whether it runs, and its health check, if any, passes
+ * @param ready what ingress hosts that know no middlewares read. It is {@code false} for
+ * a container with middlewares, so they send it nothing
+ * @param guard {@code null} if its node knows no middlewares
  */
 record Replica(String id, String node, String owner, String project, String service, SiteAddress site, long claimed,
-		@Nullable Endpoint endpoint, boolean ready) {
+		@Nullable Endpoint endpoint, boolean ready, @Nullable Guard guard) {
+
+	/** Whether it runs, and its health check, if any, passes. */
+	boolean canServe() {
+		return (this.guard != null) ? this.guard.ready() : this.ready;
+	}
+
+	List<String> middlewares() {
+		return (this.guard != null) ? this.guard.middlewares() : List.of();
+	}
+
+	Replica unready() {
+		return new Replica(this.id, this.node, this.owner, this.project, this.service, this.site, this.claimed,
+				this.endpoint, false, null);
+	}
 
 	/** Creates a problem of its site, which its owner may see. */
 	IngressProblem problem(String reporter, long since, String what, String fix) {
@@ -37,5 +55,9 @@ record Replica(String id, String node, String owner, String project, String serv
 	 * @param overlay the id of the network if it spans hosts, or else an empty string
 	 */
 	record Endpoint(String network, String overlay, String address, int port) {
+	}
+
+	/** The middlewares of a container, and whether it is ready behind them. */
+	record Guard(List<String> middlewares, boolean ready) {
 	}
 }

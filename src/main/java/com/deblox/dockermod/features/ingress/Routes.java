@@ -26,7 +26,7 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 	 * Probes the replicas, and returns the targets of each site.
 	 */
 	Map<SiteAddress, List<String>> choose(List<Site> sites, LocalReplicas.Snapshot host) {
-		Predicate<Replica> isUsable = (replica) -> replica.ready() && replica.endpoint() != null
+		Predicate<Replica> isUsable = (replica) -> replica.canServe() && replica.endpoint() != null
 				&& !host.addresses().contains(replica.endpoint().address())
 				&& (isLocal(replica) || host.overlays().contains(replica.endpoint().overlay()));
 		Predicate<Replica> leaves = (replica) -> this.isLeaving.test(replica.id());

@@ -35,6 +35,14 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 		return this.replicas.getFirst().owner();
 	}
 
+	/**
+	 * Returns the middlewares of all replicas, so that none gets a request without its
+	 * own while their labels differ.
+	 */
+	List<String> middlewares() {
+		return this.replicas.stream().flatMap((replica) -> replica.middlewares().stream()).distinct().toList();
+	}
+
 	private static Site of(List<Replica> all) {
 		Replica first = all.getFirst();
 		Predicate<Replica> serves = (replica) -> replica.owner().equals(first.owner())

@@ -31,6 +31,8 @@ public final class SitePlans {
 		try {
 			DomainLabels.parseSites(service.domains())
 				.forEach((site) -> findOwnerObstacle(service, site).ifPresent(obstacles::add));
+			this.sites.findObstacle(DomainLabels.parseMiddlewares(service.middlewares()))
+				.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));
 			if (!service.port().isEmpty()) {
 				DomainLabels.parsePort(service.port());
 			}
@@ -84,6 +86,7 @@ public final class SitePlans {
 				: DomainLabels.parseSites(service.domains())
 					.stream()
 					.map((site) -> "https://" + site
+							+ (service.middlewares().isBlank() ? "" : " behind " + service.middlewares().strip())
 							+ ((this.store.certificate(site.domain()) != null) ? ""
 									: ", once 'dockermod domains' shows its certificate"))
 					.toList();
@@ -95,11 +98,12 @@ public final class SitePlans {
 	 * @param owner the owner of its containers, or an empty string for the administrators
 	 * @param domains its label {@link Labels#DOMAIN}
 	 * @param port its label {@link Labels#PORT}, or an empty string
+	 * @param middlewares its label {@link Labels#MIDDLEWARES}, or an empty string
 	 * @param exposed its ports, as in {@code 80/tcp}, or {@code null} while its image is
 	 * not known
 	 * @param isReachedBy whether a host will have one of its networks
 	 */
-	public record Service(String owner, String project, String domains, String port,
+	public record Service(String owner, String project, String domains, String port, String middlewares,
 			@Nullable Collection<String> exposed, Predicate<String> isReachedBy) {
 	}
 

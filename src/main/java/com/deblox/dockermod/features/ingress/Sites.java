@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Check;
 import com.deblox.dockermod.base.findings.Finding;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
@@ -53,11 +56,52 @@ public final class Sites implements Check {
 	}
 
 	private List<Site> of(Stream<Replica> replicas) {
-		List<Replica> allowed = replicas
+		Predicate<Replica> isUnread = hasUnreadLabel();
+		List<Replica> allowed = replicas.map((replica) -> isUnread.test(replica) ? replica.unready() : replica)
 			.filter((replica) -> this.store.allows(replica.owner(), replica.site().domain())
 					&& !this.index.isSuperseded(new NodeName(replica.node()), replica.id()))
 			.toList();
 		return Site.allOf(allowed.stream().filter(intrudesAmong(allowed).negate()));
+	}
+
+	/** An older node does not tell whether a container asks for a password. */
+	private Predicate<Replica> hasUnreadLabel() {
+		boolean hasMiddlewares = this.store.middlewares().findAny().isPresent();
+		return (replica) -> hasMiddlewares && replica.guard() == null;
+	}
+
+	/** Finds a node that knows no middlewares, also a lost one that has replicas. */
+	Optional<NodeName> findOlderNode() {
+		return Stream
+			.concat(this.nodes.lacking(Capability.MIDDLEWARES).stream(),
+					reports().flatMap((report) -> report.replicas().stream())
+						.filter((replica) -> replica.guard() == null)
+						.map((replica) -> new NodeName(replica.node())))
+			.findFirst();
+	}
+
+	/** Says why a site with these middlewares gets no requests at some or all hosts. */
+	Optional<IngressException> findObstacle(List<String> middlewares) {
+		for (String name : middlewares) {
+			Middleware middleware = this.store.middleware(name);
+			if (middleware == null) {
+				return Optional.of(new IngressException("the cluster has no middleware " + name,
+						"correct the label " + Labels.MIDDLEWARES
+								+ ", or ask an administrator to run 'dockermod ingress add-middleware " + name
+								+ " FILE'"));
+			}
+			if (middleware.flaw() != null) {
+				return Optional.of(new IngressException(this.nodes.self() + " cannot use the middleware " + name,
+						"ask an administrator, whom 'dockermod ingress' tells why"));
+			}
+		}
+		return middlewares.isEmpty() ? Optional.empty()
+				: this.nodes.lacking(Capability.MIDDLEWARES).stream().findFirst().map((node) -> older(node.value()));
+	}
+
+	private static IngressException older(String node) {
+		return new IngressException(node + " has an older version of DockerMod, which knows no middlewares",
+				"upgrade " + node);
 	}
 
 	/** The grant of a suffix gives no path in a domain that the administrators use. */
@@ -114,8 +158,13 @@ public final class Sites implements Check {
 			.forEach((replica) -> problems.add(replica.problem(replica.node(), replica.claimed(),
 					replica.title() + " gets no requests, because the administrators use its domain",
 					"choose another one, or ask them to grant you exactly this name")));
+		replicas.stream()
+			.filter(hasUnreadLabel())
+			.forEach((replica) -> problems.add(withoutRequests(replica, older(replica.node()))));
 		Set<String> domains = new HashSet<>();
 		for (Site site : all()) {
+			findObstacle(site.middlewares())
+				.ifPresent((obstacle) -> problems.add(withoutRequests(site.replicas().getFirst(), obstacle)));
 			site.rivals()
 				.forEach((rival) -> problems.add(rival.problem(rival.node(), rival.claimed(),
 						rival.title() + " gets no requests, because "
@@ -129,6 +178,13 @@ public final class Sites implements Check {
 			}
 		}
 		return problems.stream().distinct().toList();
+	}
+
+	private static IngressProblem withoutRequests(Replica replica, IngressException obstacle) {
+		return obstacle
+			.toProblem(Subject.SITE, new NodeName(replica.node()), replica.site().toString(), null,
+					Instant.ofEpochSecond(replica.claimed()))
+			.withOwner(replica.owner());
 	}
 
 	private @Nullable IngressProblem certificateProblem(Site site) {

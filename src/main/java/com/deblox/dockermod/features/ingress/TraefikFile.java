@@ -25,7 +25,7 @@ record TraefikFile(String text, String marker) {
 
 	private static final String NO_SERVICE = "noop@internal";
 
-	/** Other routers have the length of their rule, so the longest path wins. */
+	/** Above the routers of all sites, of which the longest path wins. */
 	private static final int FIRST = 100_000;
 
 	/** Traefik repeats only a request of which it has sent nothing. */
@@ -33,8 +33,16 @@ record TraefikFile(String text, String marker) {
 
 	private static final int MOST_CHALLENGES = 64;
 
-	static TraefikFile of(Map<SiteAddress, List<String>> targets, List<SiteCertificate> certificates,
-			int challengePort) {
+	private static final String OWN = "own-";
+
+	private static final String CLOSED = "closed";
+
+	/**
+	 * Writes the file. A site gets no requests unless all its middlewares are usable.
+	 * @param own the administrators' middlewares
+	 */
+	static TraefikFile of(List<Site> sites, Map<SiteAddress, List<String>> targets, List<Middleware> own,
+			List<SiteCertificate> certificates, int challengePort) {
 		ObjectNode root = JsonNodeFactory.instance.objectNode();
 		ObjectNode http = root.putObject("http");
 		ObjectNode middlewares = http.putObject("middlewares");
@@ -51,12 +59,11 @@ record TraefikFile(String text, String marker) {
 				"challenges", "no-body", "few")
 			.put("priority", FIRST);
 		service(http, "challenges", List.of("127.0.0.1:" + challengePort));
-		targets.forEach((site, servers) -> {
-			String name = site.domain().replace('.', '-') + "-" + Sha256.hex(site.toString()).substring(0, 16);
-			router(http, name + "-http", HTTP, ruleOf(site), NO_SERVICE, "to-https");
-			router(http, name, HTTPS, ruleOf(site), name, "retry");
-			service(http, name, servers);
-		});
+		service(http, CLOSED, List.of());
+		own.stream()
+			.filter((middleware) -> middleware.flaw() == null)
+			.forEach((middleware) -> middlewares.set(OWN + middleware.name(), middleware.json()));
+		sites.forEach((site) -> site(http, site, targets.getOrDefault(site.address(), List.of())));
 		certificates.forEach((certificate) -> root.withObjectProperty("tls")
 			.withArrayProperty("certificates")
 			.addObject()
@@ -65,7 +72,26 @@ record TraefikFile(String text, String marker) {
 		String marker = "/.dockermod/" + Sha256.hex(root.toString());
 		router(http, "marker", HTTP, "ClientIP(`127.0.0.1`) && Path(`" + marker + "`)", NO_SERVICE).put("priority",
 				FIRST);
-		return new TraefikFile(root.toPrettyString(), marker);
+		// Traefik runs the file as a template, and only a string can have two such braces
+		return new TraefikFile(root.toPrettyString().replace("{{", "\\u007b\\u007b"), marker);
+	}
+
+	private static void site(ObjectNode http, Site site, List<String> servers) {
+		SiteAddress address = site.address();
+		String name = address.domain().replace('.', '-') + "-" + Sha256.hex(address.toString()).substring(0, 16);
+		int priority = 2 * (address.path().length() + 1);
+		router(http, name + "-http", HTTP, ruleOf(address), NO_SERVICE, "to-https");
+		List<String> own = site.middlewares().stream().map(OWN::concat).toList();
+		if (!own.isEmpty()) {
+			// Traefik drops a router that it cannot build, and a shorter path would win
+			router(http, name + "-closed", HTTPS, ruleOf(address), CLOSED).put("priority", priority - 1);
+		}
+		if (own.stream().allMatch(http.path("middlewares")::has)) {
+			router(http, name, HTTPS, ruleOf(address), name,
+					Stream.concat(own.stream(), Stream.of("retry")).toArray(String[]::new))
+				.put("priority", priority);
+			service(http, name, servers);
+		}
 	}
 
 	/** A prefix alone would also give {@code /apiary} to {@code /api}. */

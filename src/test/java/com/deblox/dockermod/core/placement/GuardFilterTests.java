@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.routing.FakeDocker;
@@ -58,6 +59,19 @@ class GuardFilterTests {
 		willReturn(List.of(RoutingCluster.C)).given(nodes).lacking(Capability.FAILOVER);
 		Placement placement = this.cluster.placement(nodes);
 		assertThatThrownBy(() -> candidates(placement, policy)).hasMessageContainingAll("c has an older version",
+				"upgrade c first");
+		assertThat(candidates(placement, "off")).contains(RoutingCluster.A);
+	}
+
+	@Test
+	void candidatesWhenAMemberWouldIgnoreMiddlewaresNameIt() {
+		Nodes nodes = spy(this.cluster.nodeA.nodes);
+		willReturn(List.of(RoutingCluster.C)).given(nodes).lacking(Capability.MIDDLEWARES);
+		Placement placement = this.cluster.placement(nodes);
+		ObjectNode spec = RoutingCluster.spec("alpine");
+		spec.putObject("Labels").put(Labels.MIDDLEWARES, "staff");
+		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
+		assertThatThrownBy(() -> placement.candidates(order)).hasMessageContainingAll(Labels.MIDDLEWARES,
 				"upgrade c first");
 		assertThat(candidates(placement, "off")).contains(RoutingCluster.A);
 	}

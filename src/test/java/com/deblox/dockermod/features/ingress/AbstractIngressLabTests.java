@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 abstract class AbstractIngressLabTests extends LabTests {
 
 	/** Answers each path below {@code /cgi-bin/env} with the headers, too. */
-	private static final String SERVER = "mkdir -p /www/cgi-bin /www/api; echo page of $V | tee /www/api/index.html >/www/index.html; "
+	static final String SERVER = "mkdir -p /www/cgi-bin /www/api; echo page of $V | tee /www/api/index.html >/www/index.html; "
 			+ "(echo \"#!/bin/sh\"; echo \"echo Content-Type: text/plain; echo; env\") >/www/cgi-bin/env; chmod +x /www/cgi-bin/env; exec httpd -f -h /www";
 
 	/** The nodes keep their certificates, so each test has names of its own. */
@@ -46,7 +47,7 @@ abstract class AbstractIngressLabTests extends LabTests {
 
 	@BeforeEach
 	void prepare() {
-		assumeTrue(Files.exists(Path.of("/var/cache/dockermod-lab/traefik/bin/traefik")), "Traefik needs micromamba");
+		assumeTrue(Files.exists(Visitor.TRAEFIK), "Traefik needs micromamba");
 		lab.run("ingress");
 	}
 
@@ -61,7 +62,10 @@ abstract class AbstractIngressLabTests extends LabTests {
 		await(60).until(() -> lab.engines()
 			.stream()
 			.allMatch((engine) -> engine.get("/containers/dockermod-ingress/json").status() == 404));
-		Lab.NODES.forEach((home) -> node1.send("DELETE", "/cluster/projects/site/files?node=" + home));
+		node1.send("DELETE", "/cluster/ingress/middlewares/staff");
+		for (String project : List.of("site", "shop", "blog")) {
+			Lab.NODES.forEach((home) -> node1.send("DELETE", "/cluster/projects/" + project + "/files?node=" + home));
+		}
 		OverlayLab.clear();
 	}
 

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.List;
+
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.Labels;
@@ -22,7 +24,7 @@ class DomainLabelsTests {
 	@Test
 	void labelsOfImagesAndOfComposeRunDoNotCount() {
 		this.labels.put(Labels.PORT, "80").put(Caller.OWNER, "ada");
-		assertThat(read()).isEqualTo(new DomainLabels("", SiteAddress.parseAll("shop.test"), 80, null));
+		assertThat(read()).isEqualTo(new DomainLabels("", SiteAddress.parseAll("shop.test"), 80, List.of(), null));
 		assertThat(DomainLabels.of(this.container, Labels.PORT::equals).sites()).isEmpty();
 		assertThat(DomainLabels.of(this.container, Labels.DOMAIN::equals).mistake()).hasMessageContaining("no port");
 		this.labels.put(Labels.ONE_OFF, "True");
@@ -40,6 +42,20 @@ class DomainLabelsTests {
 		assertThat(read().mistake()).hasMessageContaining("several ports");
 		this.labels.put(Labels.PORT, "65536");
 		assertThat(read().mistake()).hasMessageContaining("is no port");
+	}
+
+	@Test
+	void middlewaresThatCannotCountCloseTheSite() {
+		this.labels.put(Labels.PORT, "80").put(Labels.MIDDLEWARES, "office, password");
+		assertThat(read().middlewares()).containsExactly("office", "password");
+		DomainLabels inherited = DomainLabels.of(this.container, (label) -> !label.equals(Labels.MIDDLEWARES));
+		assertThat(inherited.sites()).isEmpty();
+		assertThat(inherited.mistake()).hasMessageContaining("comes from its image");
+		for (String wrong : List.of("password@file", "a,", "a b", "a,".repeat(10) + "a")) {
+			this.labels.put(Labels.MIDDLEWARES, wrong);
+			assertThat(read().sites()).isEmpty();
+			assertThat(read().mistake()).hasMessageContaining("dockermod.middlewares is wrong");
+		}
 	}
 
 	@ParameterizedTest

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
 
 import com.deblox.dockermod.frontends.api.ServedApi;
@@ -13,6 +14,8 @@ class IngressApiTests extends ServedApi {
 	private static final String HOSTS = "/cluster/ingress/hosts";
 
 	private static final String CERTIFICATES = "/cluster/ingress/certificates";
+
+	private static final String MIDDLEWARES = "/cluster/ingress/middlewares/";
 
 	@Test
 	void hostIsAddedOnlyIfTheWholeRequestIsRight() {
@@ -41,6 +44,20 @@ class IngressApiTests extends ServedApi {
 	void grantWhenNameOrOwnerIsWrongIsRefused() {
 		assertThat(send("PUT", "/cluster/domains/*/grant?owner=ada").body()).contains("is no domain");
 		assertThat(send("PUT", "/cluster/domains/shop.test/grant?owner=").statusCode()).isEqualTo(400);
+	}
+
+	@Test
+	void middlewareIsStoredOnlyIfAProxyCanUseItAndIsNeverShown() {
+		String office = "{\"ipAllowList\": {\"sourceRange\": [\"192.0.2.0/24\"]}}";
+		assertThat(put("a@file", office)).contains("is no name");
+		assertThat(put("office", office.replace("24", "99"))).contains("is not stored", "sourceRange");
+		assertThat(send("DELETE", MIDDLEWARES + "office").statusCode()).isEqualTo(404);
+		assertThat(put("office", office)).contains("office", "ipAllowList").doesNotContain("192.0.2");
+		assertThat(send("DELETE", MIDDLEWARES + "office").body()).doesNotContain("office");
+	}
+
+	private String put(String name, String definition) {
+		return send(request("PUT", MIDDLEWARES + name).PUT(BodyPublishers.ofString(definition)).build()).body();
 	}
 
 	private String add(String certificate, String key) {

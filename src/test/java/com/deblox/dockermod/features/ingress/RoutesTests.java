@@ -74,7 +74,7 @@ class RoutesTests {
 
 	private static Replica replica(String id, String node, String overlay, boolean ready) {
 		return new Replica(id, node, "", "shop", "web", SHOP, 1, new Replica.Endpoint("default", overlay, id, 80),
-				ready);
+				ready, null);
 	}
 
 }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
 import com.deblox.dockermod.frontends.api.ServedApi;
@@ -14,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.spy;
 
 /**
  * Tests who gets a domain, and when it gets a certificate, on a real store with a fake
@@ -22,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SitesTests extends ServedApi {
 
 	private static final String SHOP = "shop.example.test";
+
+	private static final String SMALL = "{\"compress\": {}}";
 
 	private final TestClock clock = new TestClock();
 
@@ -121,6 +128,48 @@ class SitesTests extends ServedApi {
 		assertThat(ordersAfter(Duration.ZERO)).isOne();
 	}
 
+	@Test
+	void middlewareThatIsUnknownOrBrokenIsAProblemAndAnObstacle() {
+		publish(guarded(new Replica.Guard(List.of("small"), true)));
+		assertThat(List.of(problems(), obstacles())).allMatch((text) -> text.contains("has no middleware small"));
+		this.store.putMiddleware("small", "{\"fromLaterVersion\": {}}");
+		assertThat(List.of(problems(), obstacles()))
+			.allMatch((text) -> text.contains("cannot use the middleware small"));
+		this.store.putMiddleware("small", SMALL);
+		assertThat(problems() + obstacles()).isEmpty();
+	}
+
+	@Test
+	void olderMemberIsNamedForASiteWithMiddlewares() {
+		Nodes nodes = spy(this.node.nodes);
+		willReturn(List.of(new NodeName("old"))).given(nodes).lacking(Capability.MIDDLEWARES);
+		this.sites = new Sites(this.store, nodes, IndexFixtures.index(IndexFixtures.containers("node1")), this.clock);
+		assertThat(this.sites.findOlderNode()).contains(new NodeName("old"));
+		this.store.putMiddleware("small", SMALL);
+		assertThat(problems()).isEmpty();
+		publish(guarded(new Replica.Guard(List.of("small"), true)));
+		assertThat(List.of(problems(), obstacles())).allMatch((text) -> text.contains("upgrade old"));
+	}
+
+	@Test
+	void replicaOfAnOlderNodeGetsNoRequestsOnceThereAreMiddlewares() {
+		publish(guarded(null));
+		assertThat(this.sites.all().getFirst().replicas()).allMatch(Replica::canServe);
+		assertThat(this.sites.findOlderNode()).contains(new NodeName("node1"));
+		this.store.putMiddleware("small", SMALL);
+		assertThat(this.sites.all().getFirst().replicas()).noneMatch(Replica::canServe);
+		assertThat(problems()).contains("node1 has an older version");
+	}
+
+	private String obstacles() {
+		return String.join(" ", new SitePlans(this.store, this.sites)
+			.findObstacles(new SitePlans.Service("", "shop", SHOP, "80", "small", null, (host) -> true)));
+	}
+
+	private static Replica guarded(Replica.@Nullable Guard guard) {
+		return new Replica("id", "node1", "", "shop", "web", new SiteAddress(SHOP, ""), 1, null, guard == null, guard);
+	}
+
 	/** Each call has new renewals, as after a restart. */
 	private int ordersAfter(Duration time) throws InterruptedException {
 		this.clock.goOn(time);
@@ -144,7 +193,7 @@ class SitesTests extends ServedApi {
 
 	private static Replica replica(String owner, String project, String site, long claimed) {
 		return new Replica(owner + project, "node1", owner, project, "web", SiteAddress.parseAll(site).getFirst(),
-				claimed, null, false);
+				claimed, null, false, new Replica.Guard(List.of(), false));
 	}
 
 	private final class FakeIssuer implements Renewals.Issuer {

@@ -5,8 +5,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 record Visitor(SSLContext trust) {
 
+	static final Path TRAEFIK = Path.of("/var/cache/dockermod-lab/traefik/bin/traefik");
+
 	private static final int TIMEOUT = 10_000;
 
 	static Visitor trusting(String pem) {
@@ -57,18 +61,24 @@ record Visitor(SSLContext trust) {
 		return socket;
 	}
 
+	/** Returns the header for a password. */
+	static String login(String user, String password) {
+		return "Authorization: Basic "
+				+ Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)) + "\r\n";
+	}
+
 	/** Returns the whole response, or the failure. */
-	String get(LabNode host, String domain, String path) {
+	String get(LabNode host, String domain, String path, String... headers) {
 		try (Socket socket = open(host, domain)) {
-			return get(socket, domain, path);
+			return get(socket, domain, path, headers);
 		}
 		catch (IOException ex) {
 			return ex.toString();
 		}
 	}
 
-	static String get(Socket socket, String domain, String path) throws IOException {
-		send(socket, "GET " + path + " HTTP/1.0\r\nHost: " + domain + "\r\n\r\n");
+	static String get(Socket socket, String domain, String path, String... headers) throws IOException {
+		send(socket, "GET " + path + " HTTP/1.0\r\nHost: " + domain + "\r\n" + String.join("", headers) + "\r\n");
 		return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 	}
 

@@ -1,0 +1,145 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * Gives the file to a real Traefik on loopback, with each supported option of each
+ * middleware.
+ */
+class TraefikFileTests {
+
+	private static final Map<String, String> MIDDLEWARES = Map.of("password",
+			"""
+					{"basicAuth": {"users": ["ada:$apr1$7DIE7Vq.$iVWARxcdJMDiJzs6T11hq0", "bob:$2y$05$h7.M9aIuyur1Sv//gIg9IeI22KGVhCYNE2dzX0duh1rZWN0wjnXNm"],
+					"realm": "Staff {{ 1 }}", "headerField": "X-User", "removeHeader": true}}""",
+			"office", """
+					{"ipAllowList": {"sourceRange": ["192.0.2.0/24", "192.0.2.1", "2001:db8::/32", "::1"]}}""", "here",
+			"""
+					{"ipAllowList": {"sourceRange": ["127.0.0.0/8"]}}""", "slow", """
+					{"rateLimit": {"average": 1, "burst": 1, "period": "1h"}}""", "headers", """
+					{"headers": {"stsSeconds": 2147483647, "stsIncludeSubdomains": true, "stsPreload": true,
+					"customResponseHeaders": {"X-Text": "\\\\{{{ fail \\"no\\" }} #: ", "Date": ""}}}""", "moved",
+			"""
+					{"redirectRegex": {"regex": "^http://moved[.]test/(.{1,9})", "replacement": "https://shop.test/${1}",
+					"permanent": true}}""",
+			"strip", """
+					{"stripPrefix": {"prefixes": ["/api", "/a,b"]}}""", "retry", """
+					{"compress": {}}""", "broken", """
+					{"basicAuth": {"fromLaterVersion": true}}""");
+
+	private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+
+	@TempDir
+	private Path folder;
+
+	private int port;
+
+	@Test
+	void eachSiteGetsItsMiddlewaresOrNoRequests() throws Exception {
+		assumeTrue(Files.exists(Visitor.TRAEFIK), "'script/cluster ingress' installs Traefik");
+		HttpServer application = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", (exchange) -> {
+			try (exchange) {
+				exchange.sendResponseHeaders(200, 0);
+				exchange.getResponseBody()
+					.write(("page " + exchange.getRequestURI() + " for "
+							+ exchange.getRequestHeaders().getFirst("X-User"))
+						.getBytes(StandardCharsets.UTF_8));
+			}
+		});
+		application.start();
+		Process traefik = start(write(application.getAddress().getPort()));
+		try {
+			await().atMost(Duration.ofMinutes(1))
+				.ignoreExceptions()
+				.untilAsserted(() -> assertThat(get("shop.test", "/", "")).as(log()).contains("page /"));
+			checkSites();
+			assertThat(log()).doesNotContain("ERR");
+		}
+		finally {
+			traefik.destroyForcibly().waitFor();
+			application.stop(0);
+		}
+	}
+
+	private void checkSites() throws IOException {
+		assertThat(get("shop.test", "/admin/a", "")).startsWith("HTTP/1.0 401").contains("Staff {{ 1 }}");
+		assertThat(get("shop.test", "/admin", Visitor.login("ada", "wrong"))).startsWith("HTTP/1.0 401");
+		for (String user : List.of("ada", "bob")) {
+			assertThat(get("shop.test", "/admin", Visitor.login(user, "secret"))).endsWith("page /admin for " + user);
+		}
+		for (String path : List.of("//admin", "/a/../admin", "/%61dmin")) {
+			assertThat(get("shop.test", path, "")).as(path).startsWith("HTTP/1.0 401");
+		}
+		assertThat(get("shop.test", "/admin/open", "")).contains("page /admin/open");
+		assertThat(get("shop.test", "/unknown/a", "")).startsWith("HTTP/1.0 503");
+		assertThat(get("shop.test", "/broken", "")).startsWith("HTTP/1.0 503");
+		assertThat(get("office.test", "/", "X-Forwarded-For: 192.0.2.1\r\n")).startsWith("HTTP/1.0 403");
+		assertThat(get("shop.test", "/api/a", "")).contains("page /a ", "X-Text: \\{{{ fail \"no\" }} #:");
+		assertThat(get("moved.test", "/a", "")).contains("Location: https://shop.test/a");
+		assertThat(get("slow.test", "/", "")).contains("page /");
+		assertThat(get("slow.test", "/", "")).startsWith("HTTP/1.0 429");
+	}
+
+	private Path write(int application) throws IOException {
+		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
+				replica("shop.test/admin"), replica("shop.test/admin/open"),
+				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
+				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
+				replica("moved.test", "moved"), replica("slow.test", "slow")));
+		TraefikFile file = TraefikFile.of(sites,
+				sites.stream().collect(Collectors.toMap(Site::address, (site) -> List.of("127.0.0.1:" + application))),
+				MIDDLEWARES.entrySet().stream().map((each) -> new Middleware(each.getKey(), each.getValue())).toList(),
+				List.of(), application);
+		return Files.writeString(this.folder.resolve("routes.yml"), file.text());
+	}
+
+	private Process start(Path file) throws IOException {
+		try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK)) {
+			this.port = free.getLocalPort();
+		}
+		return new ProcessBuilder(Visitor.TRAEFIK.toString(), "--providers.file.filename=" + file,
+				"--providers.file.watch=false", "--entryPoints." + TraefikFile.HTTP + ".address=127.0.0.1:0",
+				"--entryPoints." + TraefikFile.HTTPS + ".address=127.0.0.1:" + this.port,
+				"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--log.noColor=true")
+			.redirectErrorStream(true)
+			.redirectOutput(this.folder.resolve("log").toFile())
+			.start();
+	}
+
+	private String log() throws IOException {
+		return Files.readString(this.folder.resolve("log"));
+	}
+
+	private String get(String domain, String path, String headers) throws IOException {
+		try (Socket socket = new Socket(LOOPBACK, this.port)) {
+			socket.setSoTimeout(30_000);
+			return Visitor.get(socket, domain, path, headers);
+		}
+	}
+
+	private static Replica replica(String site, String... middlewares) {
+		return new Replica(site + middlewares.length, "a", "", "shop", "web", SiteAddress.parseAll(site).getFirst(), 1,
+				null, false, new Replica.Guard(List.of(middlewares), true));
+	}
+
+}
