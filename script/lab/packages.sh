@@ -101,6 +101,11 @@ need_pebble() {
   { has pebble && has openssl; } || install_packages pebble openssl
 }
 
+# For the recipes of domains. The service of keepalived does not start.
+need_keepalived_and_htpasswd() {
+  { has keepalived && has htpasswd; } || install_packages keepalived apache2-utils
+}
+
 need_traefik() {
   need_from_conda traefik traefik traefik
 }

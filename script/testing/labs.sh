@@ -62,6 +62,7 @@ need_lab_programs() {
   need_restic
   need_pebble
   need_traefik
+  need_keepalived_and_htpasswd
 }
 
 prepare_package() {
