@@ -269,8 +269,8 @@ public final class MoveCommand implements Callable<Integer> {
 			Instant now = this.parent.environment().clock().instant();
 			all.path("moves")
 				.forEach((move) -> listing.row(text(move, "id"), text(move, "name"), text(move, "kind"),
-						text(move, "from"), text(move, "to"), TextFormat.ago(move.path("began"), now), text(move, "by"),
-						MoveProgress.state(move)));
+						text(move, "from"), text(move, "to"), TextFormat.ago(move.path("began"), now),
+						TextFormat.person(move.path("by")), MoveProgress.state(move)));
 			listing.print(this.parent.out());
 		}
 		return reportMissing(all, "Moves can be missing: ");

@@ -147,4 +147,13 @@ public final class TextFormat {
 		return zoned ? OffsetDateTime.parse(text).toInstant() : LocalDateTime.parse(text).atZone(zone).toInstant();
 	}
 
+	/**
+	 * Returns who has done something. The nodes call the holder of the cluster's token
+	 * "token", and an administrator on a host "local".
+	 */
+	public static String person(JsonNode name) {
+		String text = name.asString("");
+		return (text.equals("token") || text.equals("local")) ? "administrator" : text;
+	}
+
 }

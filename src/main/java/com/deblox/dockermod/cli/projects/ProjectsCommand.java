@@ -64,7 +64,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 		Instant now = this.parent.environment().clock().instant();
 		for (JsonNode project : response.path("projects")) {
 			listing.row(text(project, "name"), text(project, "dockerInstance"),
-					TextFormat.ago(project.path("changed"), now), text(project, "by"));
+					TextFormat.ago(project.path("changed"), now), TextFormat.person(project.path("by")));
 		}
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;

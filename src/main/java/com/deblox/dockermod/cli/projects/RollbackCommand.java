@@ -106,8 +106,8 @@ public final class RollbackCommand implements Callable<Integer> {
 		deploys.valueStream()
 			.filter((deploy) -> deploy.path("number").equals(preview.path("rollbackTo")))
 			.forEach((deploy) -> this.parent.out()
-				.printNow("Back to deploy " + text(deploy, "number") + ", by " + text(deploy, "by") + " "
-						+ TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
+				.printNow("Back to deploy " + text(deploy, "number") + ", by " + TextFormat.person(deploy.path("by"))
+						+ " " + TextFormat.ago(deploy.path("time"), this.parent.environment().clock().instant())
 						+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + "."));
 		ProjectRun.checkObjections(CliJson.texts(preview, "objections"), this.force);
 		if (this.dryRun) {
@@ -146,9 +146,9 @@ public final class RollbackCommand implements Callable<Integer> {
 				List.of("Number", "Deployed", "By", "Images", "Note", "Commit", "Changes"));
 		Instant now = this.parent.environment().clock().instant();
 		for (JsonNode deploy : deploys) {
-			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now), text(deploy, "by"),
-					TextFormat.labels(deploy.path("images")), note(deploy), text(deploy, "commit"),
-					String.join("; ", changes(deploy)));
+			listing.row(text(deploy, "number"), TextFormat.ago(deploy.path("time"), now),
+					TextFormat.person(deploy.path("by")), TextFormat.labels(deploy.path("images")), note(deploy),
+					text(deploy, "commit"), String.join("; ", changes(deploy)));
 		}
 		listing.print(this.parent.out());
 	}
@@ -172,7 +172,7 @@ public final class RollbackCommand implements Callable<Integer> {
 			.findFirst()
 			.orElseThrow(() -> new CommandException(ExitStatus.FAILED,
 					"The cluster has no deploy " + number + " of this project: --list shows those that it has"));
-		Stream.of("Deploy " + number + " by " + text(deploy, "by") + " at " + text(deploy, "time")
+		Stream.of("Deploy " + number + " by " + TextFormat.person(deploy.path("by")) + " at " + text(deploy, "time")
 				+ text(deploy, "commit").replaceFirst(".+", ", commit $0") + note(deploy).replaceFirst(".+", " ($0)"),
 				String.join("\n", changes(deploy)), text(deploy, "log"), text(deploy, "error"))
 			.filter((part) -> !part.isEmpty())

@@ -155,7 +155,7 @@ public final class SecretCommand implements Runnable {
 			listing.row(CliJson.text(secret, "name"), CliJson.text(secret, "project").replaceFirst("^$", "(all)"),
 					CliJson.text(secret, "owner"),
 					TextFormat.ago(secret.path("changed"), this.parent.environment().clock().instant()),
-					CliJson.text(secret, "by"), String.join(", ", CliJson.texts(secret, "usedBy")),
+					TextFormat.person(secret.path("by")), String.join(", ", CliJson.texts(secret, "usedBy")),
 					String.join(", ", CliJson.texts(secret, "outdated")));
 		}
 		listing.print(this.parent.out());
