@@ -2,17 +2,25 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 import com.deblox.dockermod.base.capacity.PermitPool;
+import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.snapshots.SnapshotEditor;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
+import com.deblox.dockermod.server.web.BadRequests;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -36,7 +44,10 @@ class BlobsController {
 
 	private final Snapshots snapshots;
 
-	BlobsController(Projects projects, Snapshots snapshots) {
+	private final SnapshotEditor editor;
+
+	BlobsController(Projects projects, Snapshots snapshots, SnapshotEditor editor) {
+		this.editor = editor;
 		this.projects = projects;
 		this.snapshots = snapshots;
 	}
@@ -52,6 +63,37 @@ class BlobsController {
 	JsonNode put(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request) throws IOException {
 		return send("put", name, node, request);
+	}
+
+	@GetMapping("/cluster/projects/{name}/snapshots/{id}")
+	Map<String, List<Snapshot.Entry>> entries(@PathVariable String name, @PathVariable String id,
+			@RequestParam(required = false) @Nullable String node, HttpServletRequest request) {
+		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
+		this.projects.checkUse(target);
+		return Map.of("entries", this.snapshots.index(snapshotOf(target, id)).entries());
+	}
+
+	@PostMapping("/cluster/projects/{name}/snapshots")
+	Map<String, String> upload(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
+			@RequestParam(required = false) @Nullable String base, @RequestParam(defaultValue = "") String file,
+			HttpServletRequest request) throws IOException {
+		Projects.Target target = ProjectsController.target(this.projects, name, node, request);
+		Caller caller = target.context().caller();
+		// refuses the clients that may not deploy, and a cluster with an older node
+		this.projects.receiverOfBlobs(target);
+		try (PermitPool.Permit _ = this.uploads.acquire(caller, PATIENCE)) {
+			return Map.of("id",
+					(base != null) ? this.editor.replace(snapshotOf(target, base), file, request.getInputStream())
+							: this.editor.create(ProjectId.ownerOf(caller), request.getInputStream()));
+		}
+	}
+
+	private static SnapshotId snapshotOf(Projects.Target target, String id) {
+		if (!DockerFormat.isId(id)) {
+			throw BadRequests
+				.badRequest(BadRequests.shown(id) + " is no id of a snapshot: take one from .dockermod.json");
+		}
+		return new SnapshotId(ProjectId.ownerOf(target.context().caller()), target.name(), id);
 	}
 
 	private JsonNode send(String verb, String name, @Nullable String node, HttpServletRequest request)

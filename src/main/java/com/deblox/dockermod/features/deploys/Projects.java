@@ -189,8 +189,10 @@ public final class Projects implements Secrets.Deployments {
 			if (stored == null || !moreFiles.isEmpty()) {
 				throw ex;
 			}
-			return ComposeFilter.json(this.cluster.self(), OpenedProject.of(project, stored.layout(), stored.files(),
-					stored, ex.getMessage() + ". You see the files that " + stored.by() + " last applied."));
+			return ComposeFilter.json(this.cluster.self(),
+					OpenedProject.of(project, stored.layout(), stored.files(), stored,
+							ex.getMessage() + ". You see the cluster's copy of the files, until " + project.node()
+									+ " answers again."));
 		}
 	}
 
@@ -333,8 +335,12 @@ public final class Projects implements Secrets.Deployments {
 			.ifPresent((stored) -> moved(stored.project(), new NodeName(project.node())));
 	}
 
-	private ProjectId locate(Target target) {
+	void checkUse(Target target) {
 		this.rights.checkUse(target.context(), USE);
+	}
+
+	private ProjectId locate(Target target) {
+		checkUse(target);
 		Caller caller = target.context().caller();
 		if (target.node() != null) {
 			return ProjectId.of(target.name(), caller, target.node());

@@ -1,18 +1,23 @@
 package com.deblox.dockermod.features.history;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.docker.DaemonEvent;
 import com.deblox.dockermod.base.docker.EventListener;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.base.labels.Labels;
@@ -42,6 +47,9 @@ final class Marker implements EventListener {
 	/** The containers that have never run, the oldest first. */
 	private final SequencedSet<String> created = new LinkedHashSet<>();
 
+	/** The first starts of the containers of projects, the oldest first. */
+	private final SequencedMap<String, Event> deployed = new LinkedHashMap<>();
+
 	Marker(HostHistory history, ContainerOwners owners, ContainerIndex index, Runnable wake) {
 		this.history = history;
 		this.owners = owners;
@@ -57,7 +65,9 @@ final class Marker implements EventListener {
 				&& this.waiting.offer(new Event(event.action(), event.time(),
 						Tracked.of(event.actorId(), name, null, labels.get(Labels.PROJECT)),
 						name.equals(TemporaryName.MOVED.of(TemporaryName.original(name))),
-						labels.containsKey(Labels.REPLACES), labels.containsKey(Caller.OWNER)))) {
+						labels.containsKey(Labels.REPLACES), labels.containsKey(Caller.OWNER), name,
+						DockerFormat.withoutSlash(labels.getOrDefault("oldName", "")),
+						labels.getOrDefault(RequestId.LABEL, "")))) {
 			this.wake.run();
 		}
 	}
@@ -67,12 +77,15 @@ final class Marker implements EventListener {
 			String id = event.subject().id();
 			switch (event.action()) {
 				case "create" -> remember(id);
-				case "destroy" -> this.created.remove(id);
+				case "destroy" -> removed(event);
 				case "oom" -> mark(event, "out-of-memory");
 				case "start" -> started(event);
 				default -> {
 					if (event.isLeaving()) {
 						mark(event, "moved-away");
+					}
+					else if (TemporaryName.isRetired(event.oldName())) {
+						renamedBack(event);
 					}
 				}
 			}
@@ -83,6 +96,30 @@ final class Marker implements EventListener {
 		this.created.add(id);
 		if (this.created.size() > MOST) {
 			this.created.removeFirst();
+		}
+	}
+
+	/** A new replica that is removed under its temporary name has never taken over. */
+	private void removed(Event event) {
+		this.created.remove(event.subject().id());
+		Event start = this.deployed.get(event.subject().id());
+		if (start != null && TemporaryName.hasComposePrefix(start.name()) && start.name().equals(event.name())) {
+			rolledBack(start.request()::equals);
+		}
+	}
+
+	private void renamedBack(Event event) {
+		rolledBack((request) -> request.length() >= DockerFormat.SHORT_ID
+				&& event.oldName().equals(TemporaryName.retired(event.name(), request)));
+	}
+
+	/** Marks each container that a deploy has started here. */
+	private void rolledBack(Predicate<String> isDeploy) {
+		for (Event start : List.copyOf(this.deployed.values())) {
+			if (isDeploy.test(start.request())) {
+				this.deployed.remove(start.subject().id());
+				mark(start, "deploy-failed");
+			}
 		}
 	}
 
@@ -101,6 +138,12 @@ final class Marker implements EventListener {
 			.orElse(null);
 		String kind = event.isReplacement() ? "updated" : (subject.project() != null) ? "deployed" : "started";
 		this.history.add(new Mark(event.time(), (from != null) ? "moved" : kind, subject, from));
+		if (kind.equals("deployed") && from == null && !event.request().isEmpty()) {
+			this.deployed.put(subject.id(), event.with(subject));
+			if (this.deployed.size() > MOST) {
+				this.deployed.pollFirstEntry();
+			}
+		}
 	}
 
 	private void mark(Event event, String kind) {
@@ -118,7 +161,14 @@ final class Marker implements EventListener {
 
 	/** What counts of an event, without its labels, which can be large. */
 	private record Event(String action, Instant time, Tracked subject, boolean isLeaving, boolean isReplacement,
-			boolean mayHaveOwner) {
+			boolean mayHaveOwner, String name, String oldName, String request) {
+
+		/** The owner of a container can no longer be read after its removal. */
+		Event with(Tracked owned) {
+			return new Event(this.action, this.time, owned, this.isLeaving, this.isReplacement, false, this.name,
+					this.oldName, this.request);
+		}
+
 	}
 
 }

@@ -11,12 +11,14 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.Snapshot;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -98,20 +100,55 @@ record BlobStore(NodeName self, @Nullable Path folder, Clock clock) {
 	 * @throws IOException if the archive breaks off
 	 */
 	void store(String owner, InputStream archive, long largest, long quota) throws IOException {
-		long room = quota - files(folderOf(owner)).mapToLong((file) -> file.toFile().length() + BLOCK).sum();
+		long room = room(owner, quota);
 		TarReader tar = new TarReader(archive);
 		for (TarArchiveEntry file = tar.next(); file != null; file = tar.next()) {
 			room -= file.getSize() + BLOCK;
-			if (file.getSize() > largest || room < 0) {
+			if (file.getSize() > largest) {
 				throw new EngineException(ErrorCode.TOO_LARGE, this.self,
-						(file.getSize() > largest)
-								? "A blob can have " + largest + " bytes: send fewer files, or smaller chunks"
-								: this.self + " keeps at most " + (quota >> 20)
-										+ " MB of deployed files for one user: delete the files of projects "
-										+ "that nobody needs, and try again in an hour");
+						"A blob can have " + largest + " bytes: send fewer files, or smaller chunks");
 			}
+			checkRoom(room, quota);
 			write(owner, tar.content().readNBytes((int) file.getSize()));
 		}
+		syncNames(owner);
+	}
+
+	/**
+	 * Cuts a stream into blobs of one size, and stores them.
+	 * @param most the bytes after which it reads no further blob
+	 */
+	List<Snapshot.Chunk> storeParts(String owner, InputStream content, int size, long most, long quota)
+			throws IOException {
+		long room = room(owner, quota);
+		long total = 0;
+		List<Snapshot.Chunk> parts = new ArrayList<>();
+		for (byte[] part = content.readNBytes(size); part.length > 0
+				&& total <= most; part = content.readNBytes(size)) {
+			total += part.length;
+			room -= part.length + BLOCK;
+			checkRoom(room, quota);
+			parts.add(new Snapshot.Chunk(Sha256.hex(part), part.length));
+			write(owner, part);
+		}
+		syncNames(owner);
+		return parts;
+	}
+
+	private long room(String owner, long quota) {
+		return quota - files(folderOf(owner)).mapToLong((file) -> file.toFile().length() + BLOCK).sum();
+	}
+
+	private void checkRoom(long room, long quota) {
+		if (room < 0) {
+			throw new EngineException(ErrorCode.TOO_LARGE, this.self,
+					this.self + " keeps at most " + (quota >> 20)
+							+ " MB of deployed files for one user: delete the files of projects "
+							+ "that nobody needs, and try again in an hour");
+		}
+	}
+
+	private void syncNames(String owner) throws IOException {
 		if (Files.exists(folderOf(owner))) {
 			try (FileChannel names = FileChannel.open(folderOf(owner))) {
 				names.force(true);

@@ -73,7 +73,7 @@ public final class SnapshotFilter implements EngineFilter {
 	private Object put(String owner, InputStream archive, SnapshotLimit limit) {
 		try {
 			this.blobs.store(owner, archive, Math.max(Snapshot.LARGEST_CHUNK, limit.files() * ENTRY),
-					owner.isEmpty() ? Long.MAX_VALUE : this.properties.maxSize().toBytes());
+					this.properties.quotaOf(owner));
 			// the sender may still write the empty blocks at the end
 			archive.readNBytes(Snapshot.LARGEST_CHUNK);
 			return Map.of();

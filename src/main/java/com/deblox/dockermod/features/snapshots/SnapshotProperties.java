@@ -37,4 +37,9 @@ public record SnapshotProperties(@DefaultValue("20000") int maxFiles, @DefaultVa
 		return new SnapshotLimit(this.maxFiles / share, this.maxSize.toBytes() / share);
 	}
 
+	/** Returns the bytes of all blobs that one node keeps for an owner. */
+	long quotaOf(String owner) {
+		return owner.isEmpty() ? Long.MAX_VALUE : this.maxSize.toBytes();
+	}
+
 }

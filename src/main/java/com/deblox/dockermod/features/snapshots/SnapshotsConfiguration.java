@@ -14,7 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SnapshotProperties.class)
-@Import(SnapshotFilter.class)
+@Import({ SnapshotFilter.class, SnapshotEditor.class })
 class SnapshotsConfiguration {
 
 	@Bean

@@ -80,6 +80,17 @@ class HostHistoryTests {
 	}
 
 	@Test
+	void marksWhenDeployIsRolledBackNameOnlyItsContainers() {
+		String first = "a".repeat(32);
+		life("c1", "0123456789ab_web-1", Map.of(Labels.PROJECT, "shop", "dockermod.request", first), "create", "start");
+		life("c2", "0123456789ab_web-2", Map.of(Labels.PROJECT, "shop", "dockermod.request", "b".repeat(32)), "create",
+				"start", "destroy");
+		assertThat(marks()).containsExactly("web-1 deployed", "web-2 deployed", "web-2 deploy-failed");
+		life("c0", "web-1", Map.of("oldName", "/web-1.old-" + first.substring(0, 12)), "rename");
+		assertThat(marks()).containsOnlyOnce("web-1 deploy-failed", "web-2 deploy-failed");
+	}
+
+	@Test
 	void restartLoopDisplacesOnlyItsOwnMarks() {
 		life("c1", "web", Map.of(), "create", "start");
 		IntStream.range(0, HostHistory.MOST_MARKS).forEach((i) -> life("c2", "loop", Map.of(), "start"));

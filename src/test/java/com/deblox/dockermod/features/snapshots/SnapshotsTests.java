@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.snapshots;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,6 +90,38 @@ class SnapshotsTests {
 		this.up.remove("a");
 		this.up.forEach((name) -> node(name).tidy(Set.of(ID)));
 		assertThat(this.up).allSatisfy((name) -> assertThat(disk(name).read("ann", CHUNK)).isEqualTo(CONTENT));
+	}
+
+	@Test
+	void replaceWhenFilesShareAChunkChangesOnlyThatFile() throws IOException {
+		List<Snapshot.Entry> entries = List.of(new Snapshot.Entry("", Snapshot.Type.FOLDER, 0, 0, 0, 0, ""),
+				file("/a", "the"), file("/b", " pass"), file("/c", "word"));
+		byte[] index = JsonMapper.shared()
+			.writeValueAsBytes(new Snapshot(entries, List.of(new Snapshot.Chunk(CHUNK, CONTENT.length))));
+		node("a").store("ann", TarStream.ofBlobs("", List.of(Sha256.hex(index)), (id) -> index));
+		String id = editor().replace(new SnapshotId("ann", "shop", Sha256.hex(index)), "/b",
+				new ByteArrayInputStream(" last ".getBytes(StandardCharsets.UTF_8)));
+		SnapshotId changed = new SnapshotId("ann", "shop", id);
+		Snapshot read = node("c").index(changed);
+		assertThat(read.entries()).endsWith(file("/a", "the"), file("/b", " last "), file("/c", "word"));
+		assertThat(read.chunks())
+			.map((chunk) -> new String(node("c").read(changed, chunk.id()), StandardCharsets.UTF_8))
+			.containsExactly("the", " last ", "word");
+	}
+
+	@Test
+	void createWhenTheFileExceedsTheLimitRefusesIt() {
+		assertThatExceptionOfType(EngineException.class)
+			.isThrownBy(() -> editor().create("ann", new ByteArrayInputStream(new byte[200_000])))
+			.withMessageContaining("The file is too large");
+	}
+
+	private SnapshotEditor editor() {
+		return new SnapshotEditor(disk("b"), node("b"), new SnapshotProperties(100, DataSize.ofMegabytes(1)));
+	}
+
+	private static Snapshot.Entry file(String name, String text) {
+		return new Snapshot.Entry(name, Snapshot.Type.FILE, 1, 2, 3, text.length(), Sha256.hex(text));
 	}
 
 	@Test

@@ -47,6 +47,7 @@ import com.deblox.dockermod.features.moves.Rebalancer;
 import com.deblox.dockermod.features.problems.ProblemFixtures;
 import com.deblox.dockermod.features.problems.Problems;
 import com.deblox.dockermod.features.secrets.Secrets;
+import com.deblox.dockermod.features.snapshots.SnapshotEditor;
 import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.features.updates.UpdateBeans;
 import com.deblox.dockermod.frontends.actions.ActionFixtures;
@@ -279,6 +280,11 @@ public abstract class ServedApi {
 		@Bean
 		Projects projects(TestNode node, ClusterEngine cluster) {
 			return ComposeFixtures.projects(node.hazelcast, cluster);
+		}
+
+		@Bean
+		SnapshotEditor snapshotEditor() {
+			return mock();
 		}
 
 		@Bean
