@@ -156,14 +156,15 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
 				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
-				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null);
+				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null,
+				(this.kind == Kind.DEPLOY_FAILED) ? this.name.split(" ", 2)[0] : null);
 	}
 
 	/** What one client sees of a problem. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Shown(String kind, String dockerInstance, String since, String summary, @Nullable String containerId,
 			@Nullable String name, @Nullable String owner, @Nullable Integer restarts, @Nullable String reason,
-			@Nullable String output) {
+			@Nullable String output, @Nullable String project) {
 	}
 
 	/** The kinds of problems, the most severe first. */
