@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterEvent } from '../src/api/types';
-import { happeningsOf, scaleOf } from '../src/history/series';
+import { byName, happeningsOf, scaleOf } from '../src/history/series';
 import { foldEvents, isTemporary } from '../src/history/temporary';
 
 const PROJECT = { 'com.docker.compose.project': 'shop' };
@@ -46,6 +46,19 @@ describe('temporary containers', () => {
   it('show the new replica of a deploy under its name', () => {
     expect(fold('a 2 started 0123456789ab_web', 'a 1 renamed web.old-0123456789ab web', 'a 2 renamed web 0123456789ab_web', 'a 1 died web.old-0123456789ab')).toEqual(['a started web']);
   });
+
+  const [OLD, NEW] = ['0123456789ab', 'ba9876543210'];
+  const begin = [`a ${NEW} created ${OLD}_web`, `a ${NEW} started ${OLD}_web`];
+
+  it('leave one line of a deploy', () => {
+    const end = [`a ${OLD} renamed web.old-${NEW} web`, `a ${OLD} died web.old-${NEW}`, `a ${NEW} renamed web ${OLD}_web`, `a ${OLD} removed web.old-${NEW}`];
+    expect(fold(...begin)).toEqual(['a deploying web']);
+    expect(fold(...begin, ...end, `a ${NEW} died web`)).toEqual(['a deployed web', 'a died web']);
+  });
+
+  it('show that a deploy has failed, and the end of its replica', () => {
+    expect(fold(...begin, `a ${NEW} died ${OLD}_web`, `a ${NEW} removed ${OLD}_web`)).toEqual(['a deploy-failed web', 'a died web']);
+  });
 });
 
 describe('charts', () => {
@@ -53,6 +66,13 @@ describe('charts', () => {
     expect(scaleOf(0, true)).toEqual({ top: 4096, tick: 1024 });
     expect(scaleOf(100, false)).toEqual({ top: 100, tick: 25 });
     expect(scaleOf(0.2, false)).toEqual({ top: 1, tick: 0.5 });
+  });
+
+  it('have one line for a replica, and no green mark of a failed deploy', () => {
+    const track = (containerId: string, memory: (number | null)[]) => ({ containerId, name: 'web', cpu: memory, memory });
+    expect(byName([track('1', [1, 2, null, null]), track('2', [null, 3, 4, null])]).map(({ memory }) => memory)).toEqual([[1, 5, 4, null]]);
+    const marks = ['deployed', 'deploy-failed'].map((kind) => ({ time: new Date(0).toISOString(), kind, containerId: '2', name: 'web' }));
+    expect(happeningsOf(marks).map(({ kind }) => kind)).toEqual(['deploy-failed']);
   });
 
   it('have one mark for a deploy', () => {

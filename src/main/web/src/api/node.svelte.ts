@@ -1,3 +1,4 @@
+import { readable } from '../shared/format';
 import type { Me, Right } from './types';
 
 /** An answer with an error, in the node's or the daemon's own words. */
@@ -7,7 +8,7 @@ export class Refusal extends Error {
     readonly status: number,
     readonly requestId: string,
   ) {
-    super(message);
+    super(readable(message));
   }
 }
 

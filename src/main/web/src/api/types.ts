@@ -69,6 +69,9 @@ export interface Problem {
   summary: string;
   containerId?: string;
   name?: string;
+  owner?: string;
+  /** That of a failed deploy. */
+  project?: string;
   reason?: string;
   output?: string;
 }

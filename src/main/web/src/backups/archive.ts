@@ -2,6 +2,9 @@
 export interface Manifest {
   complete?: boolean;
   errors?: string[];
+  project?: { name: string };
+  volumes?: { Name: string }[];
+  folders?: string[];
 }
 
 const BLOCK = 512;

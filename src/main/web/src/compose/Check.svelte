@@ -88,7 +88,7 @@
 <h2>What will change</h2>
 <div aria-live="polite">
   {#if error}
-    <Warning tone="bad" text={error} />
+    <Warning tone="bad" text={mistake?.message ?? error} />
   {:else if isTaken}
     <p class="bad">This host already has a project {project.name}: <a href={addressOf(project)}>open it</a>, or choose another name.</p>
   {:else if checked}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download';
+  import Eye from '@lucide/svelte/icons/eye';
   import FilePlus from '@lucide/svelte/icons/file-plus';
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import Trash from '@lucide/svelte/icons/trash';
@@ -10,8 +11,10 @@
   import { saveFile } from '../shared/save';
   import Warning from '../shared/Warning.svelte';
   import CodeEditor from './CodeEditor.svelte';
+  import { concealed, isConfidential } from './conceal';
   import { convert, isDockerRun } from './docker-run';
   import { placeOf, textOf } from './files';
+  import Mounted from './Mounted.svelte';
   import type { Mistake } from './outline';
   import type { Project } from './project.svelte';
 
@@ -19,14 +22,16 @@
 
   let chosen = $state('');
   let newName = $state<string>();
-  let code: CodeEditor;
+  let code = $state<CodeEditor>();
   /** What the last conversion of a command has left out. */
   let left = $state.raw<string[]>();
   let picker: HTMLInputElement;
+  let revealed = $state<Record<string, boolean>>({});
 
   const names = $derived(Object.keys(project.files));
   const name = $derived(names.includes(chosen) ? chosen : (names[0] ?? ''));
   const text = $derived(project.files[name] ?? '');
+  const isHidden = $derived(!revealed[name] && Boolean(project.saved[name]?.trim()) && isConfidential(name, project.files));
   const isCommand = $derived(/\.ya?ml$/.test(name) && isDockerRun(text));
   const hint = $derived(name.includes('.env') ? 'NAME=value' : name === names[0] ? 'Paste a compose file or a docker run command, or drop files here.' : '');
 
@@ -39,8 +44,9 @@
   export async function show(): Promise<void> {
     if (mistake) {
       chosen = mistake.file;
+      revealed[chosen] = true;
       await tick();
-      code.goTo(mistake.line);
+      code?.goTo(mistake.line);
     }
   }
 
@@ -63,9 +69,14 @@
   async function open(files: File[]): Promise<void> {
     for (const file of files) {
       try {
-        const content = await textOf(file);
-        await add(placeOf(file.name, content, project.files));
-        project.files[chosen] = content;
+        // compose reads a YAML or env file itself, and can mount any other one
+        const content = await textOf(file).catch((failure: unknown) => (/\.(ya?ml|env)$/.test(file.name) ? Promise.reject(failure) : undefined));
+        if (content === undefined || content.includes('\0')) {
+          await project.upload(file, file.name);
+        } else {
+          await add(placeOf(file.name, content, project.files));
+          project.files[chosen] = content;
+        }
       } catch (failure) {
         notices.fail((failure as Error).message);
       }
@@ -109,9 +120,17 @@
       <Warning tone={left.length > 0 ? 'warn' : 'good'} text={left.length > 0 ? `The command is now a compose file. Not converted: ${left.join('; ')}` : 'The command is now a compose file, with all its flags.'} />
     </div>
   {/if}
-  <div class="text" ondropcapture={drop}>
-    <CodeEditor bind:this={code} {name} {text} {hint} mistake={mistake?.file === name ? mistake : undefined} onchange={change} />
-  </div>
+  {#if isHidden}
+    <div class="card">
+      <pre>{concealed(name, text).trimEnd()}</pre>
+      <div><button onclick={() => (revealed[name] = true)}><Eye /> Show and edit the values</button></div>
+    </div>
+  {:else}
+    <div class="text" style:--lines={text.split('\n').length} ondropcapture={drop}>
+      <CodeEditor bind:this={code} {name} {text} {hint} mistake={mistake?.file === name ? mistake : undefined} onchange={change} />
+    </div>
+  {/if}
+  <Mounted {project} />
 </div>
 
 {#if newName !== undefined}
@@ -128,12 +147,27 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-2);
-    height: max(22rem, 100dvh - var(--around, 16.5rem));
   }
 
+  /* on a narrow screen, the plan follows below, so a short file takes only the room of its lines */
   .text {
-    flex: 1;
-    min-height: 8rem;
+    height: clamp(7rem, var(--lines) * 1.5rem + 2.5rem, 55dvh);
+  }
+
+  @media (width >= 60rem) {
+    .text {
+      height: max(20rem, 100dvh - var(--around, 16.5rem) - 2.5rem);
+    }
+
+    .text:not(:last-child) {
+      height: max(16rem, 100dvh - 30rem);
+    }
+  }
+
+  pre {
+    line-height: 1.6;
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
   }
 
   button {

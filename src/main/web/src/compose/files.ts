@@ -3,6 +3,9 @@ export type Files = Record<string, string>;
 
 export const MAIN = 'compose.yaml';
 
+/** The options of `dockermod deploy`, which the cluster keeps as one more file. */
+export const OPTIONS = '.dockermod.json';
+
 /** The node has the same limit for all files together. */
 const MOST_BYTES = 120_000;
 
@@ -49,4 +52,14 @@ export function withLine(lines: string[], line: string): string[] {
   const subject = /^((?:Container|Network|Volume|Image) \S+|[0-9a-f]{12}|\S+(?= Pulled)) /.exec(line)?.[0];
   const at = subject ? lines.findIndex((each) => each.startsWith(subject)) : -1;
   return at < 0 ? [...lines.slice(-999), line] : lines.map((each, i) => (i === at ? line : each));
+}
+
+/** The id of the snapshot of each mounted path that is not among the texts. */
+export function snapshotsIn(files: Files): Record<string, string> {
+  try {
+    return (JSON.parse(files[OPTIONS] ?? '{}') as { snapshots?: Record<string, string> }).snapshots ?? {};
+  } catch {
+    // the check names the malformed file
+    return {};
+  }
 }

@@ -9,7 +9,7 @@ export interface Place {
 }
 
 /** The address of a project's screen, or of one of its tabs. */
-export function addressOf({ name, host, owner }: Place, tab: '' | 'files' | 'history' = ''): string {
+export function addressOf({ name, host, owner }: Place, tab: '' | 'files' | 'secrets' | 'history' = ''): string {
   const query = new URLSearchParams({ ...(host && { node: host }), ...(owner && { owner }) });
   return `/ui/projects/${encodeURIComponent(name)}${tab && `/${tab}`}${query.size > 0 ? `?${query}` : ''}`;
 }
@@ -19,7 +19,7 @@ export function filesOf(name: string, host: string): string {
   return addressOf({ name, host }, 'files');
 }
 
-export function placeOfContainer({ labels, dockerInstance, owner }: Container): Place | undefined {
+export function placeOfContainer({ labels, dockerInstance, owner }: Pick<Container, 'labels' | 'dockerInstance' | 'owner'>): Place | undefined {
   const name = labels['com.docker.compose.project'];
   return name ? { name, host: labels['dockermod.home'] || dockerInstance, owner: node.me?.role === 'user' ? undefined : owner } : undefined;
 }
@@ -28,4 +28,9 @@ export function placeOfContainer({ labels, dockerInstance, owner }: Container): 
 export function projectOf(container: Container): string | undefined {
   const place = placeOfContainer(container);
   return place && addressOf(place);
+}
+
+/** The path of Docker's list of a project's containers or volumes. Unlike the page's own list, it has all labels. */
+export function listingOf(kind: 'containers/json' | 'volumes', project: string): string {
+  return `/${kind}?${new URLSearchParams({ ...(kind !== 'volumes' && { all: '1' }), filters: JSON.stringify({ label: [`com.docker.compose.project=${project}`] }) })}`;
 }

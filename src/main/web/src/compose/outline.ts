@@ -45,7 +45,7 @@ export function locate(message: string, files: Files): Mistake | undefined {
   for (const file of named.length > 0 ? named : names) {
     const line = lineOf(message, files[file] ?? '', named.length > 0 || names.length === 1);
     if (line) {
-      return { file, line, message };
+      return { file, line, message: message.replace(/\b(line) \d+/i, `$1 ${line}`) };
     }
   }
   return undefined;

@@ -1,6 +1,6 @@
 import { node } from '../api/node.svelte';
 import { type Run, statesOf } from '../projects/run';
-import { type Files, MAIN } from './files';
+import { type Files, MAIN, OPTIONS, snapshotsIn } from './files';
 
 interface Opened {
   dockerInstance: string;
@@ -12,9 +12,6 @@ interface Opened {
   /** An older node does not keep them. */
   previous?: Files;
 }
-
-/** The options of `dockermod deploy`, which the cluster keeps as one more file. */
-export const OPTIONS = '.dockermod.json';
 
 /** A run that is over arrives within this time, and is never shown as under way. */
 const REPLAY = 300;
@@ -80,9 +77,11 @@ export class Project {
   /** The request for a deploy, and the verb of its preview. Both verbs roll out in the same way. */
   get order(): { verb: string; preview: string; body: object } {
     const { [OPTIONS]: options = '{}', ...files } = this.files;
-    if (this.pulls && this.canPull) {
+    // only a deploy writes an uploaded file into a folder of the host
+    const hasUploads = this.isOnHost && differ(snapshotsIn(this.files), snapshotsIn(this.saved));
+    if ((this.pulls && this.canPull) || hasUploads) {
       try {
-        return { verb: 'deploy', preview: 'deploy/preview', body: { files, options: JSON.parse(options) as unknown, pull: 'always', recreate: this.recreate } };
+        return { verb: 'deploy', preview: 'deploy/preview', body: { files, options: JSON.parse(options) as unknown, pull: this.pulls ? 'always' : 'missing', recreate: this.recreate } };
       } catch {
         // the check of the other verb names the malformed file
       }
@@ -124,6 +123,23 @@ export class Project {
       }
     }
     this.files[name] ??= this.saved[name] ?? '';
+  }
+
+  /**
+   * Sends a file that is no text, which the next deploy mounts.
+   * @param root the mounted path
+   * @param entry the path of the file below it, or empty if the file itself is mounted
+   */
+  async upload(file: Blob, root: string, entry = ''): Promise<void> {
+    if (!this.canPull) {
+      throw new Error(`The project has its files in a folder of ${this.host}: copy the file there.`);
+    }
+    const base = snapshotsIn(this.files)[root];
+    const { id } = await node.json<{ id: string }>(this.path('snapshots', base ? { base, file: entry } : {}), { method: 'POST', body: file });
+    const options = JSON.parse(this.files[OPTIONS] || '{}') as object;
+    this.files[OPTIONS] = `${JSON.stringify({ ...options, snapshots: { ...snapshotsIn(this.files), [root]: id } }, undefined, 2)}\n`;
+    // a text would take the place of the upload
+    delete this.files[(root + entry).replace(/^\.\//, '')];
   }
 
   /** Deploys the files of the editor, and calls back when the host has accepted them. Throws its refusal. */

@@ -1,6 +1,8 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import uPlot from 'uplot';
   import 'uplot/dist/uPlot.min.css';
+  import { theme } from '../frame/theme.svelte';
   import { colourOf, COLOURS, scaleOf, type Happening, type Values } from '../history/series';
   import { bytes, percent, timeOfDay } from '../shared/format';
 
@@ -28,6 +30,8 @@
 
   /** The pointer is on a mark within this many pixels. */
   const NEAR = 8;
+
+  const dark = new MediaQuery('prefers-color-scheme: dark');
 
   let width = $state(0);
   let pointed = $state<number>();
@@ -119,6 +123,8 @@
   }
 
   $effect(() => {
+    // a canvas keeps its colours
+    void [theme.choice, dark.current];
     const created = isShown ? create(colours.split(',')) : undefined;
     chart = created;
     return () => created?.destroy();

@@ -71,7 +71,7 @@
       return steps.map((time) => highest.get(time) ?? null);
     };
     const own = { name: 'this container', values: [...past(true), ...points.map((point) => point[figure])] };
-    const others = { name: 'others of its name', values: [...past(false), ...points.map(() => null)], colour: '#86929e' };
+    const others = { name: 'replaced containers', values: [...past(false), ...points.map(() => null)], colour: '#86929e' };
     return others.values.some((value) => value !== null) ? [own, others] : [own];
   }
 

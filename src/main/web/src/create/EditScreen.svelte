@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { node, Refusal } from '../api/node.svelte';
+  import { addressOf, placeOfContainer } from '../compose/link';
   import { reasonIn } from '../list/actions.svelte';
   import { OWNER_LABEL } from '../people/limits';
   import LimitsPreview from '../people/LimitsPreview.svelte';
@@ -44,6 +45,7 @@
   const needs = $derived(old && needsOf(merge({ HostConfig: old.HostConfig }, ((message as Spec | undefined)?.spec ?? {}) as Spec), old.State.Running));
   const owner = $derived(old?.Config.Labels?.[OWNER_LABEL]);
   const project = $derived(old?.Config.Labels?.['com.docker.compose.project']);
+  const place = $derived(placeOfContainer({ labels: old?.Config.Labels ?? {}, dockerInstance: on, owner }));
 
   $effect(() => {
     void node.returns;
@@ -135,7 +137,7 @@
       </p>
       {#if project}
         <Warning text="The next deploy of {project} can undo this.">
-          {#snippet actions()}<a href="/ui/compose/{encodeURIComponent(project)}">Edit its compose file</a>{/snippet}
+          {#snippet actions()}{#if place}<a href={addressOf(place, place.owner ? '' : 'files')}>{place.owner ? 'Open the project' : 'Edit its compose file'}</a>{/if}{/snippet}
         </Warning>
       {/if}
       {#if owner}<LimitsPreview {needs} {owner} replaces={old.Id} />{/if}

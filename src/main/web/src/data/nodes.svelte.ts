@@ -13,6 +13,9 @@ class Nodes {
   all = $state.raw<ClusterNode[]>([]);
   isLoaded = $state(false);
 
+  /** The hosts of the cluster whose containers nobody can reach. */
+  readonly down = $derived(this.all.filter(({ state, registered }) => state !== 'up' && registered));
+
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   start(): void {

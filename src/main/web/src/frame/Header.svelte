@@ -16,10 +16,13 @@
   import Users from '@lucide/svelte/icons/users';
   import { node } from '../api/node.svelte';
   import { events } from '../data/events.svelte';
+  import { nodes } from '../data/nodes.svelte';
+  import Badge from '../shared/Badge.svelte';
   import { person } from '../shared/format';
   import Mark from '../shared/Mark.svelte';
   import Menu from '../shared/Menu.svelte';
   import { route } from '../shared/route.svelte';
+  import { describeNode } from '../shared/state';
   import { theme } from './theme.svelte';
 
   const SCREENS = [
@@ -75,9 +78,17 @@
   </div>
   {#if node.me}
     <div class="right">
-      <span class="asked soft" title="{node.name} answers this page. Any other node can take its place.">
-        <Mark shape={isLive ? 'on' : 'changing'} tone={isLive ? 'good' : 'warn'} />{isLive ? 'live' : 'waiting'}
-      </span>
+      {#if isLive && nodes.down[0]}
+        {@const { dockerInstance: name, state } = nodes.down[0]}
+        {@const isOne = nodes.down.length === 1}
+        <a class="down" href={role === 'reader' ? '/ui/' : `/ui/nodes${isOne ? `/${name}` : ''}`}>
+          <Badge {...describeNode({ state })} text={isOne ? `${name} ${state === 'lost' ? 'lost' : 'down'}` : `${nodes.down.length} hosts down`} />
+        </a>
+      {:else}
+        <span class="asked soft" title="{node.name} answers this page. Any other node can take its place.">
+          <Mark shape={isLive ? 'on' : 'changing'} tone={isLive ? 'good' : 'warn'} />{isLive ? 'live' : 'waiting'}
+        </span>
+      {/if}
       <Menu label="{me}: your session, and the theme">
         {#snippet button()}<CircleUser /><span class="cut me">{me}</span><ChevronDown />{/snippet}
         <p>
@@ -159,6 +170,15 @@
     gap: 2px;
     align-items: center;
     white-space: nowrap;
+  }
+
+  .down {
+    display: flex;
+    align-items: center;
+    min-width: 0;
+    max-width: 11rem;
+    min-height: 24px;
+    text-decoration: none;
   }
 
   .me {

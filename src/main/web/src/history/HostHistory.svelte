@@ -6,7 +6,7 @@
   import Consumers from './Consumers.svelte';
   import Happenings from './Happenings.svelte';
   import { History } from './history.svelte';
-  import { beginOf, COLOURS, happeningsOf, peakOf, timesOf, type Track } from './series';
+  import { beginOf, byName, COLOURS, happeningsOf, peakOf, timesOf, type Track } from './series';
   import { isTemporary } from './temporary';
 
   let { name }: { name: string } = $props();
@@ -18,6 +18,7 @@
   const part = $derived(history.nodes?.[0]);
   const host = $derived(part?.host);
   const tracks = $derived((part?.containers ?? []).filter(isWorthShowing));
+  const named = $derived(byName(tracks));
   const times = $derived(part && host ? timesOf(part, host.memory) : []);
   const begin = $derived(beginOf(times, [host?.memory ?? [], ...tracks.map(({ memory }) => memory)]));
   const chosen = $derived(picked !== undefined && picked >= begin ? picked : undefined);
@@ -31,7 +32,7 @@
   }
 
   function largest(figure: 'cpu' | 'memory') {
-    return tracks
+    return named
       .map((track) => ({ id: track.containerId, name: track.name, values: track[figure], peak: peakOf(track[figure]).value }))
       .sort((a, b) => b.peak - a.peak)
       .slice(0, COLOURS.length);
@@ -45,7 +46,7 @@
     return lines.map((line) => ({ ...line, colour: line.colour ?? free.shift() }));
   });
 
-  const titleOf = (figure: string) => `${figure} of ${tracks.length === 1 ? tracks[0]!.name : tracks.length > COLOURS.length ? 'the top containers' : 'containers'}`;
+  const titleOf = (figure: string) => `${figure} of ${named.length === 1 ? named[0]!.name : named.length > COLOURS.length ? 'the top containers' : 'containers'}`;
 </script>
 
 <div class="bar">

@@ -49,7 +49,7 @@ const SHORTEST = 300;
 const TOGETHER = 30;
 const NAMED = 3;
 
-const WORDS: Record<string, string> = { 'out-of-memory': 'ran out of memory', 'moved-away': 'stopped for a move', 'failed-over': 'failed over' };
+const WORDS: Record<string, string> = { 'deploy-failed': 'rolled back after a failed deploy', 'out-of-memory': 'ran out of memory', 'moved-away': 'stopped for a move', 'failed-over': 'failed over' };
 
 /** The time of each value, in seconds since 1970. */
 export function timesOf({ start = '', step = 0 }: NodeHistory, values: Values): number[] {
@@ -68,10 +68,24 @@ export function peakOf(values: Values): { value: number; index: number } {
   return { value, index: values.indexOf(value) };
 }
 
+/** Joins the containers of one name and owner, so that a replica keeps one line through its deploys. Side by side, they add up. */
+export function byName(tracks: Track[]): Track[] {
+  const joined = new Map<string, Track>();
+  const sum = (one: Values, other: Values) => one.map((value, i) => (value === null ? (other[i] ?? null) : value + (other[i] ?? 0)));
+  for (const track of tracks) {
+    const key = `${track.owner}/${track.name}`;
+    const known = joined.get(key);
+    joined.set(key, known ? { ...known, cpu: sum(known.cpu, track.cpu), memory: sum(known.memory, track.memory) } : track);
+  }
+  return [...joined.values()];
+}
+
 /** Groups marks, the newest first. */
 export function happeningsOf(marks: Mark[]): Happening[] {
   const groups: { time: number; kind: string; from?: string; names: string[] }[] = [];
-  for (const mark of marks.toSorted((a, b) => Date.parse(a.time) - Date.parse(b.time))) {
+  const failed = new Set(marks.filter(({ kind }) => kind === 'deploy-failed').map(({ containerId }) => containerId));
+  const kept = marks.filter(({ kind, containerId }) => kind !== 'deployed' || !failed.has(containerId));
+  for (const mark of kept.toSorted((a, b) => Date.parse(a.time) - Date.parse(b.time))) {
     const time = Date.parse(mark.time) / 1000;
     const group = groups.findLast(({ kind, from }) => kind === mark.kind && from === mark.from);
     if (group && time - group.time < TOGETHER) {
@@ -90,7 +104,7 @@ export function happeningsOf(marks: Mark[]): Happening[] {
 
 /** The colour of a mark: trouble, a restart, a change of host, or a new container. */
 export function colourOf(kind: string): string {
-  return kind === 'out-of-memory' || kind === 'failed-over' ? '#d64545' : kind === 'restarted' ? '#c98200' : kind.startsWith('moved') ? '#a163d6' : '#2e9e6b';
+  return kind === 'out-of-memory' || kind === 'failed-over' || kind === 'deploy-failed' ? '#d64545' : kind === 'restarted' ? '#c98200' : kind.startsWith('moved') ? '#a163d6' : '#2e9e6b';
 }
 
 /** The top of a scale and the distance of its ticks: round numbers, which for bytes are powers of two. */

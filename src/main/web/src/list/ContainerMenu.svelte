@@ -38,7 +38,7 @@
     {#if project}<button onclick={() => moves.ask('project', project, [container.dockerInstance])}><ArrowLeftRight />Move its project …</button>{/if}
     <button onclick={() => backup.ask({ kind: 'container', name: container.name, from: container.dockerInstance })}><Archive />Back up …</button>
   {/if}
-  {#if node.may('create') && project}<a href={composeFileOf(container)}><Pencil />Edit the compose file</a>{/if}
+  {#if node.may('create') && composeFileOf(container)}<a href={composeFileOf(container)}><Pencil />Edit the compose file</a>{/if}
   <button onclick={() => copy(commandFor(likely, [container]))}><Copy /><span class="cut">Copy “{commandFor(likely, [container])}”</span></button>
   <button onclick={() => copy(container.containerId)}><Copy />Copy the ID</button>
 </Menu>

@@ -12,6 +12,7 @@
   import { projectOf } from '../compose/link';
   import { nodes } from '../data/nodes.svelte';
   import { moves } from '../moves/moves.svelte';
+  import Health from '../shared/Health.svelte';
   import IconButton from '../shared/IconButton.svelte';
   import Menu from '../shared/Menu.svelte';
   import { ACTIONS, actions } from './actions.svelte';
@@ -32,7 +33,6 @@
   let { name, members, columns, isOpen, isActive, ontoggle }: Props = $props();
 
   const known = $derived(members.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)));
-  const running = $derived(known.filter(({ state }) => state === 'running').length);
   const title = $derived(name || 'Without a project');
   const main = $derived(known.some(ACTIONS.stop.fits) ? 'stop' : 'start');
   const logs = $derived(`/ui/logs?q=project:${encodeURIComponent(name)}`);
@@ -44,9 +44,7 @@
     {#if isOpen}<ChevronDown />{:else}<ChevronRight />{/if}
     <strong class="cut">{title}</strong>
   </button>
-  <span class="badge {running === members.length ? 'good' : 'soft'}">
-    {running < members.length ? `${running} of ` : ''}{members.length} running{known.length < members.length ? `, ${members.length - known.length} unknown` : ''}
-  </span>
+  <Health {members} />
   {#if name}
     <span class="buttons">
       <span>{#if node.may('logs')}<IconButton icon={ScrollText} {tabindex} href={logs} label="Logs of {name}" />{/if}</span>
@@ -59,7 +57,7 @@
           {#snippet button()}<Ellipsis />{/snippet}
           <a href={projectOf(members[0]!)}><Layers />Open the project</a>
           <a href={logs}><ScrollText />Logs</a>
-          {#if node.may('create')}<a href={composeFileOf(members[0]!)}><Pencil />Edit the compose file</a>{/if}
+          {#if node.may('create') && composeFileOf(members[0]!)}<a href={composeFileOf(members[0]!)}><Pencil />Edit the compose file</a>{/if}
           {#each ['start', 'restart', 'stop'] as const as action (action)}
             {@const Icon = ICONS[action]}
             {#if known.some(ACTIONS[action].fits)}<button onclick={() => actions.beginForProject(action, members)}><Icon />{ACTIONS[action].verb} all</button>{/if}

@@ -6,7 +6,7 @@
   import { stats } from '../data/stats.svelte';
   import { toggle } from '../data/search';
   import { clock } from '../shared/clock.svelte';
-  import { age, bytes, count, diskSpace } from '../shared/format';
+  import { ago, bytes, count, diskSpace } from '../shared/format';
   import { route } from '../shared/route.svelte';
   import { describeNode } from '../shared/state';
   import Mark from '../shared/Mark.svelte';
@@ -41,12 +41,12 @@
       {@const state = describeNode(node)}
       {@const load = node.state === 'up' ? stats.nodes[node.dockerInstance] : undefined}
       {@const isChosen = query.split(/\s+/).includes(`node:${node.dockerInstance}`)}
-      <li class="panel" class:chosen={isChosen}>
+      <li class="panel" class:chosen={isChosen} class:down={state.tone === 'bad'}>
         <div class="title">
           <Mark shape={state.shape} tone={state.tone} />
           {#if asked.me?.role === 'reader'}<strong class="cut">{node.dockerInstance}</strong>{:else}<a class="cut" href="/ui/nodes/{node.dockerInstance}">{node.dockerInstance}</a>{/if}
           {#if state.tone !== 'good'}
-            <span class="cut {state.tone}">{state.text}{node.state === 'up' ? '' : `, ${age(Date.parse(node.since), clock.now)}`}</span>
+            <span class="cut {state.tone}">{state.text}{node.state === 'up' ? '' : ` ${ago(Date.parse(node.since), clock.now)}`}</span>
           {/if}
           <button
             class="plain"
@@ -62,7 +62,7 @@
             <Meter label="CPU" value={load.cpu} max={100} />
             <Meter label="Memory" value={load.memory} max={load.memoryTotal ?? 0} text={load.memoryTotal ? undefined : bytes(load.memory)} />
           {/if}
-          {#if node.diskTotal}<Meter label="Disk" value={node.diskTotal - (node.diskFree ?? 0)} max={node.diskTotal} />{/if}
+          {#if node.diskTotal && node.state !== 'lost'}<Meter label="Disk" value={node.diskTotal - (node.diskFree ?? 0)} max={node.diskTotal} />{/if}
         </div>
       </li>
     {/each}
@@ -94,6 +94,11 @@
     min-width: 0;
     max-width: min(32rem, 100%);
     padding: var(--space-1) var(--space-3) var(--space-3);
+  }
+
+  .down {
+    background: var(--bad-back);
+    border-color: color-mix(in srgb, var(--bad) 30%, var(--panel));
   }
 
   .chosen {

@@ -8,10 +8,12 @@
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { MediaQuery } from 'svelte/reactivity';
+  import { node } from '../api/node.svelte';
   import type { Problem } from '../api/types';
+  import { addressOf } from '../compose/link';
   import { causeIn } from '../container/inspect';
   import { containers } from '../data/containers.svelte';
-  import { count, exact, number, timeOfDay } from '../shared/format';
+  import { count, exact, number, readable, timeOfDay } from '../shared/format';
   import { screenOf } from './links';
 
   const narrow = new MediaQuery('width < 34rem');
@@ -23,11 +25,17 @@
 
   $effect(() => problems.watch());
 
-  function linkTo({ containerId, name = '', dockerInstance }: Problem): string {
+  function linkTo({ containerId, name = '', dockerInstance, project, owner }: Problem): string {
+    if (project) {
+      return addressOf({ name: project, host: dockerInstance, owner: node.me?.role === 'user' ? undefined : owner });
+    }
     return containerId ? screenOf({ containerId, name, dockerInstance }) : `/ui/nodes/${dockerInstance}`;
   }
 
-  function detailOf({ output, reason, containerId, dockerInstance }: Problem): string {
+  function detailOf({ output, reason, containerId, dockerInstance, kind }: Problem): string {
+    if (kind === 'deploy-failed') {
+      return readable(output?.replace(/( Its last lines:)?\n[^]*/, '') ?? '');
+    }
     const away = containerId ? undefined : containers.nodes.find((each) => each.dockerInstance === dockerInstance);
     return output ?? (reason && causeIn(reason)) ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
   }

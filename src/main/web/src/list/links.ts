@@ -12,8 +12,8 @@ export function editorOf({ dockerInstance, name }: Container): string {
   return `/ui/edit/${dockerInstance}/${name}`;
 }
 
-/** The address of the compose file of a container's project, if it has one. */
+/** The address of the compose file of a container's project, if the person may open one. */
 export function composeFileOf(container: Container): string | undefined {
   const place = placeOfContainer(container);
-  return place && addressOf(place, 'files');
+  return place && !place.owner ? addressOf(place, 'files') : undefined;
 }

@@ -89,11 +89,12 @@
 </PageHeading>
 
 {#if node.state === 'lost'}
-  <Warning tone="bad" text="{name} has not answered since {exact(node.since)}.">
+  <Warning tone="bad" text="{name} has not answered since {exact(node.since)}." open>
     <p>Its containers may still run. Look at the host, its network and the service: <code>systemctl status dockermod</code></p>
+    <p>If the host is gone for good, <em>Unregister</em> frees the names of its containers and volumes.</p>
   </Warning>
 {:else if node.state === 'engine-down'}
-  <Warning tone="bad" text="The Docker engine of {name} has not answered since {exact(node.since)}."><p>On the host: <code>systemctl status docker</code></p></Warning>
+  <Warning tone="bad" text="The Docker engine of {name} has not answered since {exact(node.since)}." open><p>On the host: <code>systemctl status docker</code></p></Warning>
 {/if}
 
 {#if drain}

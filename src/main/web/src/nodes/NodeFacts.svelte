@@ -15,7 +15,7 @@
 
 <dl>
   {#if node.containers !== undefined}
-    <div><dt>Containers</dt><dd><a href="/ui/?q=node:{node.dockerInstance}">{counts.running} of {counts.all} running</a></dd></div>
+    <div><dt>Containers</dt><dd><a href="/ui/?q=node:{node.dockerInstance}">{node.state === 'up' ? `${counts.running} of ${counts.all} running` : `${counts.all} unreachable`}</a></dd></div>
   {/if}
   {#each facts as [title, value] (title)}
     {#if value}<div><dt>{title}</dt><dd>{value}</dd></div>{/if}

@@ -3,6 +3,7 @@
   import { linesOf } from '../api/lines';
   import { node } from '../api/node.svelte';
   import type { ClusterEvent } from '../api/types';
+  import { addressOf, placeOfContainer } from '../compose/link';
   import { events } from '../data/events.svelte';
   import { foldEvents } from '../history/temporary';
   import { screenOf } from '../list/links';
@@ -43,11 +44,16 @@
     return screenOf({ name, containerId, dockerInstance });
   }
 
+  function projectLink({ labels = {}, dockerInstance }: ClusterEvent): string | undefined {
+    const place = placeOfContainer({ labels, dockerInstance, owner: labels['dockermod.owner'] || undefined });
+    return place && addressOf(place, 'history');
+  }
+
   function toneOf({ event, exitCode, health }: ClusterEvent): string {
-    if (exitCode || health === 'unhealthy' || /-(lost|down)$/.test(event)) {
+    if (exitCode || health === 'unhealthy' || /-(lost|down|failed)$/.test(event)) {
       return 'bad';
     }
-    return health === 'healthy' || /-(started|up|back|joined)$/.test(event) ? 'good' : 'soft';
+    return health === 'healthy' || /(-(started|up|back|joined)|^deployed)$/.test(event) ? 'good' : 'soft';
   }
 
   /** Reads the events before this moment. */
@@ -89,12 +95,12 @@
       {#each shown as event (event.id)}
         <tr>
           <td class="soft" title={exact(event.time)}>{timeOfDay(event.time)}</td>
-          <td>{event.dockerInstance}</td>
+          <td>{event.hosts ?? event.dockerInstance}</td>
           <td><span class="badge {toneOf(event)}">{event.event.replace('container-', '').replace('-', ' ')}</span></td>
-          <td class="long">{#if event.name}<a href={linkTo(event)}>{event.name}</a>{/if}</td>
+          <td class="long">{#if event.project}<a href={projectLink(event)}>{event.project}</a>{:else if event.name}<a href={linkTo(event)}>{event.name}</a>{/if} {#if event.isTrial}<span class="soft">(new replica)</span>{/if}</td>
           <td class="soft long">
             {event.exitCode === undefined ? '' : `exit code ${event.exitCode}`}{event.health ?? ''}{event.oldName ? `was ${event.oldName}` : ''}
-            {event.from ? `from ${event.from}${event.reason ? `: ${event.reason}` : ''}` : ''}
+            {event.from ? `from ${event.from}${event.reason ? `: ${event.reason}` : ''}` : event.project ? event.reason : ''}
           </td>
         </tr>
       {/each}

@@ -122,7 +122,7 @@
       <tbody>
         {#each found.slice(0, MOST) as row (row.id)}
           <tr>
-            <td class="long"><strong>{row.name}</strong></td>
+            <td class="long"><strong title={row.name}>{row.title ?? row.name}</strong> {#if row.isKept}<span class="badge soft">kept for a rollback</span>{/if}</td>
             <td class={{ soft: !row.owner }} data-title="Owner">{row.owner ?? (kind === 'images' || row.isFixed ? 'everybody' : 'administrators')}</td>
             <td class="long" data-title="Used by">{#if row.users.length > 0}<Users users={row.users} />{:else}<span class="soft">{nobody}</span>{/if}</td>
             {#if kind !== 'networks'}<td data-title="Size">{row.size !== undefined ? bytes(row.size) : inventory.isMeasuring ? '…' : 'not known'}</td>{/if}

@@ -7,6 +7,10 @@ export interface Row {
   /** Differs if another object takes the name. */
   id: string;
   name: string;
+  /** What the list shows, if that is not the name. */
+  title?: string | undefined;
+  /** A deploy keeps this image for a rollback. */
+  isKept?: boolean;
   cells: string[];
   /** A user, or a group after `@`. */
   owner?: string | undefined;
@@ -84,6 +88,8 @@ export interface Volume {
 /** Older daemons name an image without a name so. */
 const NO_TAG = '<none>:<none>';
 
+const KEPT = /:deployed-[\da-f]{12}$/;
+
 const OWN_NETWORKS = ['bridge', 'host', 'none', 'ingress', 'docker_gwbridge'];
 
 const encoded = (name: string) => name.split('/').map(encodeURIComponent).join('/');
@@ -111,16 +117,20 @@ export const KINDS: Record<Kind, Description> = {
     read: (answer) =>
       (answer as Image[]).flatMap((image) => {
         const tags = (image.RepoTags ?? []).filter((tag) => tag !== NO_TAG);
-        return (tags.length > 0 ? tags : [image.Id.slice(7, 19)]).map((name) => ({
+        // the tags of deploys get a row only where the image has no other
+        const own = tags.filter((tag) => !KEPT.test(tag));
+        return (own.length > 0 ? own : tags.length > 0 ? tags : [image.Id.slice(7, 19)]).map((name) => ({
           id: `${image.Id} ${name}`,
           name,
+          title: KEPT.test(name) ? name.replace(KEPT, '') : undefined,
+          isKept: own.length < tags.length,
           cells: [ago(image.Created * 1000, Date.now())],
           owner: ownerOfImage(name),
           nodes: image.Nodes,
           keys: [image.Id, ...tags],
           path: `/images/${encoded(tags.length > 0 ? name : image.Id)}`,
           size: image.Size,
-          ownSize: (image.Size - Math.max(0, image.SharedSize)) * image.Nodes.length,
+          ownSize: own.length > 0 && own.length < tags.length ? 0 : (image.Size - Math.max(0, image.SharedSize)) * image.Nodes.length,
           isPrecious: tags.length > 0,
           isCommon: true,
         }));

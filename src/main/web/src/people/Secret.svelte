@@ -11,6 +11,7 @@
 
   const secret = $derived(issued.token ?? '');
   const file = $derived(`${issued.project ?? issued.name}.token`);
+  const connect = $derived(`dockermod --node https://${location.hostname}:2376 --token-file ${file} context cluster\ndocker context use cluster`);
 </script>
 
 <Warning text="Copy the token now. The cluster does not store it." />
@@ -21,7 +22,18 @@
 </div>
 <p class="soft">It signs in at {location.origin}/ui/ until {exact(issued.expires)}.</p>
 
+{#if !issued.project}
+  <p>To connect <code>docker</code>, its holder saves the file and runs:</p>
+  <pre class="panel">{connect}</pre>
+  <div><button type="button" onclick={() => copy(connect)}><Copy /> Copy the commands</button></div>
+{/if}
+
 <style>
+  pre {
+    padding: var(--space-2) var(--space-3);
+    white-space: pre-wrap;
+  }
+
   textarea {
     word-break: break-all;
     resize: none;

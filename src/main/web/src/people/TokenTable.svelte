@@ -4,7 +4,7 @@
   import { node } from '../api/node.svelte';
   import FormDialog from '../objects/FormDialog.svelte';
   import { clock } from '../shared/clock.svelte';
-  import { ago, exact } from '../shared/format';
+  import { ago, exact, person } from '../shared/format';
   import IconButton from '../shared/IconButton.svelte';
   import { notices } from '../shared/notices.svelte';
   import { remaining, ROLES, type Token } from './tokens';
@@ -42,7 +42,7 @@
           <td class="long">{token.groups.map((group) => `@${group}${group === token.defaultGroup ? ' (default)' : ''}`).join(', ')}</td>
         {:else}
           <td data-title="Owner">{token.owner || 'Administrators'}</td>
-          <td data-title="Shared by">{token.name === 'token' ? 'Administrator' : token.name}</td>
+          <td data-title="Shared by">{person(token.name)}</td>
         {/if}
         <td class="soft" data-title="Issued" title={exact(token.issued)}>{ago(Date.parse(token.issued), clock.now)}</td>
         {#if token.revoked}

@@ -23,6 +23,24 @@ export interface AuditPage {
 
 const NAMED: Record<string, string> = {
   'POST /images/create': 'image pull',
+  'POST /exec/{id}/start': 'exec start',
+  'POST /build': 'image build',
+  'POST /build/prune': 'builder prune',
+  'POST /session': 'build session',
+  'POST /grpc': 'image build',
+  'POST /commit': 'container commit',
+  'GET /containers/{id}/attach/ws': 'container attach',
+  'GET /containers/{id}/archive': 'container cp (read)',
+  'PUT /containers/{id}/archive': 'container cp (write)',
+  'PUT /files/content': 'file write',
+  'PUT /cluster/secrets/{name}': 'secret set',
+  'POST /cluster/projects/{name}/snapshots': 'project upload',
+  'POST /cluster/projects/{name}/blobs': 'project upload',
+  'POST /cluster/domains/{name}/renew': 'domains renew',
+  'POST /cluster/me/renew': 'token renew',
+  'POST /cluster/certificates': 'certificate issue',
+  'POST /cluster/rebalance': 'rebalance',
+  'POST /cluster/webhook/test': 'webhook test',
   'POST /auth': 'registry login',
   'POST /ui/session': 'sign in',
   'DELETE /ui/session': 'sign out',
@@ -52,7 +70,7 @@ export function inWords(action: string): string {
   if (verb) {
     return `${object} ${verb === 'delete' ? 'rm' : verb}`;
   }
-  const [, method = '', noun, last] = /^(\w+) (?:\/cluster)?\/(container|image|network|volume|project|node|share|backup|move|update)s(?:\/\{\w+\})?(?:\/([a-z]+))?$/.exec(action) ?? [];
+  const [, method = '', noun, last] = /^(\w+) (?:\/cluster)?\/(container|image|network|volume|project|node|share|backup|move|update|secret|restart)s(?:\/(?:\{\w+\}|\*\*))?(?:\/([a-z]+))?$/.exec(action) ?? [];
   const words = [last, method === 'POST' && last ? '' : VERBS[method]].filter(Boolean).join(' ');
   return NAMED[action] ?? (noun ? `${noun} ${words}` : action);
 }

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
   import Difference from '../compose/Difference.svelte';
-  import type { Files } from '../compose/files';
-  import { OPTIONS, type Project } from '../compose/project.svelte';
+  import { type Files, OPTIONS } from '../compose/files';
+  import type { Project } from '../compose/project.svelte';
   import type { Deployed } from './types';
 
   let { project, before, after }: { project: Project; before: number; after: number } = $props();
 
   async function filesOf(number: number): Promise<Files> {
-    const { deploys } = await node.json<{ deploys: Deployed[] }>(project.path('deploys', { files: `${number}` }));
+    const { deploys } = await node.json<{ deploys: Deployed[] }>(project.path('deploys', { all: 'true', files: `${number}` }));
     const files = deploys.find((deploy) => deploy.number === number)?.files;
     if (!files) {
       throw new Error(`The node has not sent the files of deploy ${number}.`);

@@ -9,7 +9,7 @@
 
   const ports = $derived(
     members
-      .filter(({ state }) => state === 'running')
+      .filter(({ state, dockerInstance }) => state === 'running' && nodes.isUp(dockerInstance))
       .flatMap((each) => portsOf({ NetworkSettings: { Ports: published.of(each) }, HostConfig: {} }, nodes.find(each.dockerInstance)?.address ?? '', location.hostname).map((port) => ({ ...port, host: each.dockerInstance }))),
   );
   const isSpread = $derived(ports.some(({ host }) => host !== ports[0]?.host));

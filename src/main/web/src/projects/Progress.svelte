@@ -46,7 +46,7 @@
   {#if reason}
     <div role="alert">
       <p class="bad">{reason}</p>
-      {#if log}<pre>{log}</pre>{/if}
+      {#if log}<pre class="output">{log}</pre>{/if}
       {#if isRolledBack}<p>All services are as they were. What the new containers wrote to volumes stays.</p>{/if}
     </div>
   {/if}
@@ -65,12 +65,16 @@
   {#if run.lines.length > 0}
     <details open={!run.plan && !run.isOver}>
       <summary class="soft">Output</summary>
-      <pre>{run.lines.join('\n')}</pre>
+      <pre class="output">{run.lines.join('\n')}</pre>
     </details>
   {/if}
 </section>
 
 <style>
+  h2 {
+    flex: 1 1 12rem;
+  }
+
   section:focus-visible {
     outline: none;
   }
@@ -83,14 +87,6 @@
 
   p {
     margin: 0;
-  }
-
-  pre {
-    padding: var(--space-3);
-    overflow-wrap: anywhere;
-    white-space: pre-wrap;
-    background: var(--page);
-    border-radius: var(--round);
   }
 
   summary {

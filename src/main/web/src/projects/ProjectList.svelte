@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ArchiveRestore from '@lucide/svelte/icons/archive-restore';
   import Layers from '@lucide/svelte/icons/layers';
   import Plus from '@lucide/svelte/icons/plus';
   import { node } from '../api/node.svelte';
@@ -9,9 +10,13 @@
   import PageHeading from '../shared/PageHeading.svelte';
   import { route } from '../shared/route.svelte';
   import Warning from '../shared/Warning.svelte';
-  import Health from './Health.svelte';
+  import Hosts from './Hosts.svelte';
+  import LastBackup from './LastBackup.svelte';
   import Ports from './Ports.svelte';
   import { projects, serviceOf } from './projects.svelte';
+  import ProjectState from './ProjectState.svelte';
+
+  let restores = $state(false);
 
   const search = $derived(route.query.get('q') ?? '');
   const shown = $derived(projects.all.filter(({ name, owner, host, members }) => [name, owner, host, ...members.map(serviceOf)].join(' ').toLowerCase().includes(search.trim().toLowerCase())));
@@ -24,6 +29,7 @@
 <div class="sheet">
   <PageHeading title="Projects">
     <input type="search" aria-label="Search the projects" placeholder="Search" bind:value={() => search, (q) => route.set({ q })} />
+    {#if node.may('administer')}<button onclick={() => (restores = true)}><ArchiveRestore /> <span class="wordy">Restore …</span></button>{/if}
     {#if node.may('create')}<a class="button main" href="/ui/compose"><Plus /> New project</a>{/if}
   </PageHeading>
   {#if projects.error}<Warning text="The list lacks the removed projects, and the times of the changes.">{projects.error}</Warning>{/if}
@@ -31,15 +37,17 @@
   {#if shown.length > 0}
     <div class="panel">
       <table class="fitted">
-        <thead><tr><th>Project</th><th>State</th><th>Services</th><th>Hosts</th><th>Ports</th><th>Last change</th></tr></thead>
+        <thead><tr><th>Project</th><th>State</th><th>Services</th><th>Hosts</th><th>Ports</th>{#if node.may('create')}<th>Backup</th>{/if}<th>Last change</th></tr></thead>
         <tbody>
-          {#each shown as { name, host, owner, address, members, stored } (address)}
+          {#each shown as project (project.address)}
+            {@const { name, host, owner, address, members, stored, backup } = project}
             <tr>
               <td class="long"><a href={address}>{name}</a> {#if owner}<span class="soft">of {owner}</span>{/if}</td>
-              <td><Health {members} /></td>
+              <td><span class="bar"><ProjectState {project} /></span></td>
               <td class="long">{distinct(members.map(serviceOf))}</td>
-              <td class="long soft">{distinct(members.map(({ dockerInstance }) => dockerInstance)) || host}</td>
+              <td class="long soft"><Hosts names={members.length > 0 ? members.map(({ dockerInstance }) => dockerInstance) : [host]} /></td>
               <td><Ports {members} most={2} /></td>
+              {#if node.may('create')}<td class="soft" data-title={owner ? undefined : 'Backup'}>{#if !owner}<LastBackup {backup} />{/if}</td>{/if}
               <td class="soft">
                 {#if stored}<span title={exact(stored.changed)}>{ago(Date.parse(stored.changed), clock.now)} by {person(stored.by)}</span>
                 {:else if !owner && node.may('create')}Started by compose{/if}
@@ -55,6 +63,10 @@
     </Empty>
   {/if}
 </div>
+
+{#if restores}
+  {#await import('../backups/RestoreDialog.svelte') then { default: RestoreDialog }}<RestoreDialog onclose={() => (restores = false)} />{/await}
+{/if}
 
 <style>
   td:first-child a {

@@ -15,20 +15,29 @@
   import { addressOf, type Place, placeOfContainer } from '../compose/link';
   import { projectAt, settle } from '../compose/project.svelte';
   import { containers } from '../data/containers.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import { ACTIONS, actions } from '../list/actions.svelte';
   import { moves } from '../moves/moves.svelte';
+  import { clock } from '../shared/clock.svelte';
   import Empty from '../shared/Empty.svelte';
+  import { ago, count } from '../shared/format';
   import Menu from '../shared/Menu.svelte';
   import { notices } from '../shared/notices.svelte';
   import PageHeading from '../shared/PageHeading.svelte';
   import { route } from '../shared/route.svelte';
   import Tabs from '../shared/Tabs.svelte';
   import Warning from '../shared/Warning.svelte';
-  import Health from './Health.svelte';
+  import Facts from './Facts.svelte';
   import History from './History.svelte';
+  import Hosts from './Hosts.svelte';
+  import Load from './Load.svelte';
   import Progress from './Progress.svelte';
-  import { projects } from './projects.svelte';
+  import { projects, serviceOf } from './projects.svelte';
+  import ProjectState from './ProjectState.svelte';
   import RemoveDialog from './RemoveDialog.svelte';
+  import { failureOf } from './run';
+  import ScaleDialog from './ScaleDialog.svelte';
+  import Secrets from './Secrets.svelte';
   import Services from './Services.svelte';
 
   let { place, tab }: { place: Place; tab: string } = $props();
@@ -38,19 +47,22 @@
   const { name, host, owner } = untrack(() => place);
   const project = projectAt(name, host);
 
-  let dialog = $state<'remove' | 'backup' | 'share'>();
+  let dialog = $state<'remove' | 'backup' | 'restore' | 'share'>();
+  let scaled = $state('');
   let isShown = true;
 
   const named = $derived(projects.all.filter((each) => each.name === name && each.owner === owner));
   const found = $derived(named.find((each) => each.host === (project.host || each.host)));
   const members = $derived(found?.members ?? []);
+  const failure = $derived(found && projects.failureOf(found));
+  const away = $derived(nodes.down.map((host) => ({ host, total: members.filter(({ dockerInstance }) => dockerInstance === host.dockerInstance).length })).filter(({ total }) => total > 0));
   const mayDeploy = $derived(node.may('create') && !owner);
   /** Also of the new replicas, which are no members until their deploy succeeds. */
   const states = $derived.by(() => {
     void containers.version;
     return [...containers.all()].flatMap((each) => (placeOfContainer(each)?.name === name ? each.containerId + each.state : [])).join();
   });
-  const tabs = $derived(([['Services', ''], ['Files', 'files'], ['History', 'history']] as const).map(([name, part]) => ({ name, part, href: addressOf(place, part) })));
+  const tabs = $derived(([['Services', ''], ['Files', 'files'], ['Secrets', 'secrets'], ['History', 'history']] as const).map(([name, part]) => ({ name, part, href: addressOf(place, part) })));
   const current = $derived((mayDeploy && tabs.find(({ part }) => part === tab)?.name) || 'Services');
 
   /** A deploy that somebody else has begun shows in the containers first. */
@@ -98,7 +110,11 @@
 <div class="sheet">
   <PageHeading title={name || 'New project'} back={{ href: '/ui/projects', label: 'Projects' }}>
     {#snippet detail()}
-      {#if found && (members.length > 0 || !project.isRunning)}<Health {members} /> <span>{owner ? `of ${owner}, ` : ''}home {found.host}</span>{/if}
+      {#if found && (members.length > 0 || !project.isRunning)}
+        <ProjectState project={found} />
+        <span>{owner ? `of ${owner}, ` : ''}deploys on <Hosts names={[found.host]} /></span>
+        {#if current === 'Services'}<Load {members} />{/if}
+      {/if}
     {/snippet}
     {#if members.length > 0 && node.may('logs')}<a class="button" href="/ui/logs?q=project:{encodeURIComponent(name)}"><ScrollText /> <span class="wordy">Logs</span></a>{/if}
     {#if found && mayDeploy && current !== 'Files'}<a class="button main" href={addressOf(place, 'files')}><Pencil /> <span class="wordy">Edit and deploy</span></a>{/if}
@@ -124,18 +140,32 @@
     <Warning tone="info" text="Your role may only view the cluster. To deploy a project, ask an administrator for the role user." />
   {:else if current === 'Files'}
     {#await import('../compose/Deployment.svelte') then { default: Deployment }}<Deployment {project} isNew={!name} {members} onstarted={started} />{/await}
+  {:else if current === 'Secrets'}
+    <Secrets project={name} files={addressOf(place, 'files')} />
   {:else if current === 'History'}
     <History {project} onstarted={started} />
   {:else}
     {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project." />{/if}
-    {#if project.run}<Progress {project} run={project.run} {members}>{@render afterFailure()}</Progress>{/if}
-    <Services project={name} {members} />
+    {#each away as { host: { dockerInstance, state, since }, total } (dockerInstance)}
+      <Warning tone="bad" text="{state === 'lost' ? '' : 'Docker on '}{dockerInstance} stopped answering {ago(Date.parse(since), clock.now)}, and has {count(total, 'container')} of this project.">
+        <p>Bring <a href="/ui/nodes/{dockerInstance}">{dockerInstance}</a> back. If the project's networks span hosts, a deploy replaces its replicas on the other hosts, except those with data there.</p>
+      </Warning>
+    {/each}
+    {#if project.run && (project.run.error || project.isRunning || !failure)}
+      <Progress {project} run={project.run} {members}>{@render afterFailure()}</Progress>
+    {:else if failure}
+      <Warning tone="bad" text="The last deploy failed {ago(Date.parse(failure.since), clock.now)}{failure.output ? `: ${failureOf({ error: failure.output }).reason.replace(/ Its last lines:$/, '')}` : '.'}">
+        {#snippet actions()}{#if mayDeploy}<a class="button" href={addressOf(place, 'history')}>See the history</a>{/if}{/snippet}
+      </Warning>
+    {/if}
+    <Services project={name} {members} onscale={mayDeploy && !project.isRunning ? (service) => (scaled = service) : undefined} />
     {#if members.length === 0 && projects.isLoaded && !project.isRunning}
       <Empty icon={Layers} title={found ? 'This project has no containers' : `There is no project ${name} here`}>
         {#if found}<p>The cluster keeps its files, so you can deploy it again.</p>{/if}
         {#each found ? [] : named as other (other.address)}<p><a href={other.address}>Open {name} on {other.host}</a></p>{/each}
       </Empty>
     {/if}
+    {#if found}<Facts project={found} onopen={(which) => (dialog = which)} />{/if}
   {/if}
 </div>
 
@@ -143,8 +173,12 @@
   <RemoveDialog {project} hasFiles={found?.stored !== undefined} onstarted={started} onclose={() => (dialog = undefined)} />
 {:else if dialog === 'backup'}
   {#await import('../backups/BackupDialog.svelte') then { default: BackupDialog }}
-    <BackupDialog kind="project" {name} from={found?.host} {owner} onclose={() => (dialog = undefined)} />
+    <BackupDialog kind="project" {name} from={found?.host} {owner} onclose={() => ((dialog = undefined), projects.load())} />
   {/await}
+{:else if dialog === 'restore'}
+  {#await import('../backups/RestoreDialog.svelte') then { default: RestoreDialog }}<RestoreDialog onclose={() => (dialog = undefined)} />{/await}
+{:else if scaled}
+  <ScaleDialog {project} service={scaled} now={members.filter((each) => serviceOf(each) === scaled).length} onedited={() => route.go(addressOf(place, 'files'))} onclose={() => (scaled = '')} />
 {:else if dialog === 'share'}
   {#await import('../people/ShareDialog.svelte') then { default: ShareDialog }}
     <ShareDialog project={name} owner={members[0]?.owner} onclose={() => (dialog = undefined)} />

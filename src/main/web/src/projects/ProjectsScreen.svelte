@@ -18,6 +18,8 @@
 
   void projects.load();
 
+  $effect(() => projects.problems.watch());
+
   $effect(() => ports.look(running));
 
   $effect(() => {

@@ -3,21 +3,29 @@
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
   import { keyOf } from '../data/key';
+  import { nodes } from '../data/nodes.svelte';
+  import { stats } from '../data/stats.svelte';
   import ContainerMenu from '../list/ContainerMenu.svelte';
   import { screenOf } from '../list/links';
   import { clock } from '../shared/clock.svelte';
   import { ago } from '../shared/format';
+  import Health from '../shared/Health.svelte';
   import IconButton from '../shared/IconButton.svelte';
   import State from '../shared/State.svelte';
-  import Health from './Health.svelte';
+  import Hosts from './Hosts.svelte';
+  import Load from './Load.svelte';
   import Ports from './Ports.svelte';
   import { serviceOf } from './projects.svelte';
 
-  let { project, members }: { project: string; members: Container[] } = $props();
+  let { project, members, onscale }: { project: string; members: Container[]; onscale?: (service: string) => void } = $props();
 
   const MOST_SHOWN = 20;
 
   const services = $derived([...new Set(members.map(serviceOf))].sort().map((name) => ({ name, replicas: members.filter((each) => serviceOf(each) === name) })));
+
+  $effect(() => stats.watch());
+
+  $effect(() => stats.look(members.filter(({ state, dockerInstance }) => state === 'running' && nodes.isUp(dockerInstance)).map(keyOf)));
 </script>
 
 {#each services as { name, replicas } (name)}
@@ -26,16 +34,18 @@
       <h2>{name}</h2>
       <Health members={replicas} />
       <span class="mono soft">{[...new Set(replicas.map(({ image }) => image))].join(', ')}</span>
-      {#if node.may('logs')}
-        <span class="push"><IconButton icon={ScrollText} label="Logs of {name}" href="/ui/logs?q={encodeURIComponent(`project:${project} ${replicas.length > 1 ? `${project}-${name}-` : replicas[0]!.name}`)}" /></span>
-      {/if}
+      <span class="bar push">
+        {#if onscale}<button aria-label="Scale {name}" onclick={() => onscale(name)}>Scale …</button>{/if}
+        {#if node.may('logs')}<IconButton icon={ScrollText} label="Logs of {name}" href="/ui/logs?q={encodeURIComponent(`project:${project} ${replicas.length > 1 ? `${project}-${name}-` : replicas[0]!.name}`)}" />{/if}
+      </span>
     </div>
     <ul>
       {#each replicas.slice(0, MOST_SHOWN) as container (keyOf(container))}
         <li>
           <a href={screenOf(container)}>{container.name}</a>
           <State {container} />
-          <span>{container.dockerInstance}</span>
+          <Hosts names={[container.dockerInstance]} />
+          <Load members={[container]} />
           <Ports members={[container]} />
           <span class="soft">Created {ago(container.created * 1000, clock.now)}</span>
           {#if node.may('change')}<span class="push"><ContainerMenu {container} tabindex={0} /></span>{/if}
@@ -69,6 +79,10 @@
     border-top: 1px solid var(--line);
   }
 
+  .bar .bar {
+    padding: 0;
+  }
+
   li > .push {
     margin-left: auto;
   }
@@ -82,7 +96,7 @@
   @media (width > 60rem) {
     li {
       display: grid;
-      grid-template-columns: 3fr 2fr 2fr 3fr 11rem auto;
+      grid-template-columns: minmax(0, 3fr) minmax(0, 3fr) 2fr 11rem 2fr 10rem auto;
     }
 
     li > .soft {

@@ -1,14 +1,16 @@
 import { node } from '../api/node.svelte';
-import type { Container } from '../api/types';
+import type { Container, Problem } from '../api/types';
 import { addressOf, type Place, placeOfContainer } from '../compose/link';
 import { containers } from '../data/containers.svelte';
+import { ProblemList } from '../data/problems.svelte';
 import { isTemporary } from '../history/temporary';
-import type { Stored } from './types';
+import type { Backup, Stored } from './types';
 
 export interface Overview extends Place {
   address: string;
   members: Container[];
   stored?: Stored;
+  backup?: Backup;
 }
 
 export const serviceOf = ({ labels, name }: Container) => labels['com.docker.compose.service'] ?? name;
@@ -17,18 +19,23 @@ export const serviceOf = ({ labels, name }: Container) => labels['com.docker.com
 class Projects {
   /** Why the stored projects are missing. */
   error = $state('');
+  readonly problems = new ProblemList();
+
   private stored = $state.raw<Stored[]>();
 
   readonly all = $derived.by(() => {
     void containers.version;
     const found = new Map<string, Overview>();
     const at = (place: Place, address = addressOf(place)) => found.get(address) ?? found.set(address, { ...place, address, members: [] }).get(address)!;
-    this.stored?.forEach((stored) => (at({ name: stored.name, host: stored.dockerInstance }).stored = stored));
     for (const container of [...containers.all()].sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }))) {
       const place = placeOfContainer(container);
       if (place && !isTemporary(container, node.me?.role)) {
         at(place).members.push(container);
       }
+    }
+    for (const stored of this.stored ?? []) {
+      const place = { name: stored.name, host: stored.dockerInstance };
+      Object.assign((stored.changed ? at(place) : found.get(addressOf(place))) ?? {}, { backup: stored.backup }, stored.changed && { stored });
     }
     return [...found.values()].sort((one, other) => Number(!one.members.length) - Number(!other.members.length) || one.name.localeCompare(other.name));
   });
@@ -37,9 +44,14 @@ class Projects {
     return containers.isLoaded && this.stored !== undefined;
   }
 
+  /** The failure of the last deploy, until another one succeeds. */
+  failureOf({ name, host, owner }: Place): Problem | undefined {
+    return this.problems.all.find((each) => each.project === name && each.dockerInstance === host && (node.me?.role === 'user' || each.owner === owner));
+  }
+
   async load(): Promise<void> {
     try {
-      this.stored = node.may('create') ? (await node.json<{ projects: Stored[] }>('/cluster/projects')).projects : [];
+      this.stored = node.may('create') ? (await node.json<{ projects: Stored[] }>('/cluster/projects?all=true')).projects : [];
       this.error = '';
     } catch (failure) {
       this.stored ??= [];

@@ -1,5 +1,6 @@
 import { linesOf } from '../api/lines';
 import { type Files, withLine } from '../compose/files';
+import { readable } from '../shared/format';
 import type { Deployed, Step } from './types';
 
 /** A deploy, a rollback or a removal, as far as the page has heard of it. */
@@ -36,9 +37,11 @@ export async function* statesOf(response: Response, run: Run, host: string): Asy
 }
 
 /** Splits an error into its reason, the end of the container's log, and whether all is as it was. */
-export function failureOf({ error = '' }: Run): { reason: string; log: string; isRolledBack: boolean } {
+export function failureOf({ error = '' }: { error?: string }): { reason: string; log: string; isRolledBack: boolean } {
   const [reason = '', ...log] = error.replace(ROLLED_BACK, '').trimEnd().split('\n');
-  return { reason, log: log.join('\n'), isRolledBack: error.endsWith(ROLLED_BACK) };
+  const isRolledBack = error.endsWith(ROLLED_BACK);
+  // after a rollback, no container has its temporary name any more
+  return { reason: readable(isRolledBack ? reason.replace(/\b[0-9a-f]{12}_(?=\w)/g, '') : reason), log: log.join('\n'), isRolledBack };
 }
 
 /** The last news of each container of a service. */

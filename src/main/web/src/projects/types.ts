@@ -24,8 +24,17 @@ export interface Checked {
 export interface Stored {
   name: string;
   dockerInstance: string;
+  /** Empty for a project that only has containers. */
   changed: string;
   by: string;
+  backup?: Backup;
+}
+
+/** The times of the last complete backup, and of a later one that failed. */
+export interface Backup {
+  completed?: string;
+  failed?: string;
+  error?: string;
 }
 
 export interface Deployed {
@@ -34,5 +43,25 @@ export interface Deployed {
   by: string;
   images: Record<string, string>;
   rollbackTo?: number;
+  commit?: string;
+  /** What has changed in each service. */
+  changes?: Record<string, string>;
+  failed?: boolean;
+  /** Why it has failed, or is incomplete. */
+  error?: string;
+  log?: string;
+  /** The last lines of each replica that it has replaced. */
+  replaced?: Record<string, string>;
   files?: Record<string, string>;
+}
+
+/** A secret without its value. Its project is empty if all projects of its owner can use it. */
+export interface Secret {
+  name: string;
+  project: string;
+  owner: string;
+  changed: string;
+  by: string;
+  usedBy?: string[];
+  outdated?: string[];
 }

@@ -56,6 +56,12 @@
     .back > :global(svg) {
       display: none;
     }
+
+    /* a long state gets a line of its own, and leaves the first one to the title and the buttons */
+    .detail:has(> :global(:nth-child(2))) {
+      order: 1;
+      width: 100%;
+    }
   }
 
   @media (width >= 40rem) {

@@ -18,7 +18,7 @@
 
 <span class="state is-{state.tone}" title="{state.text} since {exact(since)}">
   <Mark shape={state.shape} tone={state.tone} />
-  <span class="cut">{state.text}{asOf ? ` at ${timeOfDay(asOf)}` : ''}{#if state.isEnded}<span class="since">, {age(since, clock.now)}</span>{/if}</span>
+  <span class="cut">{state.text}{#if asOf}<span class="as-of">{` at ${timeOfDay(asOf)}`}</span>{/if}{#if state.isEnded}<span class="since">, {age(since, clock.now)}</span>{/if}</span>
 </span>
 
 <style>

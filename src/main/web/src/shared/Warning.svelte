@@ -5,6 +5,7 @@
   import Info from '@lucide/svelte/icons/info';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { Snippet } from 'svelte';
+  import { readable } from './format';
 
   interface Props {
     /** The one line. It wraps only if the screen is too narrow, and is never cut. */
@@ -25,7 +26,7 @@
 
 <div class="warning is-{tone}" role={tone === 'bad' ? 'alert' : undefined}>
   <div class="line">
-    <span class="text"><Icon /><span>{text}</span></span>
+    <span class="text"><Icon /><span>{readable(text)}</span></span>
     {@render actions?.()}
     {#if children}
       <button type="button" class="plain" aria-expanded={open} onclick={() => (open = !open)}>Details <ChevronDown /></button>

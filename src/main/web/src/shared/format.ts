@@ -37,12 +37,12 @@ export function ago(from: number, now: number): string {
 
 /** The local time, exact. */
 export function exact(time: number | string): string {
-  return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+  return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
 }
 
 /** The local time of day. */
 export function timeOfDay(time: number | string): string {
-  return new Date(time).toLocaleTimeString(undefined, { hour12: false });
+  return new Date(time).toLocaleTimeString(undefined, { hourCycle: 'h23' });
 }
 
 export function number(value: number): string {
@@ -68,4 +68,12 @@ export function tally(texts: string[]): string[] {
 /** The name of a caller. The node calls the holder of the cluster's token "token", and one who needs none "local". */
 export function person(name: string): string {
   return name === 'token' || name === 'local' ? 'Administrator' : name;
+}
+
+/** A node writes its messages for all clients. This gives them the local time, and the web UI's name of an administrator. */
+export function readable(message: string, now = Date.now()): string {
+  const isToday = (time: string) => new Date(time).toDateString() === new Date(now).toDateString();
+  return message
+    .replace(/(?<=\b(?:since|at|until|of) )\d{4}-\d\d-\d\dT[\d:.]{8,18}Z/g, (time) => (isToday(time) ? timeOfDay(time) : exact(time)))
+    .replace(/\bby (?:token|local)(?=[.,:]| at | since |$)/g, 'by an administrator');
 }

@@ -34,10 +34,43 @@ export function describe(container: Container, node: NodeState): Description {
     return { shape: isFailure ? 'failed' : 'off', text, tone: isFailure ? 'bad' : 'off', isEnded: true };
   }
   const shape = state === 'created' ? 'off' : state === 'paused' ? 'paused' : 'changing';
-  return { shape, text: state, tone: state === 'created' ? 'off' : 'warn', isEnded: false };
+  return { shape, text: state, tone: state === 'created' ? 'off' : state === 'restarting' ? 'bad' : 'warn', isEnded: false };
 }
 
-export interface NodeDescription {
+/** The services of a project that others wait for until they have ended. */
+export function jobsOf(members: { Labels?: Record<string, string> | null }[]): Set<string> {
+  return new Set(members.flatMap(({ Labels }) => Labels?.['com.docker.compose.depends_on']?.match(/[^,:]+(?=:service_completed_successfully)/g) ?? []));
+}
+
+/**
+ * The state of a service, a project, or the containers of a host. It is as bad as the worst of them, and good only if
+ * all run. A job that has succeeded does not count.
+ */
+export function describeGroup(members: Container[], stateOf: (host: string) => NodeState, jobs = new Set<string>()): Summary {
+  const counted = members.filter(({ state, exitCode, labels }) => state !== 'exited' || exitCode || !jobs.has(labels['com.docker.compose.service'] ?? ''));
+  if (counted.length === 0) {
+    return { shape: 'off', text: members.length > 0 ? 'completed' : 'no containers', tone: 'off' };
+  }
+  const known = counted.filter(({ dockerInstance }) => stateOf(dockerInstance) === 'up');
+  const states = known.map((each) => describe(each, 'up'));
+  const running = known.filter(({ state }) => state === 'running').length;
+  const troubles = Object.entries({
+    unreachable: counted.length - known.length,
+    unhealthy: states.filter(({ shape }) => shape === 'sick').length,
+    failed: states.filter(({ shape }) => shape === 'failed').length,
+    restarting: known.filter(({ state }) => state === 'restarting').length,
+  }).flatMap(([word, total]) => (total > 0 ? `${total} ${word}` : []));
+  const share = running === counted.length ? `${running} running` : `${running} of ${counted.length} running`;
+  if (troubles.length > 0) {
+    return { shape: running > 0 ? 'sick' : 'failed', text: [...(running > 0 ? [share] : []), ...troubles].join(', '), tone: 'bad' };
+  }
+  if (states.every(({ tone }) => tone === 'off')) {
+    return { shape: 'off', text: 'not running', tone: 'off' };
+  }
+  return states.every(({ tone }) => tone === 'good') ? { shape: 'on', text: share, tone: 'good' } : { shape: 'changing', text: share, tone: 'warn' };
+}
+
+export interface Summary {
   shape: Shape;
   text: string;
   tone: Tone;
@@ -48,7 +81,7 @@ export function describeNode(node: {
   draining?: boolean;
   registered?: boolean;
   leaving?: boolean;
-}): NodeDescription {
+}): Summary {
   if (node.state === 'lost') {
     return { shape: 'failed', text: 'lost', tone: 'bad' };
   }

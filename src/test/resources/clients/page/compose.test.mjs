@@ -7,6 +7,7 @@ useBrowser();
 after(async () => {
   await clean();
   await ask('/cluster/projects/blog/files?node=node2', { method: 'DELETE' });
+  await ask('/cluster/secrets/WORD?project=blog', { method: 'DELETE' });
 });
 
 const FILE = `name: blog
@@ -78,6 +79,7 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByRole('alert').filter({ hasText: /exit code 3.*no database/s }).waitFor();
   assert.ok(await hasFocus(other.getByRole('region', { name: 'Progress' })));
   await page.getByText('The last deploy failed and was rolled back').waitFor();
+  await page.getByText('deploy failed', { exact: true }).waitFor();
   await other.reload();
   await other.getByRole('button', { name: 'Restore the previous files' }).click();
   await other.getByText('The deploy succeeded').waitFor();
@@ -89,8 +91,9 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByRole('link', { name: 'Edit and deploy' }).waitFor();
   await other.getByText('The deploy succeeded').waitFor();
   await other.getByRole('link', { name: 'History' }).click();
-  await other.getByRole('listitem').filter({ hasText: /Deploy 3.*busybox.*became.*busybox:latest/s }).waitFor();
-  await other.getByRole('button', { name: 'Differences of deploy 3' }).click();
+  await other.getByRole('listitem').filter({ hasText: /Deploy 2.*failed.*exit code 3.*no database/s }).waitFor();
+  await other.getByRole('listitem').filter({ hasText: /Deploy 4.*busybox.*became.*busybox:latest/s }).waitFor();
+  await other.getByRole('button', { name: 'Differences of deploy 4' }).click();
   await other.getByText(/^\+\s+command: httpd -f -v/).waitFor();
   await other.getByRole('button', { name: 'Roll back to deploy 1' }).click();
   await other.getByRole('list', { name: 'Plan' }).getByText('Recreate').waitFor();
@@ -99,6 +102,36 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   await other.getByText('The rollback succeeded').waitFor();
   assert.equal(await engine('node2', 'inspect', '--format', '{{.Config.Cmd}}', 'blog-web-1'), '[httpd -f]');
   assert.deepEqual(await barriers(other), []);
+
+  await other.getByRole('link', { name: 'Secrets' }).click();
+  await other.getByRole('button', { name: 'New secret' }).click();
+  await other.getByLabel('Name').fill('WORD');
+  await other.getByLabel('Value', { exact: true }).fill('open sesame');
+  await other.getByRole('button', { name: 'Set', exact: true }).click();
+  await other.getByRole('button', { name: 'New value of WORD' }).waitFor();
+  await other.getByRole('link', { name: 'Files' }).click();
+  await other.getByRole('button', { name: 'web.env', exact: true }).click();
+  await other.getByText('GREETING=••••••••').waitFor();
+  await other.getByRole('button', { name: 'Show and edit the values' }).click();
+  await other.getByLabel('Text of web.env').press('Control+a');
+  await other.keyboard.insertText('GREETING=${WORD}');
+  await other.getByText('+GREETING=••••••••').waitFor();
+  await other.getByRole('button', { name: 'compose.yaml', exact: true }).click();
+  await write(other, FILE.replace("volumes: [", "volumes: ['./logo.png:/logo.png:ro', "));
+  const picture = (size) => ({ name: 'logo.png', mimeType: 'image/png', buffer: Buffer.alloc(size, 0xf1) });
+  await other.getByRole('group', { name: 'Files' }).locator('input[type=file]').setInputFiles(picture(10));
+  const [chooser] = await Promise.all([other.waitForEvent('filechooser'), other.getByRole('button', { name: 'Replace logo.png' }).click()]);
+  await chooser.setFiles(picture(2048));
+  await other.getByRole('listitem').filter({ hasText: /logo.png.*2.0 KiB/s }).waitFor();
+  await other.getByRole('link', { name: 'Services' }).click();
+  await other.getByRole('button', { name: 'Scale web' }).click();
+  await other.getByLabel('Replicas').fill('2');
+  await other.getByRole('button', { name: 'Review the change' }).click();
+  await other.getByRole('list', { name: 'Plan' }).getByText('2 × busybox').waitFor();
+  assert.deepEqual(await barriers(other), []);
+  await deploy(other).click();
+  await other.getByText('The deploy succeeded').waitFor();
+  assert.equal(await engine('node2', 'exec', 'blog-web-2', 'sh', '-c', 'echo "$GREETING" $(wc -c </logo.png)'), 'open sesame 2048');
 
   await other.getByRole('button', { name: 'More actions' }).click();
   await other.getByRole('button', { name: 'Remove …' }).click();

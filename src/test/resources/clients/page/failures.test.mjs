@@ -39,6 +39,7 @@ test('the rows of a lost node stay, grey and with their time, until it is back',
   await cluster('cut', 'node3');
   await row(page, 'cherry').getByText('was running').waitFor();
   await page.getByText(/node3 is lost: you see its 1 container as of \d/).waitFor();
+  await page.getByRole('banner').getByRole('link', { name: 'node3 lost' }).waitFor();
   assert.equal(await row(page, 'cherry').getByRole('button').count(), 0);
   await sleeper('node1', 'new');
   await row(page, 'new').getByText('running').waitFor();

@@ -65,7 +65,7 @@ test('a new volume and a new network have their owner and their node', async () 
   }
 });
 
-test('an edit overwrites no newer file unasked, and is in the backup', async () => {
+test('an edit overwrites no newer file unasked, and comes back from the backup', async () => {
   await engine('node2', 'volume', 'create', 'cellar');
   const put = (body) => ask('/cluster/files/content?volume=cellar&node=node2&path=/list&replace=true', { method: 'PUT', body });
   await put('wine');
@@ -83,5 +83,17 @@ test('an edit overwrites no newer file unasked, and is in the backup', async () 
   await page.getByText('is complete').waitFor();
   assert.deepEqual(await barriers(page), []);
   assert.equal(execFileSync('tar', ['-xOf', await download.path(), '--wildcards', 'volumes/cellar/*list'], { encoding: 'utf8' }), 'rosé');
+
+  await press(page, 'Close');
+  await page.getByRole('link', { name: 'Projects' }).click();
+  await press(page, 'Restore …');
+  await page.getByLabel('Archive').setInputFiles(await download.path());
+  await press(page, 'Restore');
+  await page.getByRole('alert').filter({ hasText: /cellar.*exists/ }).waitFor();
+  await ask('/volumes/cellar', { method: 'DELETE' });
+  await page.getByRole('dialog').getByLabel('Node').selectOption('node2');
+  await press(page, 'Restore');
+  await page.getByText('The data are restored on node2.').waitFor();
+  assert.equal(await (await ask('/cluster/files/content?volume=cellar&node=node2&path=/list')).text(), 'rosé');
   assert.deepEqual([...page.violations, ...page.mistakes], []);
 });

@@ -1,0 +1,12 @@
+<script lang="ts">
+  import Badge from '../shared/Badge.svelte';
+  import Health from '../shared/Health.svelte';
+  import { type Overview, projects } from './projects.svelte';
+
+  let { project }: { project: Overview } = $props();
+
+  const hasFailed = $derived(projects.failureOf(project) !== undefined);
+</script>
+
+{#if project.members.length > 0 || !hasFailed}<Health members={project.members} />{/if}
+{#if hasFailed}<Badge shape="failed" tone="bad" text="deploy failed" />{/if}
