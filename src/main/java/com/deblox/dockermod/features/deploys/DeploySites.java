@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,8 +11,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -25,6 +29,9 @@ import tools.jackson.databind.JsonNode;
  */
 record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 
+	/** How long the applications may take to open their ports after the deploy. */
+	private static final Duration START_TIME = Duration.ofSeconds(30);
+
 	/**
 	 * Objects to a service that would not get the requests for its domains. An unchanged
 	 * one only gets a warning.
@@ -38,21 +45,41 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	}
 
 	/**
-	 * Prints the addresses.
+	 * Prints the address of each site once it gets requests.
 	 * @throws DeployFailure if a new image or another project has brought an obstacle
-	 * since the check
+	 * since the check, or if a site stays silent
 	 */
-	void finish(DeployRun run) {
+	void finish(DeployRun run, ProjectContainers containers) {
 		Map<String, SitePlans.Service> services = services(run.draft(), true, run.context());
-		services.forEach((name, service) -> this.plans.describe(service)
-			.forEach((address) -> run.progress().print("Site of " + name + ": " + address)));
+		Deadline deadline = Deadline.in(START_TIME);
+		List<ContainerSummary> rows = services.isEmpty() ? List.of()
+				: run.current(containers.list(run.project(), run.context()));
+		List<String> failures = new ArrayList<>();
+		services.forEach((name, service) -> {
+			List<String> addresses = this.plans.describe(service);
+			List<String> ids = rows.stream()
+				.filter((row) -> row.label(Labels.SERVICE).equals(name) && row.status().equals("running"))
+				.map(ContainerSummary::id)
+				.toList();
+			if (!addresses.isEmpty() && !ids.isEmpty()) {
+				this.plans.awaitRequests(ids, deadline)
+					.ifPresentOrElse(
+							(failure) -> failures
+								.add("The service " + name + " gets no requests, because " + failure + "."),
+							() -> addresses
+								.forEach((address) -> run.progress().print("Site of " + name + ": " + address)));
+			}
+		});
 		findObstacles(services, (name, text) -> {
 			if (!run.draft().findings().objections().contains(text)
 					&& !run.draft().findings().warnings().contains(text)) {
-				throw DeployFailure.partial(
-						text + "\nApart from that, the new version of " + run.project().name() + " runs.", List.of());
+				failures.add(text);
 			}
 		});
+		if (!failures.isEmpty()) {
+			throw DeployFailure.partial(String.join("\n", failures) + "\nApart from that, the new version of "
+					+ run.project().name() + " runs.", List.of());
+		}
 	}
 
 	private void findObstacles(Map<String, SitePlans.Service> services, BiConsumer<String, String> report) {

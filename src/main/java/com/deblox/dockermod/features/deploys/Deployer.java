@@ -100,7 +100,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 			Deploy deploy = this.sequence.begin(run);
 			return () -> {
 				this.sequence.run(run, deploy);
-				this.sites.finish(run);
+				this.sites.finish(run, this.sequence.containers());
 			};
 		});
 	}

@@ -121,7 +121,14 @@ class IngressController {
 		try {
 			SiteCertificate certificate = SiteCertificate.parse(body.path("certificate").asString(),
 					body.path("key").asString(), this.clock.instant());
-			this.store.putOwn(certificate.names().getFirst(), certificate);
+			String name = certificate.names().getFirst();
+			List<String> dropped = this.store.droppedBy(certificate, this.sites.domains());
+			if (!dropped.isEmpty()) {
+				throw new EngineException(ErrorCode.CONFLICT, null, "The certificate would replace your one for " + name
+						+ ", but does not cover " + String.join(", ", dropped)
+						+ ": send one that does, or first run \"dockermod ingress remove-certificate '" + name + "'\"");
+			}
+			this.store.putOwn(name, certificate);
 			return ShownCertificate.of(certificate);
 		}
 		catch (IngressException ex) {

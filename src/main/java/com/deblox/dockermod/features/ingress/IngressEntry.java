@@ -60,8 +60,11 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 * What one node says about its host.
 	 *
 	 * @param serving whether its proxy runs, and has the routes
+	 * @param reached the ids of the containers that its proxy serves, and that accept
+	 * connections; {@code null} from an older node
 	 */
-	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems) {
+	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems,
+			@Nullable List<String> reached) {
 
 		@Nullable IngressProblem proxyProblem() {
 			return this.problems.stream()

@@ -49,6 +49,8 @@ final class IngressHost implements AutoCloseable {
 
 	private volatile List<IngressProblem> unreachable = List.of();
 
+	private volatile List<String> reached = List.of();
+
 	/** An earlier process can have left a proxy. */
 	private boolean mayHaveProxy = true;
 
@@ -68,6 +70,10 @@ final class IngressHost implements AutoCloseable {
 		return this.served != null;
 	}
 
+	List<String> reached() {
+		return isServing() ? this.reached : List.of();
+	}
+
 	Stream<IngressProblem> problems() {
 		return Stream.concat(Stream.ofNullable(this.failure), this.unreachable.stream());
 	}
@@ -81,6 +87,7 @@ final class IngressHost implements AutoCloseable {
 		this.mayHaveProxy = true;
 		try {
 			reconcile();
+			this.reached = this.routes.probes().answeringIds();
 		}
 		catch (IngressException ex) {
 			fail(ex);

@@ -173,11 +173,14 @@ final class IngressStore {
 	}
 
 	/**
-	 * Finds the certificate of a domain. An administrator's comes first until it ends.
+	 * Finds the certificate of a domain. An administrator's comes first until it ends. Of
+	 * several, it is the one that Traefik would choose.
 	 */
 	@Nullable SiteCertificate certificate(String domain) {
 		SiteCertificate own = ownCertificates().filter((each) -> each.covers(domain))
-			.max(Comparator.comparingLong(SiteCertificate::end))
+			.max(Comparator.comparing((SiteCertificate each) -> !each.hasEnded(this.clock.instant()))
+				.thenComparing(SiteCertificate::rank)
+				.thenComparingLong(SiteCertificate::end))
 			.orElse(null);
 		SiteCertificate issued = find(ISSUED + domain, IngressEntry::certificate);
 		return (own != null && (issued == null || !own.hasEnded(this.clock.instant()))) ? own : issued;
@@ -185,6 +188,20 @@ final class IngressStore {
 
 	Stream<SiteCertificate> ownCertificates() {
 		return all(OWN, IngressEntry::certificate);
+	}
+
+	/**
+	 * Returns the domains that would lose their certificate to one with its first name.
+	 */
+	List<String> droppedBy(SiteCertificate next, List<String> domains) {
+		SiteCertificate before = find(OWN + next.names().getFirst(), IngressEntry::certificate);
+		return (before == null || before.hasEnded(this.clock.instant())) ? List.of()
+				: domains.stream()
+					.filter((domain) -> !next.covers(domain) && ownCertificates()
+						.filter((each) -> each.covers(domain) && !each.hasEnded(this.clock.instant()))
+						.toList()
+						.equals(List.of(before)))
+					.toList();
 	}
 
 	/** Sets or removes an administrator's certificate, by its first name. */

@@ -132,7 +132,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 				.forEach(problems::add);
 		}
 		return new Report(this.self.value(), (host != null) ? host.replicas() : known, this.parts.host().isServing(),
-				problems);
+				problems, this.parts.host().reached());
 	}
 
 	private void supply() {

@@ -88,6 +88,11 @@ final class ReplicaProbes {
 		return this.answering.contains(keyOf(replica));
 	}
 
+	/** Returns the sorted ids of the containers that accept connections. */
+	List<String> answeringIds() {
+		return this.answering.stream().map((key) -> key.substring(0, key.indexOf(' '))).distinct().sorted().toList();
+	}
+
 	@Nullable Instant silentSince(Replica replica) {
 		return this.silent.get(keyOf(replica));
 	}

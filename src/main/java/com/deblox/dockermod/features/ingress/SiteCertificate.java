@@ -11,7 +11,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
 
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.server.security.Pem;
@@ -34,6 +38,8 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 	static final String OWN = "own";
 
 	private static final Integer DNS_NAME = 2;
+
+	private static final Integer IP_ADDRESS = 7;
 
 	private static final Duration LONGEST_WARNING = Duration.ofDays(21);
 
@@ -104,6 +110,29 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 		}
 		catch (CertificateParsingException ex) {
 			return List.of();
+		}
+	}
+
+	/**
+	 * Of several certificates for a name, Traefik serves the one with the greatest such
+	 * text: its common name and its alternative names, sorted.
+	 */
+	String rank() {
+		X509Certificate first = Pem.certificates(this.chain).getFirst();
+		try {
+			List<String> common = new LdapName(first.getSubjectX500Principal().getName()).getRdns()
+				.stream()
+				.filter((part) -> part.getType().equals("CN"))
+				.map((part) -> String.valueOf(part.getValue()).toLowerCase(Locale.ROOT))
+				.toList();
+			Stream<String> others = Stream.ofNullable(first.getSubjectAlternativeNames())
+				.flatMap(Collection::stream)
+				.filter((name) -> DNS_NAME.equals(name.getFirst()) || IP_ADDRESS.equals(name.getFirst()))
+				.map((name) -> String.valueOf(name.get(1)).toLowerCase(Locale.ROOT));
+			return Stream.concat(common.stream(), others).distinct().sorted().collect(Collectors.joining(","));
+		}
+		catch (InvalidNameException | CertificateParsingException ex) {
+			return "";
 		}
 	}
 

@@ -1,13 +1,19 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * has containers.
  */
 public final class SitePlans {
+
+	private static final Duration POLL = Duration.ofMillis(200);
 
 	private final IngressStore store;
 
@@ -78,6 +86,44 @@ public final class SitePlans {
 			.map((first) -> (first.owner().equals(owner) ? first.title() : "another owner") + " has " + address
 					+ ": choose another domain or path, or remove that one first")
 			.findFirst();
+	}
+
+	/**
+	 * Waits until each serving ingress host passes requests to one of the containers of a
+	 * service.
+	 * @return what is wrong at the deadline, with its remedy
+	 */
+	public Optional<String> awaitRequests(List<String> ids, Deadline deadline) {
+		Optional<String> failure = findUnserved(ids);
+		while (failure.isPresent() && !deadline.isExpired()) {
+			try {
+				Thread.sleep(POLL);
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				throw new CancellationException("This node stops");
+			}
+			failure = findUnserved(ids);
+		}
+		return failure;
+	}
+
+	private Optional<String> findUnserved(List<String> ids) {
+		List<Report> serving = this.store.hosts()
+			.stream()
+			.filter((host) -> this.sites.stateOf(host) == Sites.HostState.SERVING)
+			.flatMap((host) -> Stream.ofNullable(this.store.report(host)))
+			.toList();
+		if (serving.isEmpty()) {
+			return Optional.of("no ingress host is serving: ask an administrator to look at 'dockermod ingress'");
+		}
+		List<String> apart = serving.stream()
+			.filter((report) -> report.reached() != null && Collections.disjoint(report.reached(), ids))
+			.map(Report::node)
+			.toList();
+		return apart.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", apart)
+				+ " cannot connect to it: let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
+				+ ". If it only starts slowly, give it a health check. 'dockermod domains' says more");
 	}
 
 	/** Returns a line for each address of a service without obstacles. */

@@ -10,6 +10,7 @@ import java.util.List;
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
 import com.deblox.dockermod.lab.LabNode;
+import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,17 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		visitor.await(node1, this.shop, "/", "HTTP/1.0 503");
 		OverlayLab.docker("rm web");
 		visitor.await(node1, this.shop, "/", "page of rival");
+	}
+
+	@Test
+	void deployWithAWrongPortIsNoSuccess() throws IOException {
+		run("ingress", "add", "node1");
+		Path project = MoveLab.project(this.folder, "site",
+				"services: {web: {image: busybox, command: httpd -f, stop_signal: SIGKILL, labels: {dockermod.port: 81, dockermod.domain: "
+						+ this.shop + "}}}");
+		Dockermod deploy = Dockermod.run(node1, "deploy", "--project-directory", project.toString());
+		assertThat(deploy.status()).isNotZero();
+		assertThat(deploy.toString()).contains("node1 cannot connect to it").doesNotContain("Site of");
 	}
 
 	@Test

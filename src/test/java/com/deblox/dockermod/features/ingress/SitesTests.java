@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
@@ -161,6 +162,43 @@ class SitesTests extends ServedApi {
 		assertThat(problems()).contains("node1 has an older version");
 	}
 
+	@Test
+	void deployLearnsWhetherAnIngressHostReachesItsContainers() {
+		SitePlans plans = new SitePlans(this.store, this.sites);
+		Deadline now = Deadline.in(Duration.ZERO);
+		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), List.of("old")));
+		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("node1 cannot connect",
+				"dockermod.port");
+		assertThat(plans.awaitRequests(List.of("new", "old"), now)).isEmpty();
+		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), null));
+		assertThat(plans.awaitRequests(List.of("new"), now)).isEmpty();
+		this.store.publish(new IngressEntry.Report("node1", List.of(), false, List.of(), List.of()));
+		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("no ingress host is serving");
+	}
+
+	@Test
+	void exactCertificateComesBeforeANewerWildcardUntilItEnds() {
+		SiteCertificate exact = IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant());
+		this.store.putOwn(SHOP, exact);
+		this.clock.goOn(Duration.ofDays(60));
+		SiteCertificate wildcard = IngressBeans.certificate(SiteCertificate.OWN, "*.example.test",
+				this.clock.instant());
+		this.store.putOwn("*.example.test", wildcard);
+		assertThat(this.store.certificate(SHOP)).isEqualTo(exact);
+		this.clock.goOn(Duration.ofDays(60));
+		assertThat(this.store.certificate(SHOP)).isEqualTo(wildcard);
+	}
+
+	@Test
+	void replacementOfACertificateNamesTheDomainsThatItWouldDrop() {
+		SiteCertificate next = IngressBeans.certificate(SiteCertificate.OWN, "example.test", this.clock.instant());
+		this.store.putOwn("example.test", new SiteCertificate(SiteCertificate.OWN,
+				List.of("example.test", SHOP, "unused.test"), next.begin(), next.end(), next.chain(), next.key()));
+		assertThat(this.store.droppedBy(next, this.sites.domains())).containsExactly(SHOP);
+		this.store.putOwn(SHOP, IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant()));
+		assertThat(this.store.droppedBy(next, this.sites.domains())).isEmpty();
+	}
+
 	private String obstacles() {
 		return String.join(" ", new SitePlans(this.store, this.sites)
 			.findObstacles(new SitePlans.Service("", "shop", SHOP, "80", "small", null, (host) -> true)));
@@ -188,7 +226,7 @@ class SitesTests extends ServedApi {
 	}
 
 	private void publish(Replica... replicas) {
-		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of()));
+		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of()));
 	}
 
 	private static Replica replica(String owner, String project, String site, long claimed) {
