@@ -37,11 +37,29 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	 * one only gets a warning.
 	 */
 	void check(DraftChecker.Loaded draft, RequestContext context) {
+		draft.model()
+			.services()
+			.forEach((name, service) -> findIgnoredLabels(name, service)
+				.forEach((text) -> draft.findings().add(true, text)));
 		findObstacles(services(draft, false, context),
 				(name, text) -> draft.findings()
 					.add(draft.goal().order().rollbackTo() == null && draft.steps()
 						.stream()
 						.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
+	}
+
+	/** A site would lack its domain or its password without a word. */
+	static Stream<String> findIgnoredLabels(String name, JsonNode service) {
+		return Stream.concat(
+				Stream.of("dockermod.domains", "dockermod.middleware")
+					.filter(service.path("labels")::has)
+					.map((label) -> "The label " + label + " of the service " + name + " has no effect: write "
+							+ Labels.DOMAIN + " for domains, and " + Labels.MIDDLEWARES + " for middlewares."),
+				Stream.of(Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES)
+					.filter((label) -> service.path("deploy").path("labels").has(label)
+							&& !service.path("labels").has(label))
+					.map((label) -> "The label " + label + " of the service " + name
+							+ " has no effect below deploy: move it to the labels of the service."));
 	}
 
 	/**
@@ -86,6 +104,10 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 		services.forEach((name, service) -> this.plans.findObstacles(service)
 			.forEach((obstacle) -> report.accept(name,
 					"The domain of the service " + name + " cannot work, because " + obstacle + ".")));
+		services.forEach((name, service) -> services.forEach((otherName, other) -> SitePlans.findShared(service, other)
+			.filter((address) -> name.compareTo(otherName) < 0)
+			.ifPresent((address) -> report.accept(name, "The services " + name + " and " + otherName
+					+ " would share the requests for " + address + ": give one of them another domain or path."))));
 	}
 
 	/** Before its build, the image of a service can still expose other ports. */

@@ -61,7 +61,8 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, List<String
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IngressException("its label " + Labels.DOMAIN + " is wrong, because " + ex.getMessage(),
-					"write it as in shop.example.com,example.com/shop");
+					"write it as in shop.example.com,example.com/shop, without https://, * or _, and put a port into the label "
+							+ Labels.PORT);
 		}
 	}
 

@@ -39,16 +39,17 @@ record SiteAddress(String domain, String path) {
 	 * @throws IllegalArgumentException with the reason, if any part of it is wrong
 	 */
 	static List<SiteAddress> parseAll(String label) {
-		String[] parts = label.split(",", MOST + 1);
-		if (parts.length > MOST) {
+		String[] parts = label.strip().split("[,\\s]+", MOST + 2);
+		List<String> names = Stream.of(parts).filter((part) -> !part.isEmpty()).toList();
+		if (names.size() > MOST) {
 			throw new IllegalArgumentException("it has more than " + MOST + " domains");
 		}
-		return Stream.of(parts).map(String::strip).map(SiteAddress::parse).distinct().toList();
+		return (names.isEmpty() ? Stream.of(label) : names.stream()).map(SiteAddress::parse).distinct().toList();
 	}
 
 	private static SiteAddress parse(String text) {
 		int slash = (text + "/").indexOf('/');
-		return new SiteAddress(text.substring(0, slash).toLowerCase(Locale.ROOT),
+		return new SiteAddress(text.substring(0, slash).toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""),
 				text.substring(slash).replaceFirst("/$", ""));
 	}
 

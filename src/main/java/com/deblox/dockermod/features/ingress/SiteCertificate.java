@@ -19,6 +19,7 @@ import javax.naming.ldap.LdapName;
 
 import com.deblox.dockermod.base.outgoing.PemBlocks;
 import com.deblox.dockermod.server.security.Pem;
+import com.deblox.dockermod.server.web.BadRequests;
 import org.springframework.boot.ssl.pem.PemContent;
 
 /**
@@ -54,11 +55,30 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 					"send it as PEM, followed by those of its issuers");
 		}
 		SiteCertificate parsed = of(OWN, certificates, privateKey(key));
+		for (X509Certificate issuer : certificates.subList(1, certificates.size())) {
+			if (!issuer.equals(certificates.getFirst())
+					&& certificates.stream().noneMatch((other) -> !other.equals(issuer) && hasSigned(issuer, other))) {
+				throw new IngressException(
+						"The certificate of " + BadRequests.shown(issuer.getSubjectX500Principal().getName())
+								+ " has signed none of the others",
+						"send the chain that your CA gave you with the certificate");
+			}
+		}
 		if (parsed.hasEnded(now) || now.getEpochSecond() < parsed.begin) {
 			throw new IngressException("The certificate is valid from " + Instant.ofEpochSecond(parsed.begin) + " to "
 					+ Instant.ofEpochSecond(parsed.end), "send one that is valid now");
 		}
 		return parsed;
+	}
+
+	private static boolean hasSigned(X509Certificate issuer, X509Certificate other) {
+		try {
+			other.verify(issuer.getPublicKey());
+			return true;
+		}
+		catch (GeneralSecurityException ex) {
+			return false;
+		}
 	}
 
 	static PrivateKey privateKey(String pem) {

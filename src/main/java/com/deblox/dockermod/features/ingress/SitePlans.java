@@ -64,7 +64,27 @@ public final class SitePlans {
 					+ " cannot reach it: give it a network that spans hosts, as in \"networks: {default: {labels: {"
 					+ Labels.PLACEMENT + ": " + Labels.SPREAD + "}}}\"");
 		}
+		this.store.hosts()
+			.stream()
+			.filter(this.sites::hasFrozenProxy)
+			.forEach((host) -> obstacles.add("the node of the ingress host " + host
+					+ " is down, so its proxy would go on with the old containers: start that node first"));
 		return obstacles;
+	}
+
+	/** Returns an address that both services ask for. */
+	public static Optional<String> findShared(Service one, Service other) {
+		try {
+			return DomainLabels.parseSites(one.domains())
+				.stream()
+				.filter(DomainLabels.parseSites(other.domains())::contains)
+				.map(SiteAddress::toString)
+				.findFirst();
+		}
+		catch (IngressException ex) {
+			// a wrong label is an obstacle of its own
+			return Optional.empty();
+		}
 	}
 
 	private Optional<String> findOwnerObstacle(Service service, SiteAddress address) {
@@ -73,8 +93,15 @@ public final class SitePlans {
 			.stream()
 			.filter((site) -> site.address().domain().equals(address.domain()))
 			.toList();
-		boolean isReserved = !owner.isEmpty() && ofDomain.stream().anyMatch((site) -> site.owner().isEmpty())
-				&& this.store.grants().noneMatch((grant) -> grant.name().equals(address.domain()));
+		boolean isGranted = this.store.grants().anyMatch((grant) -> grant.name().equals(address.domain()));
+		boolean isReserved = !owner.isEmpty() && !isGranted
+				&& ofDomain.stream().anyMatch((site) -> site.owner().isEmpty());
+		Site evicted = ofDomain.stream().filter((site) -> !site.owner().isEmpty()).findFirst().orElse(null);
+		if (owner.isEmpty() && !isGranted && evicted != null) {
+			return Optional.of(evicted.owner() + " would lose " + evicted.address()
+					+ ": choose another domain, or run 'dockermod domains grant " + address.domain() + " "
+					+ evicted.owner() + "' to share it");
+		}
 		if (!this.store.allows(owner, address.domain()) || isReserved) {
 			return Optional.of(owner + " may not use " + address.domain()
 					+ ": ask an administrator to run 'dockermod domains grant " + address.domain() + " " + owner + "'");

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +16,9 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.findings.Check;
 import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
@@ -24,8 +27,8 @@ import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sites of the cluster and their problems. Every method answers from memory, on any
- * thread.
+ * The sites of the cluster and their problems. Its methods answer from memory, on any
+ * thread, unless they say otherwise.
  */
 public final class Sites implements Check {
 
@@ -136,6 +139,13 @@ public final class Sites implements Check {
 			return HostState.SERVING;
 		}
 		return (report != null && report.proxyProblem() != null) ? HostState.FAILING : HostState.STARTING;
+	}
+
+	/** Whether the proxy of a host serves while its node is down. Blocks briefly. */
+	boolean hasFrozenProxy(NodeName host) {
+		Node node = this.nodes.find(host);
+		return node != null && !isMember(host.value())
+				&& PortProbe.failure(node.host() + ":443", Duration.ofSeconds(1)).isEmpty();
 	}
 
 	/**

@@ -58,9 +58,15 @@ class DomainLabelsTests {
 		}
 	}
 
+	@Test
+	void domainsMayBeSeparatedAsInABlockOfYaml() {
+		assertThat(SiteAddress.parseAll(" a.test. b.test/api,\nc.test,\n")).map(SiteAddress::toString)
+			.containsExactly("a.test", "b.test/api", "c.test");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "https://shop.test", "*.shop.test", "shop", "10.0.0.1", "shop.test:80", "a.test/../b",
-			"a.test`", "a.test," })
+			"a.test`", "," })
 	void wrongDomainIsAMistake(String domain) {
 		this.labels.put(Labels.DOMAIN, domain);
 		assertThat(read().mistake()).hasMessageContaining("is no domain");

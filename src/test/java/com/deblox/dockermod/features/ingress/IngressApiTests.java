@@ -2,8 +2,11 @@ package com.deblox.dockermod.features.ingress;
 
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
+import java.util.List;
 
 import com.deblox.dockermod.frontends.api.ServedApi;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import com.deblox.dockermod.server.security.Pem;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -36,6 +39,11 @@ class IngressApiTests extends ServedApi {
 		assertThat(add(old.chain(), old.key())).contains("valid now");
 		assertThat(add(good.key(), good.chain())).contains("certificate cannot be read");
 		assertThat(add(good.chain(), "hidden")).contains("key cannot be read").doesNotContain("hidden");
+		assertThat(
+				add(good.chain() + Pem.of(List.of(CertificateAuthority.forSites("other").certificate())), good.key()))
+			.contains("has signed none");
+		assertThat(add(good.chain() + Pem.of(List.of(CertificateAuthority.forSites("test").certificate())), good.key()))
+			.contains("expires");
 		assertThat(add(good.chain(), good.key())).contains("*.shop.test").doesNotContain("PRIVATE");
 		assertThat(send("DELETE", CERTIFICATES + "/*.shop.test").statusCode()).isEqualTo(200);
 	}

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @Tag("release-variants")
 class IngressVariantsLabTests extends AbstractIngressLabTests {
@@ -112,6 +113,15 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		Dockermod deploy = Dockermod.run(node1, "deploy", "--project-directory", project.toString());
 		assertThat(deploy.status()).isNotZero();
 		assertThat(deploy.toString()).contains("node1 cannot connect to it").doesNotContain("Site of");
+	}
+
+	@Test
+	void deployIsRefusedWhileAProxyServesWithoutItsNode() {
+		run("ingress", "add", "node1", "node3");
+		deploy("one");
+		breaks("stop", "node3");
+		await(60).until(() -> node1.stateOf("node3").equals("lost"));
+		assertThatThrownBy(() -> deploy("two")).hasMessageContaining("ingress host node3 is down");
 	}
 
 	@Test

@@ -199,9 +199,27 @@ class SitesTests extends ServedApi {
 		assertThat(this.store.droppedBy(next, this.sites.domains())).isEmpty();
 	}
 
+	@Test
+	void planNamesTheUserWhomTheAdministratorsWouldEvict() {
+		this.store.putGrant("*.example.test", "bob");
+		publish(replica("bob", "bobs", SHOP + "/blog", 1));
+		assertThat(obstacles()).contains("bob would lose " + SHOP + "/blog", "domains grant " + SHOP + " bob");
+		this.store.putGrant(SHOP, "bob");
+		assertThat(obstacles()).doesNotContain("bob");
+	}
+
+	@Test
+	void servicesShareOnlyTheSameDomainAndPath() {
+		assertThat(SitePlans.findShared(service("a.test,b.test"), service("B.test/"))).contains("b.test");
+		assertThat(SitePlans.findShared(service("a.test"), service("a.test/api"))).isEmpty();
+	}
+
+	private static SitePlans.Service service(String domains) {
+		return new SitePlans.Service("", "shop", domains, "80", "small", null, (host) -> true);
+	}
+
 	private String obstacles() {
-		return String.join(" ", new SitePlans(this.store, this.sites)
-			.findObstacles(new SitePlans.Service("", "shop", SHOP, "80", "small", null, (host) -> true)));
+		return String.join(" ", new SitePlans(this.store, this.sites).findObstacles(service(SHOP)));
 	}
 
 	private static Replica guarded(Replica.@Nullable Guard guard) {
