@@ -3,6 +3,7 @@
   import { node } from '../api/node.svelte';
   import { addressOf } from '../compose/link';
   import Field from '../create/Field.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import FormDialog from '../objects/FormDialog.svelte';
   import NodeField from '../objects/NodeField.svelte';
   import { projects } from '../projects/projects.svelte';
@@ -43,6 +44,7 @@
     try {
       chosen = file && { file, manifest: await manifestOf(file) };
       [mode, copy] = [!original ? 'data' : exists(original) ? 'copy' : 'start', `${original}-copy`];
+      host = projects.all.find((each) => each.name === original && nodes.isUp(each.host))?.host ?? host;
     } catch {
       refusal = `${file?.name} is not a whole backup. Choose a tar archive of “Back up” or “dockermod backup”, and unpack or decrypt it first if you have packed it.`;
     }

@@ -38,7 +38,7 @@
     {#each linesOf(name) as line, i (i)}
       <div class="mono {line[0] === '+' ? 'good' : line[0] === '-' ? 'bad' : 'soft'}">{line}</div>
     {/each}
-    {#if isHidden(name)}<button aria-label="Show the changed values of {name}" onclick={() => (shown[name] = true)}><Eye /> Show the values</button>{/if}
+    {#if isHidden(name)}<button aria-label="Show the values of {name}" onclick={() => (shown[name] = true)}><Eye /> Show the values</button>{/if}
   </details>
 {/each}
 

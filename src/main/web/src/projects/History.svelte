@@ -43,7 +43,7 @@
           {#if deploy.rollbackTo}<span class="badge soft">Rollback to {deploy.rollbackTo}</span>{/if}
           <span class="push"></span>
           {#if deploy === current || deploy.error}
-            <button aria-label="Logs of deploy {deploy.number}" aria-expanded={logged[deploy.number] ?? false} onclick={() => (logged[deploy.number] = !logged[deploy.number])}>
+            <button aria-label="{deploy.error ? 'Output' : 'Logs of replaced replicas'} of deploy {deploy.number}" aria-expanded={logged[deploy.number] ?? false} onclick={() => (logged[deploy.number] = !logged[deploy.number])}>
               <ScrollText /><span class="wordy">{deploy.error ? 'Output' : 'Logs of replaced replicas'}</span>
             </button>
           {/if}

@@ -78,6 +78,13 @@
     padding: var(--space-1) 0;
   }
 
+  /* a long text keeps the whole width of a narrow screen, and its buttons go below it */
+  @media (width < 40rem) {
+    .text {
+      flex-basis: auto;
+    }
+  }
+
   .text :global(svg) {
     margin-top: 0.15em;
     color: var(--tone);

@@ -89,7 +89,7 @@ test('an edit overwrites no newer file unasked, and comes back from the backup',
   await press(page, 'Restore …');
   await page.getByLabel('Archive').setInputFiles(await download.path());
   await press(page, 'Restore');
-  await page.getByRole('alert').filter({ hasText: /cellar.*exists/ }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'already has a volume cellar' }).waitFor();
   await ask('/volumes/cellar', { method: 'DELETE' });
   await page.getByRole('dialog').getByLabel('Node').selectOption('node2');
   await press(page, 'Restore');
