@@ -31,6 +31,8 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 			this.draft.containers()
 				.getOrDefault(service, List.of())
 				.stream()
+				// the placeholder of a restore has no image, and no values to lose
+				.filter((row) -> !row.imageId().isEmpty())
 				.findFirst()
 				.ifPresent((row) -> lost.addAll(compare(service, row, unset, context)));
 		}
