@@ -119,6 +119,9 @@
 #    # labels of tools that look for their containers on this host only
 #    host-labels: [org.testcontainers, devcontainer, com.microsoft.developer.usvc-dev, com.supabase.cli, io.x-k8s.kind,
 #      app=k3d, k3d, created_by.minikube.sigs.k8s.io, name.minikube.sigs.k8s.io]
+#  backups:                        # see docs/backups.md
+#    max-age: 26h                  # a project with data and no newer complete backup is a problem
+#    dump-time: 2h                 # for the dump of a database, and for its load
 #  traffic:
 #    drain-time: 5s                # how long a replica runs on after it has left the names and the proxies
 #  ingress:                        # domains with HTTPS: see docs/domains.md

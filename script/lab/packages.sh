@@ -56,6 +56,11 @@ need_nginx() {
   has nginx || install_packages nginx-light
 }
 
+# These packages have no service.
+need_mariadb() {
+  { has mariadbd && has mariadb-dump; } || install_packages mariadb-server-core mariadb-client
+}
+
 # Measures the speed of networks. Its service does not start.
 need_iperf() {
   has iperf3 || install_packages iperf3

@@ -2,7 +2,7 @@
 # Stand-ins for the public images that the pages use, because the hosts of a lab reach no public registry. Each is busybox with the
 # same program from Debian, and with the paths, variables and stop signal of the public image. The versions in the tags are not theirs.
 
-STAND_INS=/var/cache/dockermod-lab/stand-ins-$(cat "$CLONE"/script/lab/{images,stand-ins,postgres-entrypoint}.sh | cksum | cut -d' ' -f1).tar
+STAND_INS=/var/cache/dockermod-lab/stand-ins-$(cat "$CLONE"/script/lab/{images,stand-ins,{postgres,mariadb}-entrypoint}.sh | cksum | cut -d' ' -f1).tar
 
 # Prints the path of an archive for docker load.
 stand_ins() (
@@ -14,7 +14,7 @@ stand_ins() (
     rm -f "${STAND_INS%/*}"/stand-ins-*.tar
     work=$(mktemp -d "${STAND_INS%/*}/part.XXXXXX")
     trap 'rm -rf "$work"' EXIT
-    for image in nginx postgres miniflux caddy; do
+    for image in nginx postgres mariadb miniflux caddy; do
       rm -rf "$work/root"
       make_root "$work/root"
       "${image}_stand_in" "$work" >&2
@@ -52,6 +52,18 @@ postgres_stand_in() {
   echo postgres:x:70:70::/var/lib/postgresql:/bin/sh >>"$root/etc/passwd"
   add_image "$1" '{"Env":["PATH='"$(postgres_programs)"':/bin","PGDATA=/var/lib/postgresql/data"],"Entrypoint":["docker-entrypoint.sh"],
     "Cmd":["postgres"],"ExposedPorts":{"5432/tcp":{}},"Volumes":{"/var/lib/postgresql/data":{}},"StopSignal":"SIGINT"}' postgres:17-alpine
+}
+
+mariadb_stand_in() {
+  local root=$1/root programs=(/usr/sbin/mariadbd /usr/bin/{mariadb,mariadb-admin,mariadb-dump,my_print_defaults})
+  need_mariadb
+  add_libraries "$root" "${programs[@]}"
+  cp -r --parents "${programs[@]}" /usr/bin/mariadb-install-db /usr/share/m{ysql,ariadb}*/ "$root" 2>/dev/null || [[ -x $root/usr/sbin/mariadbd ]]
+  install "$CLONE/script/lab/mariadb-entrypoint.sh" "$root/bin/docker-entrypoint.sh"
+  echo mysql:x:999:999::/var/lib/mysql:/bin/false >>"$root/etc/passwd"
+  echo mysql:x:999: >>"$root/etc/group"
+  add_image "$1" '{"Env":["PATH=/usr/sbin:/usr/bin:/bin"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["mariadbd"],
+    "ExposedPorts":{"3306/tcp":{}},"Volumes":{"/var/lib/mysql":{}}}' mariadb:11
 }
 
 # Debian has it since release 13.

@@ -3,7 +3,7 @@
 #
 # A tree is a volume or a folder, as a path below the current folder. Both hosts of a move use the same paths. Each list is a file of records that
 # end with a zero byte, so no name is special, and no list needs the memory of a node. An argument -PATH names a path in a tree that
-# the command leaves out.
+# the command leaves out, and =PATH a folder of which it leaves out the content.
 set -euo pipefail
 export LC_ALL=C
 LISTS=${TMPDIR:-/tmp}
@@ -376,7 +376,25 @@ restore() {
 
 # blobs prints an archive of the snapshots in an unpacked backup.
 blobs() {
-  find snapshots -type f -print0 | tar --create --file=- --null --files-from=-
+  { [[ ! -d snapshots ]] || find snapshots -type f -print0; } | tar --create --file=- --null --files-from=-
+}
+
+# dump FOLDER prints a dump of an unpacked backup, which has it in pieces.
+dump() {
+  find "$1" -type f -print0 | sort -z | xargs -0r cat --
+}
+
+# regroup FROM TO... renames volumes and dumps of an unpacked backup, and drops the others. One that is missing becomes an empty folder.
+regroup() {
+  [[ ! -L volumes && ! -L dumps ]] || fail "it has a link in the place of a folder"
+  rm -rf regrouped
+  mkdir -p regrouped/{volumes,dumps}
+  while (($#)); do
+    if [[ -e $1 ]]; then mv -T -- "$1" "regrouped/$2"; else mkdir -- "regrouped/$2"; fi
+    shift 2
+  done
+  rm -rf --one-file-system volumes dumps
+  mv regrouped/* .
 }
 
 # The next commands change the folder of a project. Each CHANGE is the name of a folder for copies.
@@ -477,6 +495,7 @@ COMMAND=() PRUNED=(-false) EXCLUDED=(--no-unquote --anchored --no-wildcards)
 for word; do
   case $word in
     -*) EXCLUDED+=("--exclude=${word#-}") PRUNED+=(-o -path "$(literal "${word#-}")") ;;
+    =*) EXCLUDED+=(--wildcards "--exclude=$(literal "${word#=}")/*" --no-wildcards) PRUNED+=(-o -path "$(literal "${word#=}")/*") ;;
     *) COMMAND+=("$word") ;;
   esac
 done

@@ -33,7 +33,7 @@ class DocsLabTests extends LabTests {
 	private static final Pattern NODE_NAME = Pattern.compile("(?<![@:])host-([abc])(?![\\w:])");
 
 	private static final List<String> STAND_INS = List.of("nginx:1.28-alpine", "nginx:1.29-alpine", "nginx:latest",
-			"postgres:17-alpine", "miniflux/miniflux:2.2.6", "miniflux/miniflux:2.2.7");
+			"postgres:17-alpine", "mariadb:11", "miniflux/miniflux:2.2.6", "miniflux/miniflux:2.2.7");
 
 	/**
 	 * The commands that {@code script/test} runs before and after these tests, and that

@@ -23,7 +23,7 @@ public record Dockermod(int status, String out, String err) {
 
 	private static final String LAUNCHER = Path.of("script", "dockermod").toAbsolutePath().toString();
 
-	private static final long LONGEST_SECONDS = 60;
+	private static final long LONGEST_SECONDS = 180;
 
 	/** Runs the command against a node, as a user would. */
 	public static Dockermod run(LabNode node, String... words) {

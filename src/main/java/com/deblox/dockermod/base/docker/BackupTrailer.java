@@ -35,6 +35,21 @@ public final class BackupTrailer {
 	 */
 	public static final int WITH_SNAPSHOTS = 2;
 
+	/**
+	 * The format of an archive with dumps, in place of which an older node would start an
+	 * empty database. It can have snapshots, too.
+	 */
+	public static final int WITH_DUMPS = 3;
+
+	/** The field of a manifest that describes the dumps. */
+	public static final String DUMPS = "dumps";
+
+	/**
+	 * The header of a client that reports whether it has stored an archive. A node that
+	 * does not know a header ignores it, unlike a parameter.
+	 */
+	public static final String CONFIRMS = "X-DockerMod-Confirms";
+
 	/** The name of the last file of a backup. */
 	public static final String MANIFEST = "manifest.json";
 
@@ -185,7 +200,7 @@ public final class BackupTrailer {
 	}
 
 	public static boolean hasKnownFormat(JsonNode manifest) {
-		return List.of(1, WITH_SNAPSHOTS).contains(manifest.path("format").asInt(0));
+		return List.of(1, WITH_SNAPSHOTS, WITH_DUMPS).contains(manifest.path("format").asInt(0));
 	}
 
 	/**

@@ -87,6 +87,15 @@ public final class Labels {
 	/** Marks the proxy of an ingress host, with a digest of its settings. */
 	public static final String INGRESS = "dockermod.ingress";
 
+	/** The command that prints the dump of a container's database. */
+	public static final String DUMP = "dockermod.backup.dump";
+
+	/** The command that reads this dump from its standard input. */
+	public static final String LOAD = "dockermod.backup.load";
+
+	/** The paths of the mounts whose content the dump replaces, separated by commas. */
+	public static final String DUMP_REPLACES = "dockermod.backup.replaces";
+
 	/** The journal of a move from this host, as JSON. */
 	public static final String MOVE = "dockermod.move";
 

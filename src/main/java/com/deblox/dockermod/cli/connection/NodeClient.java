@@ -159,8 +159,9 @@ public final class NodeClient implements AutoCloseable {
 	}
 
 	/** Posts a request whose response has any size. The caller closes the stream. */
-	public InputStream download(DockerPath path, JsonNode body, Duration timeout, Duration idleTimeout) {
-		return withIdleTimeout(open("POST", path, body, timeout), idleTimeout);
+	public InputStream download(DockerPath path, JsonNode body, Map<String, String> headers, Duration timeout,
+			Duration idleTimeout) {
+		return withIdleTimeout(open("POST", path, body, timeout, headers), idleTimeout);
 	}
 
 	/** Posts a body of any size, and waits as long as the node works on it. */

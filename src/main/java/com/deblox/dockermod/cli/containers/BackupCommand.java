@@ -1,16 +1,10 @@
 package com.deblox.dockermod.cli.containers;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
@@ -25,14 +19,12 @@ import com.deblox.dockermod.cli.help.CompletionScript;
 import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code dockermod backup}: writes the data of a project, a container or a volume as a
@@ -43,30 +35,28 @@ import tools.jackson.databind.node.ObjectNode;
 		exitCodeList = { "0:success",
 				"1:the node refused the command, the archive could not be written, or --verify found damage",
 				"2:wrong usage", "3:no node answered, or the archive broke off",
-				"4:the archive lacks some data, or a container did not start again: standard error names it" },
+				"4:the archive lacks some data, a container did not start again, or some backups of --all failed: standard error names it" },
 		footer = { "",
-				"If running containers write to the data, you must choose --stop or --live. With --output, "
+				"If running containers write to the data, you must choose --stop or --live. A container with the label dockermod.backup.dump keeps running, and the archive has its dump. With --output, "
 						+ "the command never replaces a file. The new file has the mode 600, and gets its name only "
 						+ "when the archive is complete.",
 				"", ProjectNames.RULE })
 public final class BackupCommand implements Callable<Integer> {
 
-	/** A node sends nothing while it searches a large sparse file for its data. */
-	private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
-
-	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT)
-		.withZone(ZoneOffset.UTC);
-
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
 	private DockerModCommand parent;
 
-	@Parameters(paramLabel = "NAME", completionCandidates = MoveSubject.Names.class,
+	@Parameters(paramLabel = "NAME", arity = "0..1", completionCandidates = MoveSubject.Names.class,
 			description = "A compose project or a container")
 	private String name = "";
 
 	@Mixin
 	private MoveSubject subject = new MoveSubject();
+
+	@Option(names = "--all",
+			description = "Save each project, and each volume outside one, into the folder of --output. Go on after a failure")
+	private boolean all;
 
 	@Option(names = "--live",
 			description = "Copy the data although containers run. The copy of a running database can be unusable")
@@ -91,6 +81,15 @@ public final class BackupCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		if (this.live && this.stop) {
+			throw new CommandException(ExitStatus.USAGE, "--live and --stop exclude each other: use one of them");
+		}
+		if (this.all) {
+			return backUpAll();
+		}
+		if (this.name.isEmpty()) {
+			throw new CommandException(ExitStatus.USAGE, "The backup needs a NAME: name a project, or use --all");
+		}
 		if (this.verify) {
 			verify();
 		}
@@ -115,10 +114,15 @@ public final class BackupCommand implements Callable<Integer> {
 		this.errors = BackupInput.errorsOf(manifest);
 	}
 
-	private void backUp() {
-		if (this.live && this.stop) {
-			throw new CommandException(ExitStatus.USAGE, "--live and --stop exclude each other: use one of them");
+	private int backUpAll() {
+		if (!this.name.isEmpty() || this.verify || !this.subject.isEmpty(false) || this.output.equals("-")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--all writes an archive for each project: name only a folder, as in 'dockermod backup --all -o /backups'");
 		}
+		return new BackupSeries(this.parent, this::withMode, Path.of(this.output)).run(this.dryRun);
+	}
+
+	private void backUp() {
 		if (this.output.equals("-") && this.parent.environment().terminal()) {
 			throw new CommandException(ExitStatus.USAGE,
 					"A terminal cannot show a tar archive: name a file or a folder with --output, or redirect the output");
@@ -139,7 +143,7 @@ public final class BackupCommand implements Callable<Integer> {
 				DryRun.checkWritable(path.toAbsolutePath().resolveSibling(""));
 			}
 			catch (IOException ex) {
-				throw unwritable(path, ex);
+				throw BackupDownload.unwritable(path, ex);
 			}
 		}
 		JsonNode preview = new DryRun(this.parent).preview(withMode(DockerPath.of("cluster", "backups", "preview")),
@@ -169,76 +173,28 @@ public final class BackupCommand implements Callable<Integer> {
 	}
 
 	private void write() {
-		if (this.output.equals("-")) {
-			writeToStandardOutput();
-			return;
-		}
-		Path path = path();
-		try (NewFile file = new NewFile(path)) {
-			long size = copyTo(file.out(), file.identity());
-			file.publish();
+		BackupDownload download = new BackupDownload(this.parent, withMode(DockerPath.of("cluster", "backups")),
+				this.subject.toOrder(this.name), this.name);
+		Path path = this.output.equals("-") ? null : path();
+		BackupDownload.Archive archive = (path != null) ? download.toFile(path) : download.toStandardOutput();
+		this.errors = archive.errors();
+		this.subject.reportNamesake(archive.manifest(), this.parent);
+		if (path != null) {
 			this.parent.out()
-				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(size) + ").");
-		}
-		catch (IOException ex) {
-			throw unwritable(path, ex);
-		}
-	}
-
-	private static CommandException unwritable(Path path, IOException cause) {
-		return new CommandException(ExitStatus.FAILED, "The backup cannot be written to " + path + " ("
-				+ TextFormat.reason(cause) + "): name another file with --output", cause);
-	}
-
-	private void writeToStandardOutput() {
-		try {
-			copyTo(this.parent.environment().out(), this.parent.environment().outputIdentity());
-		}
-		catch (IOException ex) {
-			if (TextFormat.reason(ex).equals("Broken pipe")) {
-				throw new LinePrinter.ClosedPipe(ex);
-			}
-			throw new CommandException(ExitStatus.FAILED, "The backup cannot be written to standard output ("
-					+ TextFormat.reason(ex) + "): delete the incomplete output, and choose another place", ex);
+				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(archive.size())
+						+ ").");
+			archive.manifest()
+				.path(BackupTrailer.DUMPS)
+				.forEach((dump) -> this.parent.out()
+					.printNow("It has a dump of " + CliJson.text(dump, "container") + (dump.path("replaces").isEmpty()
+							? "." : " in place of " + String.join(", ", CliJson.texts(dump, "replaces")) + ".")));
 		}
 	}
 
 	private Path path() {
 		Path path = Path.of(this.output);
-		if (!this.output.endsWith("/") && !Files.isDirectory(path)) {
-			return path;
-		}
-		return path.resolve(this.name.replaceAll("[^A-Za-z0-9_.-]", "_") + "-"
-				+ TIME.format(this.parent.environment().clock().instant()) + ".tar");
-	}
-
-	/**
-	 * Returns the size of the archive. An {@link IOException} is about the output.
-	 * @param identity names the output to the nodes, because it can lie among the data
-	 */
-	private long copyTo(OutputStream out, @Nullable String identity) throws IOException {
-		DockerPath path = withMode(DockerPath.of("cluster", "backups")).with("output", identity);
-		BackupTrailer end = new BackupTrailer();
-		long size = 0;
-		try (InputStream archive = this.parent.node()
-			.download(path, this.subject.toOrder(this.name), MoveCommand.PLANNING_TIME, IDLE_TIMEOUT)) {
-			for (byte[] piece = end.readFrom(archive); piece.length > 0; piece = end.readFrom(archive)) {
-				out.write(piece);
-				size += piece.length;
-			}
-		}
-		BackupTrailer.Parts parts = end.parts();
-		ObjectNode manifest = parts.manifest();
-		if (manifest == null || parts.note() != null) {
-			throw new CommandException(ExitStatus.NO_NODE,
-					"The backup of " + this.name + " broke off, so "
-							+ (this.output.equals("-") ? "the output is incomplete" : "there is no file")
-							+ ((parts.note() != null) ? ". " + parts.note()
-									: ": repeat the command. The log of the node with the data can show the reason"));
-		}
-		this.errors = BackupInput.errorsOf(manifest);
-		this.subject.reportNamesake(manifest, this.parent);
-		return size;
+		return (this.output.endsWith("/") || Files.isDirectory(path))
+				? BackupDownload.fileIn(path, this.name, this.parent.environment().clock().instant()) : path;
 	}
 
 	/**

@@ -46,7 +46,7 @@ public final class MovePreview {
 			Table mounts = Table.withoutHeadings(5);
 			preview.path("mounts")
 				.forEach((mount) -> mounts.row("", text(mount, "container"), text(mount, "path"), text(mount, "source"),
-						mount.has("copy") ? "copied" : "not copied: " + text(mount, "reason")));
+						mount.has("reason") ? "not copied: " + text(mount, "reason") : "copied"));
 			mounts.print(out);
 		}
 		CliJson.texts(preview, "mountsUnknownOn")

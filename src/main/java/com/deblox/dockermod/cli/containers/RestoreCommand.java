@@ -46,6 +46,14 @@ public final class RestoreCommand implements Callable<Integer> {
 			description = "Also write the folders, start the project with the compose files and the images of the backup, and wait until it runs")
 	private boolean start;
 
+	@Option(names = "--as", paramLabel = "NAME",
+			description = "Start a copy of the project under this name, with its own volumes, and without ports, domains or a way out of its networks")
+	private @Nullable String copy;
+
+	@Option(names = "--skip", paramLabel = "SERVICE",
+			description = "Leave this service out of the copy. Can be repeated")
+	private List<String> skipped = new ArrayList<>();
+
 	@Option(names = "--leave", paramLabel = "PATH",
 			description = "Do not restore this folder, or the volume of this name")
 	private List<String> leave = new ArrayList<>();
@@ -55,8 +63,13 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() {
+		if (this.copy != null) {
+			// an older node could ignore the name, and restore the original
+			BackupSeries.list(this.parent, "cannot restore a project under another name");
+			this.start = true;
+		}
 		if (this.dryRun) {
-			new RestorePreview(this.parent, this.folders || this.start, this.start, this.leave)
+			new RestorePreview(this.parent, this.folders || this.start, this.start, this.copy, this.leave)
 				.print(BackupInput.read(this.file, this.parent.environment(), BackupInput::manifestOf), this.node);
 			return ExitStatus.SUCCESS;
 		}
@@ -79,8 +92,16 @@ public final class RestoreCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"The project is not started, because the node has an older version of DockerMod: run 'docker compose up -d'");
 		}
+		CliJson.texts(result, "loaded").forEach((name) -> this.parent.out().printNow(name + " has loaded its dump."));
 		if (result.path("started").asBoolean(false)) {
-			this.parent.out().printNow("The project runs on " + CliJson.text(result, "dockerInstance") + ".");
+			this.parent.out()
+				.printNow("The " + ((this.copy != null) ? "copy" : "project") + " runs on "
+						+ CliJson.text(result, "dockerInstance") + ".");
+		}
+		if (this.copy != null) {
+			this.parent.out()
+				.printNow(
+						"To remove the copy with its data, run 'docker compose -p " + this.copy + " down --volumes'.");
 		}
 		boolean isComplete = result.path("complete").asBoolean(true)
 				&& this.start == result.path("started").asBoolean(false);
@@ -91,7 +112,11 @@ public final class RestoreCommand implements Callable<Integer> {
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
 			.with("folders", (this.folders || this.start) ? true : null)
-			.with("start", this.start ? true : null);
+			.with("start", this.start ? true : null)
+			.with("as", this.copy);
+		for (String service : this.skipped) {
+			path = path.with("skip", service);
+		}
 		for (String left : this.leave) {
 			path = path.with("leave", left);
 		}

@@ -19,7 +19,8 @@ import static com.deblox.dockermod.cli.output.CliJson.text;
  * {@code dockermod restore --dry-run}: reads the archive here, and shows what a node
  * would create from it.
  */
-record RestorePreview(DockerModCommand command, boolean withFolders, boolean starts, List<String> leave) {
+record RestorePreview(DockerModCommand command, boolean withFolders, boolean starts, @Nullable String copy,
+		List<String> leave) {
 
 	/**
 	 * Checks a backup against the cluster.
@@ -31,6 +32,12 @@ record RestorePreview(DockerModCommand command, boolean withFolders, boolean sta
 		JsonNode state = dryRun.node((node != null) ? node
 				: text(this.command.node().get(DockerPath.of("cluster", "me")), "dockerInstance"));
 		DryRun.checkUp(state, "it cannot restore anything");
+		if (this.copy != null && manifest.has("project")) {
+			dryRun.say(text(state, "dockerInstance") + " would start a copy of "
+					+ text(manifest.path("project"), "name") + " as " + this.copy
+					+ " if it can be kept apart from the original, which only the restore checks.");
+			return;
+		}
 		List<String> left = this.leave.stream().map(UnixPaths::clean).toList();
 		for (String value : left) {
 			if (!BackupTrailer.matches(manifest, value)) {
@@ -62,6 +69,9 @@ record RestorePreview(DockerModCommand command, boolean withFolders, boolean sta
 					? target + " would get these folders if no file there differs, which only the restore checks: "
 					: "Without --folders, these folders would not be restored: ") + String.join(", ", folders));
 		}
+		manifest.path(BackupTrailer.DUMPS)
+			.forEach((dump) -> dryRun.say((this.starts ? target + " would load the dump of "
+					: "Without --start, no command would load the dump of ") + text(dump, "container") + "."));
 		if (this.starts) {
 			dryRun.say(target + " would start the project " + text(manifest.path("project"), "name")
 					+ " from these files: " + String.join(", ", manifest.at("/project/files").propertyNames()));

@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -102,7 +103,8 @@ record ProjectRun(DockerModCommand command, String name, @Nullable String turn) 
 
 	BufferedReader open(DockerPath path, JsonNode body) {
 		return new BufferedReader(new InputStreamReader(
-				this.command.node().download(path, body, MoveCommand.PLANNING_TIME, SILENCE), StandardCharsets.UTF_8));
+				this.command.node().download(path, body, Map.of(), MoveCommand.PLANNING_TIME, SILENCE),
+				StandardCharsets.UTF_8));
 	}
 
 	/** Prints the output until a line has a field, and returns its value. */

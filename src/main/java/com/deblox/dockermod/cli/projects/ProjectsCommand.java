@@ -55,7 +55,7 @@ public final class ProjectsCommand implements Callable<Integer> {
 		// the options can also stand before the word
 		boolean printsJson = json || this.json;
 		Listing listing = (this.output.isSet() ? this.output : output).listing(printsJson, "Name",
-				List.of("Name", "Node", "Applied", "By"));
+				List.of("Name", "Node", "Applied", "By", "Backup"));
 		JsonNode response = this.parent.node().get(DockerPath.of("cluster", "projects").with("all", 1));
 		if (printsJson) {
 			this.parent.out().printNow(CliJson.pretty(response));
@@ -64,7 +64,9 @@ public final class ProjectsCommand implements Callable<Integer> {
 		Instant now = this.parent.environment().clock().instant();
 		for (JsonNode project : response.path("projects")) {
 			listing.row(text(project, "name"), text(project, "dockerInstance"),
-					TextFormat.ago(project.path("changed"), now), TextFormat.person(project.path("by")));
+					TextFormat.ago(project.path("changed"), now), TextFormat.person(project.path("by")),
+					TextFormat.ago(project.at("/backup/completed"), now)
+							+ (project.at("/backup/failed").isString() ? " (failed since)" : ""));
 		}
 		listing.print(this.parent.out());
 		return ExitStatus.SUCCESS;

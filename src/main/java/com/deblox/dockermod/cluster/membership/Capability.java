@@ -70,6 +70,9 @@ public enum Capability {
 	/** It can start a project that it has restored. */
 	RESTORE_STARTS,
 
+	/** It can restore a project under another name. */
+	RESTORE_COPIES,
+
 	/** It can leave out a part of a folder in a restore. */
 	RESTORE_SUBFOLDERS,
 

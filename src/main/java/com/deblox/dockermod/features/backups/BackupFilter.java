@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -82,7 +83,7 @@ public final class BackupFilter implements EngineFilter {
 	private BackupPlan.Summary planBackup(EngineRequest request) {
 		Services services = this.services.get();
 		DataHost host = services.self();
-		BackupPlan plan = services.plan(orderOf(request));
+		BackupPlan plan = services.plan(request);
 		List<ContainerDetails> toStop = plan.writers(host).toStop(modeOf(request));
 		List<HoldScope> held = (modeOf(request) == BackupMode.STOP) ? plan.scopes(services.scopes(), toStop)
 				: List.of();
@@ -92,8 +93,13 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	private EngineResponse backup(EngineRequest request) {
-		HostBackup archive = HostBackup.begin(this.services.get(), this.services.get().plan(orderOf(request)),
-				modeOf(request), request.path().parameter("output"), request.context());
+		BackupPlan plan = this.services.get().plan(request);
+		// a node that asks for dumps has checked this itself
+		if (plan.mounts().isEmpty() && !request.flag(BackupTrailer.DUMPS)) {
+			throw HostBackup.isEmpty(plan.selection().order().name(), plan.errors());
+		}
+		HostBackup archive = HostBackup.begin(this.services.get(), plan, modeOf(request),
+				request.path().parameter("output"), request.context());
 		return new EngineResponse(this.self, 200, Map.of("Content-Type", List.of("application/x-tar")), archive,
 				new RunOnce(archive::close));
 	}
@@ -101,7 +107,8 @@ public final class BackupFilter implements EngineFilter {
 	private JsonNode restore(EngineRequest request) {
 		return new HostRestore(this.services.get()).run(
 				Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-				new RestoreSelection(request.flag("folders"), request.path().values("leave"), request.flag("start")),
+				new RestoreSelection(request.flag("folders"), request.path().values("leave"), request.flag("start"),
+						request.path().parameter("as"), request.path().values("skip")),
 				request.context());
 	}
 
@@ -117,10 +124,13 @@ public final class BackupFilter implements EngineFilter {
 	/** The services that the filter needs. */
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images,
-			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots, SecretStore secrets) {
+			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots, SecretStore secrets,
+			BackupProperties properties) {
 
-		BackupPlan plan(MoveOrder order) {
-			return BackupPlan.of(self(), order, this.projects, this.projectBackups);
+		/** An older node asks for no dumps, because it would not list them all. */
+		BackupPlan plan(EngineRequest request) {
+			return BackupPlan.of(self(), orderOf(request), request.flag(BackupTrailer.DUMPS), this.projects,
+					this.projectBackups);
 		}
 
 		DataHost self() {

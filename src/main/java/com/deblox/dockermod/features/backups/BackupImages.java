@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -49,6 +50,12 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 			return container.image();
 		}
 		String digest = container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
+		Optional<String> kept = (digest != null) ? Optional.empty()
+				: find(container.imageId()).stream().flatMap((image) -> image.tags().stream()).findFirst();
+		if (kept.isPresent()) {
+			// as for an image that an earlier deploy has built
+			return kept.get();
+		}
 		if (digest == null) {
 			fail.accept("No registry has given the image " + container.image() + " that " + container.name()
 					+ " had at the time of the backup ("

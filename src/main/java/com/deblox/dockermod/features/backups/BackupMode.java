@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.backups;
 
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.server.web.BadRequests;
 
@@ -26,7 +27,9 @@ enum BackupMode {
 	}
 
 	DockerPath addTo(DockerPath path) {
-		return path.with("live", this == LIVE).with("stop", (this == STOP) ? true : null);
+		return path.with(BackupTrailer.DUMPS, true)
+			.with("live", this == LIVE)
+			.with("stop", (this == STOP) ? true : null);
 	}
 
 }

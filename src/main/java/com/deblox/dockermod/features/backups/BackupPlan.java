@@ -33,6 +33,8 @@ import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,9 +49,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param survey the disk state of the folders
  * @param errors the data that the backup cannot have
  * @param reports each mount of each container
+ * @param dumps the containers that print their data, and keep running
  */
 record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
-		List<String> errors, List<MountReport> reports) {
+		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps) {
 
 	static final int FORMAT = 1;
 
@@ -68,7 +71,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	private static final String COPY = ".copy";
 
-	static BackupPlan of(DataHost self, MoveOrder order, Projects projects, ProjectBackups files) {
+	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectBackups files) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));
@@ -80,7 +83,19 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 				volumes(selection)
 					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
 				choice, errors::add);
-		return new BackupPlan(selection, folders, choice, survey, errors, reports);
+		List<DumpPlan> dumps = !withDumps ? List.of()
+				: selection.containers()
+					.stream()
+					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, selection, reports, survey)))
+					.toList();
+		List<MountReport> explained = new ArrayList<>(reports);
+		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
+		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps);
+	}
+
+	/** Returns the folders of the archive whose content is in a dump. */
+	private List<String> replaced() {
+		return this.dumps.stream().flatMap((one) -> one.dump().replaces().stream()).toList();
 	}
 
 	private Stream<VolumeDetails> volumes() {
@@ -115,12 +130,16 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		// the archive of a project gets each snapshot once, as blobs
 		List<String> copies = this.selection.isProject() ? List.of(FileVolume.SECRETS, FileVolume.SNAPSHOTS)
 				: List.of(FileVolume.SECRETS);
-		return MovedFolder.without(Stream
-			.concat(mounts().stream().map(HelperContainer.Mount::tree),
-					volumes().filter(HostVolumes::hasProjectFiles)
-						.flatMap((volume) -> copies.stream()
-							.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
-			.toList(), this.choice.left());
+		return MovedFolder
+			.without(
+					Stream
+						.concat(Stream.concat(mounts().stream().map(HelperContainer.Mount::tree),
+								replaced().stream().map("="::concat)),
+								volumes().filter(HostVolumes::hasProjectFiles)
+									.flatMap((volume) -> copies.stream()
+										.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
+						.toList(),
+					this.choice.left());
 	}
 
 	DataWriters writers(DataHost self) {
@@ -131,7 +150,10 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			.filter((volume) -> HostVolumes.isFolder(volume)
 					&& UnixPaths.isIn(UnixPaths.clean(VolumeStorage.of(volume.json()).folder()), paths))
 			.forEach((volume) -> volumes.add(volume.name()));
-		return new DataWriters(self, volumes, paths, this.choice.left());
+		volumes.removeIf((name) -> replaced().contains(HostVolumes.tree(name)));
+		Stream<String> emptied = replaced().stream().flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)));
+		return new DataWriters(self, volumes, paths, Stream.concat(this.choice.left().stream(), emptied).toList(),
+				this.dumps.stream().map((one) -> one.container().id()).toList());
 	}
 
 	/** Returns what a backup holds: the subject's project, and what it stops. */
@@ -167,6 +189,8 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			.map(MovedFolder::path)
 			.filter(this.choice::isWritten)
 			.forEach(manifest.putArray(WRITTEN)::add);
+		this.dumps.forEach((one) -> manifest.withArrayProperty(BackupTrailer.DUMPS)
+			.add(JsonMapper.shared().<JsonNode>valueToTree(one.dump())));
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
 		return manifest;
 	}
@@ -182,6 +206,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 			.map(MovedFolder::path)
 			.forEach((path) -> sources.put(path, !this.choice.isWritten(path) ? Summary.READ_ONLY
 					: isShared.test(path) ? "shared" : this.survey.get(path).identity()));
+		this.dumps.forEach((one) -> sources.put(one.dump().tree(), self.name().value()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
 				this.choice.unmatched(self, this.selection), images.describe(this.selection.containers()),

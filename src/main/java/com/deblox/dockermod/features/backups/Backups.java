@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -67,7 +66,11 @@ public final class Backups {
 
 	private final Snapshots snapshots;
 
-	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots) {
+	private final BackupSubjects subjects;
+
+	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
+			BackupSubjects subjects) {
+		this.subjects = subjects;
 		this.snapshots = snapshots;
 		this.cluster = cluster;
 		this.rights = rights;
@@ -75,15 +78,27 @@ public final class Backups {
 		this.holds = holds;
 	}
 
+	/** Lists what a backup of the whole cluster saves, and what the list can lack. */
+	Map<String, List<?>> list(RequestContext context) {
+		checkRights(context);
+		List<String> errors = new ArrayList<>();
+		return Map.of("subjects", this.subjects.list(context, errors::add), "errors", errors);
+	}
+
+	void checkRights(RequestContext context) {
+		this.rights.checkAdministration(context, Moves.USE);
+	}
+
 	/**
 	 * Streams the volumes and folders of a project, a container or a volume, from each
 	 * host that has some.
 	 * @param output the identity of the file into which the client writes the archive
-	 * @param onFailure learns of a failure in the middle of the archive
+	 * @param mayBeEmpty whether a project without data gets an archive, too
+	 * @param listener learns how the archive ends
 	 * @return a tar archive. The caller closes it
 	 */
-	EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, RequestContext context,
-			Consumer<EngineException> onFailure) {
+	EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, boolean mayBeEmpty,
+			RequestContext context, MergedBackup.Listener listener) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
@@ -95,7 +110,7 @@ public final class Backups {
 		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of()
 				: summaries(askForPlans(found, mode, context), errors);
 		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(first.name(), subject)
-				: divide(subject, summaries, errors);
+				: divide(subject, summaries, mayBeEmpty, errors);
 		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
 		TarStream blobs = openSnapshots(summaries, fields, errors);
 		MergedBackup archive = new MergedBackup(
@@ -106,7 +121,7 @@ public final class Backups {
 									context)
 								.withStreaming(StreamOptions.ANSWER)))
 					.toList(),
-				blobs, fields, errors, onFailure,
+				blobs, fields, errors, listener,
 				(mode == BackupMode.STOP && found.size() > 1) ? reserve(summaries, context) : null);
 		Map<String, List<String>> headers = new HashMap<>(Map.of("Content-Type", List.of("application/x-tar")));
 		if (!errors.isEmpty()) {
@@ -154,7 +169,7 @@ public final class Backups {
 	/**
 	 * Tells what a backup would save and stop, and throws if the backup would be refused.
 	 */
-	JsonNode preview(MoveOrder order, BackupMode mode, RequestContext context) {
+	JsonNode preview(MoveOrder order, BackupMode mode, boolean mayBeEmpty, RequestContext context) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		if (found.size() == 1) {
@@ -167,7 +182,7 @@ public final class Backups {
 			.put("kind", subject.kind())
 			.put("name", subject.name());
 		ArrayNode nodes = preview.putArray("nodes");
-		divide(subject, plans, errors).forEach((node, part) -> {
+		divide(subject, plans, mayBeEmpty, errors).forEach((node, part) -> {
 			BackupPlan.Summary plan = Objects.requireNonNull(plans.get(node));
 			ObjectNode entry = nodes.addObject().put("dockerInstance", node.value()).put("stops", plan.stops());
 			plan.sources()
@@ -225,7 +240,7 @@ public final class Backups {
 	}
 
 	private List<SourceFinder.Found> find(MoveOrder order, RequestContext context) {
-		this.rights.checkAdministration(context, Moves.USE);
+		checkRights(context);
 		if (order.to() != null) {
 			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
 		}
@@ -270,7 +285,7 @@ public final class Backups {
 
 	/** Gives each volume and folder to one host, and leaves out the hosts without any. */
 	static Map<NodeName, MoveOrder> divide(MoveOrder subject, Map<NodeName, BackupPlan.Summary> plans,
-			List<String> errors) {
+			boolean mayBeEmpty, List<String> errors) {
 		// a name to leave out that matches nothing here can exist on a lost host
 		if (errors.isEmpty()) {
 			MoveOrder.checkMatched(subject.leave()
@@ -309,10 +324,10 @@ public final class Backups {
 				&& plans.values().stream().noneMatch(BackupPlan.Summary::hasContainers)) {
 			errors.add(MoveSelection.withoutContainers(subject.name()));
 		}
-		if (orders.isEmpty()) {
+		if (orders.isEmpty() && !mayBeEmpty) {
 			throw HostBackup.isEmpty(subject.name(), errors);
 		}
-		return orders;
+		return orders.isEmpty() ? Map.of(plans.keySet().iterator().next(), subject) : orders;
 	}
 
 	private static EngineRequest request(DockerPath path, MoveOrder order, RequestContext context) {

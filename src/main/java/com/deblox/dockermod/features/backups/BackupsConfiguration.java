@@ -1,17 +1,27 @@
 package com.deblox.dockermod.features.backups;
 
+import java.time.Clock;
+
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.function.SingletonSupplier;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ BackupsController.class, BackupFilter.Services.class, BackupImages.class, BackupJournals.class, Backups.class,
-		Restores.class })
+@EnableConfigurationProperties(BackupProperties.class)
+@Import({ BackupSubjects.class, BackupsController.class, BackupFilter.Services.class, BackupImages.class,
+		BackupJournals.class, Backups.class, Restores.class })
 class BackupsConfiguration {
+
+	@Bean
+	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, BackupProperties properties, Clock clock) {
+		return new BackupRecords(maps.open("backups", BackupRecord.class), subjects, properties.maxAge(), clock);
+	}
 
 	@Bean
 	BackupFilter backupFilter(NodeName self, RoleRights rights, ObjectProvider<BackupFilter.Services> services) {

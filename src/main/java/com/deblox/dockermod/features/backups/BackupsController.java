@@ -2,14 +2,17 @@ package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.FileIdentity;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.LogContext;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MovesController;
 import com.deblox.dockermod.server.observability.EntryPoint;
@@ -25,6 +28,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.JsonNode;
@@ -41,28 +45,41 @@ class BackupsController {
 
 	private final Restores restores;
 
+	private final BackupRecords records;
+
 	private final Observations observations;
 
-	BackupsController(Backups backups, Restores restores, Observations observations) {
+	BackupsController(Backups backups, Restores restores, BackupRecords records, Observations observations) {
+		this.records = records;
 		this.restores = restores;
 		this.backups = backups;
 		this.observations = observations;
 	}
 
+	@GetMapping("/cluster/backups")
+	Map<String, List<?>> list(HttpServletRequest request) {
+		return this.backups.list(ObservedRequests.context(request));
+	}
+
 	@PostMapping("/cluster/backups")
 	void backup(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
-			@RequestParam(required = false) @Nullable String output, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable String output,
+			@RequestParam(defaultValue = "false") boolean empty, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
 		MoveOrder order = MovesController.order(request, (live ? " live=true" : "") + (stop ? " stop=true" : ""),
 				MoveOrder::readBackup);
 		RequestContext context = ObservedRequests.context(request);
 		String from = CurrentCaller.from(request);
+		BackupMode mode = BackupMode.of(live, stop);
+		String file = FileIdentity.check(output);
+		this.backups.checkRights(context);
 		EngineResponse archive;
 		try {
-			archive = this.backups.backup(order, BackupMode.of(live, stop), FileIdentity.check(output), context,
-					(failure) -> audit(order, failure, context, from));
+			archive = this.backups.backup(order, mode, file, empty, context,
+					listener(order, request.getHeader(BackupTrailer.CONFIRMS) != null, context, from));
 		}
 		catch (EngineException ex) {
+			this.records.note(order, String.valueOf(ex.getMessage()));
 			ObservedRequests.add(request, reason(ex));
 			throw ex;
 		}
@@ -71,13 +88,46 @@ class BackupsController {
 		StreamedResponse.send(request, response, archive, null, false);
 	}
 
+	private MergedBackup.Listener listener(MoveOrder order, boolean isConfirmedLater, RequestContext context,
+			String from) {
+		return new MergedBackup.Listener() {
+
+			@Override
+			public void failed(EngineException failure) {
+				BackupsController.this.records.note(order, String.valueOf(failure.getMessage()));
+				audit(order, failure, context, from);
+			}
+
+			@Override
+			public void ended(JsonNode manifest) {
+				String errors = String.join(" ", DockerFormat.texts(manifest.path("errors")));
+				if (!errors.isEmpty() || !isConfirmedLater) {
+					BackupsController.this.records.note(order, errors);
+				}
+			}
+
+		};
+	}
+
+	/** Takes a client's word that it has stored a complete archive, or why it has not. */
+	@PostMapping("/cluster/backups/result")
+	void result(@RequestParam(defaultValue = "") String error, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		MoveOrder order = MovesController.order(request, error.isEmpty() ? "" : " failed", MoveOrder::readBackup);
+		this.backups.checkRights(ObservedRequests.context(request));
+		this.records.note(order, error);
+		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+	}
+
 	@PostMapping("/cluster/backups/preview")
 	void preview(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
+			@RequestParam(defaultValue = "false") boolean empty, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
 		MoveOrder order = MovesController.order(request, "", MoveOrder::readBackup);
 		JsonResponses.write(HttpServletResponse.SC_OK,
-				this.backups.preview(order, BackupMode.of(live, stop), ObservedRequests.context(request)), response);
+				this.backups.preview(order, BackupMode.of(live, stop), empty, ObservedRequests.context(request)),
+				response);
 	}
 
 	/**
@@ -98,7 +148,9 @@ class BackupsController {
 	@PostMapping("/cluster/backups/restore")
 	void restore(@RequestParam(required = false) @Nullable String node,
 			@RequestParam(defaultValue = "false") boolean folders, @RequestParam(defaultValue = "false") boolean start,
-			@RequestParam(required = false) @Nullable List<String> leave, HttpServletRequest request,
+			@RequestParam(required = false) @Nullable List<String> leave,
+			@RequestParam(required = false) @Nullable String as,
+			@RequestParam(required = false) @Nullable List<String> skip, HttpServletRequest request,
 			HttpServletResponse response) throws IOException {
 		if (node != null) {
 			ObservedRequests.describe(request, "node=" + node);
@@ -107,12 +159,13 @@ class BackupsController {
 		response.setHeader("Connection", "close");
 		try {
 			JsonNode result = this.restores.restore(node, request.getInputStream(),
-					new RestoreSelection(folders, Objects.requireNonNullElse(leave, List.of()), start),
+					new RestoreSelection(folders, Objects.requireNonNullElse(leave, List.of()), start, as,
+							Objects.requireNonNullElse(skip, List.of())),
 					ObservedRequests.context(request));
 			ObservedRequests.describe(request,
 					"node=" + result.path("dockerInstance").asString("") + " volumes=" + join(result.path("volumes"))
 							+ ((folders || start) ? " folders=" + join(result.path("folders")) : "")
-							+ (start ? " start=true" : ""));
+							+ (start ? " start=true" : "") + ((as != null) ? " as=" + as : ""));
 			result.path("volumes")
 				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
 			JsonResponses.write(HttpServletResponse.SC_OK, result, response);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.OwnContainer;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -20,8 +21,9 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
  * @param volumes the names of the volumes
  * @param folders the paths of the folders
  * @param left the paths in these that the backup leaves out
+ * @param dumped the ids of the containers whose data is in a dump
  */
-record DataWriters(DataHost host, List<String> volumes, List<String> folders, List<String> left) {
+record DataWriters(DataHost host, List<String> volumes, List<String> folders, List<String> left, List<String> dumped) {
 
 	/** Inspects these containers, including stopped ones. */
 	List<ContainerDetails> find() {
@@ -33,12 +35,13 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 	}
 
 	private boolean writes(ContainerSummary row) {
-		return !HelperContainer.isOfNode(row) && row.mounts()
-			.filter((mount) -> !mount.isReadOnly())
-			.anyMatch((mount) -> mount.isBind()
-					? UnixPaths.isIn(MovedFolder.pathOf(mount), this.folders)
-							&& !UnixPaths.isIn(MovedFolder.pathOf(mount), this.left)
-					: this.volumes.contains(mount.name()));
+		return !HelperContainer.isOfNode(row) && !this.dumped.contains(row.id())
+				&& row.mounts()
+					.filter((mount) -> !mount.isReadOnly())
+					.anyMatch((mount) -> mount.isBind()
+							? UnixPaths.isIn(MovedFolder.pathOf(mount), this.folders)
+									&& !UnixPaths.isIn(MovedFolder.pathOf(mount), this.left)
+							: this.volumes.contains(mount.name()));
 	}
 
 	/**
@@ -53,7 +56,8 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 		}
 		if (mode == BackupMode.IDLE) {
 			throw DataHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
-					+ "stop it first, let the node stop and start it (--stop), or accept that (--live)");
+					+ "stop it first, let the node stop and start it (--stop), or accept that (--live). A database with the label "
+					+ Labels.DUMP + " is saved while it runs");
 		}
 		// Inspect them, because Docker's list shows no links and only the network mode.
 		List<ContainerDetails> others = inspect(this.host.listContainers("status", "running"));

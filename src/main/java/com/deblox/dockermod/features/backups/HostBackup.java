@@ -46,6 +46,11 @@ final class HostBackup extends ProducedStream {
 
 	private final String subject;
 
+	private final DumpFiles dumps;
+
+	/** Lets the copy begin, so that no container is stopped for a dump that fails. */
+	private final CompletableFuture<Boolean> dumped = new CompletableFuture<>();
+
 	private final CompletableFuture<Copy> copy;
 
 	/** Removes the helper, starts the stopped containers, and returns their errors. */
@@ -55,11 +60,12 @@ final class HostBackup extends ProducedStream {
 
 	private volatile boolean isOver;
 
-	private HostBackup(String subject, Supplier<Copy> begin, Function<Boolean, List<String>> end) {
+	private HostBackup(String subject, DumpFiles dumps, Supplier<Copy> begin, Function<Boolean, List<String>> end) {
 		this.subject = subject;
+		this.dumps = dumps;
 		// Stop the containers in the background, because that can take long. close()
 		// waits for it, so that a late stop cannot undo the restart.
-		this.copy = CompletableFuture.supplyAsync(begin, Thread::startVirtualThread);
+		this.copy = this.dumped.thenApplyAsync((done) -> begin.get(), Thread::startVirtualThread);
 		// Only the client of a whole archive learns the result of the check.
 		this.end = SingletonSupplier.of(() -> end.apply(this.isOver));
 		// Start the containers again if the client stops reading.
@@ -73,9 +79,6 @@ final class HostBackup extends ProducedStream {
 	static HostBackup begin(BackupFilter.Services services, BackupPlan plan, BackupMode mode, @Nullable String output,
 			RequestContext context) {
 		String subject = plan.selection().order().name();
-		if (plan.mounts().isEmpty()) {
-			throw isEmpty(subject, plan.errors());
-		}
 		DataHost self = services.self();
 		DataWriters writers = plan.writers(self);
 		List<HoldScope> held = plan.scopes(services.scopes(), writers.toStop(mode));
@@ -109,7 +112,7 @@ final class HostBackup extends ProducedStream {
 				.map((secret) -> secret.name().name())
 				.distinct()
 				.forEach((name) -> manifest.withArrayProperty(BackupPlan.SECRETS).add(name));
-			return new HostBackup(subject, () -> {
+			return new HostBackup(subject, new DumpFiles(plan.dumps(), services), () -> {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();
 				return new Copy(
@@ -164,6 +167,11 @@ final class HostBackup extends ProducedStream {
 			return null;
 		}
 		try {
+			byte[] dump = this.dumped.isDone() ? null : this.dumps.next(this::release);
+			if (dump != null) {
+				return dump;
+			}
+			this.dumped.complete(true);
 			Copy copy = this.copy.get();
 			byte[] piece = copy.tar().next();
 			if (piece != null) {
@@ -203,6 +211,8 @@ final class HostBackup extends ProducedStream {
 	}
 
 	private void release() {
+		this.dumped.completeExceptionally(DataHost.refusal("The backup was given up during its dumps: repeat it"));
+		this.dumps.close();
 		Copy copy = this.copy.exceptionally((failure) -> null).join();
 		if (copy != null) {
 			copy.tar().close();

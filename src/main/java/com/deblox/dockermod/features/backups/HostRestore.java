@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.VolumeDetails;
@@ -42,16 +43,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record HostRestore(BackupFilter.Services services) {
 
-	private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
+	private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
 
 	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
-	JsonNode run(InputStream tar, RestoreSelection choice, RequestContext context) {
+	JsonNode run(InputStream tar, RestoreSelection asked, RequestContext context) {
 		DataHost self = this.services.self();
 		String work = this.services.toolContainers().begin();
 		try {
 			HelperContainer helper = HelperContainer.start(self, work, "restore",
 					List.of(new HelperContainer.Mount("", "", true)));
-			JsonNode manifest = unpack(helper, tar, choice.folders());
+			JsonNode saved = unpack(helper, tar, asked.folders());
+			ProjectCopy copy = (asked.copy() != null)
+					? ProjectCopy.of(saved, ProjectRestore.of(saved, self, this.services), asked, context) : null;
+			JsonNode manifest = (copy != null) ? copy.manifest() : saved;
+			RestoreSelection choice = (copy != null) ? new RestoreSelection(true, List.of(), true, null, List.of())
+					: asked;
 			ProjectRestore project = ProjectRestore.of(manifest, self, this.services);
 			ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, context,
 					project.scopes(manifest, volumes(manifest, choice)));
@@ -59,20 +65,27 @@ record HostRestore(BackupFilter.Services services) {
 			List<String> errors = new ArrayList<>();
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
 			try (Hold _ = this.services.holds().take(change.asReservation())) {
+				if (copy != null) {
+					project.checkStart();
+					copy.shareSecrets(context.caller(), warnings::add);
+				}
 				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
 				project.storeSnapshots(manifest, helper);
+				if (copy != null) {
+					copy.prepare(helper);
+				}
 				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
 						data.volumes().stream().map(DockerObject::name).toList(),
 						data.folders().folders().stream().map(MovedFolder::path).toList());
-				boolean isStarted = write(journal, new HostVolumes(self, work), data,
-						() -> project.prepare(choice.starts(), journal.volumes(), context, warnings::add, errors::add))
+				boolean isStarted = write(journal, new HostVolumes(self, work), data, () -> project
+					.prepare(choice.starts(), journal.volumes(), data.dumps(), context, warnings::add, errors::add))
 					.getAsBoolean();
 				// Repeat the errors as warnings, because released clients read only
 				// those.
 				warnings.addAll(0, errors);
 				return JsonMapper.shared()
 					.valueToTree(new Result(self.name().value(), journal.volumes(), journal.folders(), warnings,
-							errors.isEmpty(), isStarted));
+							errors.isEmpty(), isStarted, data.dumps().dumps().stream().map(Dump::container).toList()));
 			}
 		}
 		finally {
@@ -106,10 +119,14 @@ record HostRestore(BackupFilter.Services services) {
 	}
 
 	private static List<VolumeDetails> volumes(JsonNode manifest, RestoreSelection choice) {
+		List<String> emptied = DumpRestore.of(manifest).stream().flatMap((dump) -> dump.replaces().stream()).toList();
 		return manifest.path("volumes")
 			.valueStream()
 			.map(VolumeDetails::new)
 			.filter((volume) -> !choice.leave().contains(volume.name()))
+			// Skip a volume that a dump replaces, unless this restore loads it there.
+			.filter((volume) -> !emptied.contains(HostVolumes.tree(volume.name()))
+					|| (choice.starts() && volume.copyOf().isEmpty()))
 			// Skip the volume of the project's files, because its next start fills it.
 			.filter((volume) -> !(manifest.has(ProjectRestore.PROJECT) && FileVolume.isName(volume.copyOf())))
 			.toList();
@@ -133,6 +150,19 @@ record HostRestore(BackupFilter.Services services) {
 			.map((folder) -> folder.asString(""))
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
+		List<String> unloaded = new ArrayList<>();
+		DumpRestore dumps = DumpRestore.plan(helper, work, manifest, project, choice,
+				Stream
+					.concat(volumes.stream()
+						.filter((volume) -> volume.copyOf().isEmpty())
+						.map((volume) -> HostVolumes.tree(volume.name())),
+							paths.stream().map((path) -> new MovedFolder(path, false).tree()))
+					.toList(),
+				unloaded::add);
+		errors.addAll(unloaded);
+		if (!choice.starts() && volumes.isEmpty() && !unloaded.isEmpty() && (paths.isEmpty() || !choice.folders())) {
+			throw DataHost.refusal("Nothing was restored. " + String.join(". ", unloaded));
+		}
 		if (!choice.starts() && volumes.isEmpty()) {
 			checkFoldersLeft(paths, choice, project);
 		}
@@ -149,7 +179,7 @@ record HostRestore(BackupFilter.Services services) {
 								+ (isData ? " If you do not need it, add --leave " + path + "." : ""));
 				});
 		folders.check(choice.leave());
-		return new Data(specs, folders, choice.leave());
+		return new Data(specs, folders, dumps, choice.leave());
 	}
 
 	/** Refuses a restore without volumes that would write nothing. */
@@ -167,9 +197,9 @@ record HostRestore(BackupFilter.Services services) {
 			JsonNode manifest = JsonMapper.shared()
 				.readTree(helper.feed(checked, withFolders ? List.of("folders") : List.of(), "restore"));
 			if (!BackupTrailer.hasKnownFormat(manifest) || !manifest.path("volumes").isArray()) {
-				throw BadRequests.badRequest("The manifest.json of the archive does not have the format "
-						+ BackupPlan.FORMAT + " or " + BackupTrailer.WITH_SNAPSHOTS
-						+ ": restore it with the version of DockerMod that made it");
+				throw BadRequests.badRequest(
+						"The manifest.json of the archive does not have the format " + BackupPlan.FORMAT + " to "
+								+ BackupTrailer.WITH_DUMPS + ": restore it with the version of DockerMod that made it");
 			}
 			return manifest;
 		}
@@ -194,10 +224,7 @@ record HostRestore(BackupFilter.Services services) {
 	 */
 	private VolumeDetails check(VolumeDetails volume) {
 		String name = volume.exactName();
-		if (!VOLUME.matcher(name).matches()) {
-			throw BadRequests.badRequest("The manifest.json names the volume \"" + BadRequests.shown(name)
-					+ "\": use letters, digits, '_', '.' and '-'");
-		}
+		checkName("volume", name);
 		this.services.resources().nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
 			Node host = this.services.hosts().nodes().find(node);
 			throw (host == null || !host.isLost()) ? HostVolumes.exists(name, node)
@@ -208,6 +235,13 @@ record HostRestore(BackupFilter.Services services) {
 		ObjectNode plain = JsonNodeFactory.instance.objectNode().put("Name", name).put("Driver", "local");
 		plain.putObject("Options");
 		return new VolumeDetails(plain.set("Labels", volume.labels()));
+	}
+
+	static void checkName(String kind, String name) {
+		if (!NAME.matcher(name).matches()) {
+			throw BadRequests.badRequest("The manifest.json names the " + kind + " \"" + BadRequests.shown(name)
+					+ "\": use letters, digits, '_', '.' and '-'");
+		}
 	}
 
 	private static List<String> warnings(JsonNode manifest, List<VolumeDetails> volumes, List<String> unwritten,
@@ -241,7 +275,7 @@ record HostRestore(BackupFilter.Services services) {
 	}
 
 	/** What a restore writes. */
-	private record Data(List<VolumeDetails> volumes, FolderRestore folders, List<String> leave) {
+	private record Data(List<VolumeDetails> volumes, FolderRestore folders, DumpRestore dumps, List<String> leave) {
 
 		void write(HostVolumes target) {
 			VolumeDetails unpacked = this.folders.volume();
@@ -258,9 +292,10 @@ record HostRestore(BackupFilter.Services services) {
 	 * The response to a restore.
 	 *
 	 * @param complete whether no data is missing, and no start has failed
+	 * @param loaded the containers whose dumps are loaded
 	 */
 	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings,
-			boolean complete, boolean started) {
+			boolean complete, boolean started, List<String> loaded) {
 	}
 
 }

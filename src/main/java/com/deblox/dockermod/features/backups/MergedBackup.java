@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.bytes.ProducedStream;
@@ -46,7 +45,7 @@ final class MergedBackup extends ProducedStream {
 
 	private final List<String> errors;
 
-	private final Consumer<EngineException> onFailure;
+	private final Listener listener;
 
 	private final @Nullable Hold reservation;
 
@@ -75,16 +74,16 @@ final class MergedBackup extends ProducedStream {
 	 * stopped for them
 	 * @param accounts the fields of the manifest that come from the plans of the hosts
 	 * @param errors the data that the backup is known to lack
-	 * @param onFailure gets a failure that occurs after the stream has started
+	 * @param listener learns how the stream ends
 	 * @param reservation is closed before the last bytes, or after a failure
 	 */
 	MergedBackup(List<Supplier<EngineResponse>> hosts, @Nullable TarStream blobs, ObjectNode accounts,
-			List<String> errors, Consumer<EngineException> onFailure, @Nullable Hold reservation) {
+			List<String> errors, Listener listener, @Nullable Hold reservation) {
 		this.hosts = hosts.iterator();
 		this.accounts = accounts;
 		this.blobs = blobs;
 		this.errors = new ArrayList<>(errors);
-		this.onFailure = onFailure;
+		this.listener = listener;
 		this.reservation = reservation;
 		try {
 			this.part = this.hosts.next().get();
@@ -108,6 +107,9 @@ final class MergedBackup extends ProducedStream {
 			throw new IOException(this.failure.getMessage(), this.failure);
 		}
 		try {
+			if (this.isOver && this.isReported.compareAndSet(false, true)) {
+				this.listener.ended(Objects.requireNonNull(this.manifest));
+			}
 			return this.isOver ? null : nextPiece();
 		}
 		catch (EngineException ex) {
@@ -204,13 +206,16 @@ final class MergedBackup extends ProducedStream {
 			this.manifest = own;
 			return;
 		}
-		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS)
+		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS, BackupTrailer.DUMPS)
 			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
 
 	}
 
 	private byte[] end(ObjectNode manifest) {
 		manifest.setAll(this.accounts);
+		if (!manifest.path(BackupTrailer.DUMPS).isEmpty()) {
+			manifest.put("format", BackupTrailer.WITH_DUMPS);
+		}
 		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
 		return this.checksums.end(manifest);
@@ -247,8 +252,19 @@ final class MergedBackup extends ProducedStream {
 
 	private void report(EngineException failure) {
 		if (this.isReported.compareAndSet(false, true)) {
-			this.onFailure.accept(failure);
+			this.listener.failed(failure);
 		}
+	}
+
+	/** Learns how an archive ends, once its stream has started. */
+	interface Listener {
+
+		void failed(EngineException failure);
+
+		/** The reader has taken all bytes. The manifest can still name missing data. */
+		default void ended(JsonNode manifest) {
+		}
+
 	}
 
 }

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -22,6 +25,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -99,7 +103,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 
 	/** Takes the blobs of the project out of the archive that a helper has unpacked. */
 	void storeSnapshots(JsonNode manifest, HelperContainer helper) {
-		if (this.project != null && manifest.path("format").asInt(0) == BackupTrailer.WITH_SNAPSHOTS) {
+		if (this.project != null && manifest.path("format").asInt(0) >= BackupTrailer.WITH_SNAPSHOTS) {
 			try (InputStream blobs = helper.open(List.of(), "blobs")) {
 				this.services.snapshots().store(this.project.owner(), blobs);
 			}
@@ -142,12 +146,13 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	/**
 	 * Gives the project its new home, and what its start needs. A failure is only
 	 * reported, because the data is whole, unless a placeholder is missing: its service
-	 * would start empty. The files come last, because no rollback takes them back.
+	 * would start empty. The same holds for a dump that is not loaded. No rollback takes
+	 * the files back, so only the dumps, which need them, come later.
 	 * @param volumes the restored volumes
 	 * @return what starts it if the client has asked for that, and tells whether it runs
 	 */
-	BooleanSupplier prepare(boolean starts, List<String> volumes, RequestContext context, Consumer<String> warn,
-			Consumer<String> fail) {
+	BooleanSupplier prepare(boolean starts, List<String> volumes, DumpRestore dumps, RequestContext context,
+			Consumer<String> warn, Consumer<String> fail) {
 		SavedProject project = this.project;
 		if (project == null) {
 			return () -> false;
@@ -157,17 +162,48 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			.map((one) -> this.self.client().create(one.name(), placeholder(project, one, volumes)))
 			.toList();
 		try {
+			Map<String, String> images;
 			try {
-				return starts ? prepareStart(project, volumes, placeholders, context, warn, fail) : () -> false;
+				images = starts ? provideImages(warn, fail) : Map.of();
 			}
 			finally {
 				this.services.projectBackups().adopt(project, starts, warn);
 			}
+			load(project, dumps, images, context);
+			return () -> starts && start(project, images, volumes, placeholders, context, warn, fail);
 		}
 		catch (EngineException | DaemonError ex) {
+			if (!dumps.dumps().isEmpty()) {
+				throw DataHost.refusal("The project " + project.name()
+						+ " is not restored, because its database would be incomplete. " + ex.getMessage());
+			}
 			fail.accept(notRunning(project, ex.getMessage()));
 			return () -> false;
 		}
+	}
+
+	@Nullable SavedContainer containerOf(Dump dump) {
+		return this.containers.stream().filter((one) -> one.name().equals(dump.container())).findFirst().orElse(null);
+	}
+
+	/** Starts the databases, and loads their dumps before any other service runs. */
+	private void load(SavedProject project, DumpRestore dumps, Map<String, String> images, RequestContext context) {
+		Map<Dump, SavedContainer> saved = new LinkedHashMap<>();
+		dumps.dumps().forEach((dump) -> saved.put(dump, Objects.requireNonNull(containerOf(dump))));
+		if (saved.isEmpty()) {
+			return;
+		}
+		Set<String> services = saved.values().stream().map(SavedContainer::service).collect(Collectors.toSet());
+		this.services.projectBackups()
+			.startOnly(project, services, images, context, (rows) -> saved.forEach((dump, had) -> {
+				ContainerSummary row = rows.stream()
+					.filter((one) -> one.label(Labels.SERVICE).equals(had.service())
+							&& one.label(Labels.NUMBER).equals(had.number()))
+					.findFirst()
+					.orElseThrow(() -> DataHost.refusal("The compose files do not start " + had.name()));
+				dumps.load(dump, row.id(),
+						this.services.hosts().open(ProjectBackups.nodeOf(row), RequestContext.ofNode()));
+			}));
 	}
 
 	private static String notRunning(SavedProject project, @Nullable String error) {
@@ -175,8 +211,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				+ "'dockermod projects apply " + project.name() + "': " + error;
 	}
 
-	private BooleanSupplier prepareStart(SavedProject project, List<String> volumes, List<String> placeholders,
-			RequestContext context, Consumer<String> warn, Consumer<String> fail) {
+	private Map<String, String> provideImages(Consumer<String> warn, Consumer<String> fail) {
 
 		Map<String, String> images = new HashMap<>();
 		for (SavedContainer container : this.containers) {
@@ -189,17 +224,20 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				}
 			}
 		}
-		return () -> {
-			try {
-				this.services.projectBackups().start(project, images, context, warn);
-				checkResult(project, volumes, placeholders, fail);
-				return true;
-			}
-			catch (EngineException | DaemonError ex) {
-				fail.accept(notRunning(project, ex.getMessage()));
-				return false;
-			}
-		};
+		return images;
+	}
+
+	private boolean start(SavedProject project, Map<String, String> images, List<String> volumes,
+			List<String> placeholders, RequestContext context, Consumer<String> warn, Consumer<String> fail) {
+		try {
+			this.services.projectBackups().start(project, images, context, warn);
+			checkResult(project, volumes, placeholders, fail);
+			return true;
+		}
+		catch (EngineException | DaemonError ex) {
+			fail.accept(notRunning(project, ex.getMessage()));
+			return false;
+		}
 	}
 
 	private ObjectNode placeholder(SavedProject project, SavedContainer container, List<String> volumes) {

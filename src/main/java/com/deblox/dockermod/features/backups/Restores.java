@@ -47,6 +47,9 @@ public record Restores(Cluster cluster, RoleRights rights) {
 	/** Refuses an older target, which would ignore the choice or a part of it. */
 	private static void checkKnown(RestoreSelection choice, Node target) {
 		target.require(Capability.RESTORE_CHOICES, "restores all volumes and no folders");
+		if (choice.copy() != null) {
+			target.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
+		}
 		if (choice.starts()) {
 			target.require(Capability.RESTORE_STARTS, "cannot start a restored project");
 		}

@@ -5,6 +5,10 @@
  * it and {@code HostBackup} packs it, and {@code MergedBackup} joins the parts.
  * {@code HostRestore} unpacks into a volume of its helper, so a broken archive creates
  * nothing. {@code BackupJournals} ends a backup or a restore that has failed or crashed.
+ * {@code DumpPlan} finds the databases that print their data, and {@code DumpRestore}
+ * loads it. {@code ProjectCopy} turns a backup into that of another project, and
+ * {@code BackupRecords} remembers how each backup has ended.
+ * <p>
  * The archive with its {@code manifest.json} and the labels
  * {@code dockermod.helper.stopped} and {@code dockermod.helper.restore} are stored
  * formats, which every later version must read.
@@ -13,7 +17,7 @@
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
 				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation",
-				"holds", "snapshots", "secrets" })
+				"holds", "snapshots", "secrets", "compose", "replication", "settings" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -357,8 +358,11 @@ public final class ComposeModel {
 		arguments.addAll(List.of(words));
 		this.secrets.mark(input);
 		Map<String, String> values = this.secrets.reveal(this.variables);
-		return new ComposeProgram.Command(arguments, values, NOT_YAML.matcher(this.secrets.reveal(input))
-			.replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0))), this.config);
+		return new ComposeProgram.Command(arguments, values, asYaml(this.secrets.reveal(input)), this.config);
+	}
+
+	static String asYaml(String json) {
+		return NOT_YAML.matcher(json).replaceAll((found) -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
 	}
 
 	/**

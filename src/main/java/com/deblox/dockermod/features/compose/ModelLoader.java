@@ -79,12 +79,7 @@ public final class ModelLoader {
 	 */
 	public ComposeModel load(Map<String, String> files, Set<String> existing, List<MountedFile> mounted)
 			throws IOException, InterruptedException {
-		this.files = files;
-		this.options = DeployOptions.of(files);
-		this.workspace.redirect(this.options.outside().keySet());
-		this.workspace.write(this.layout.folder(), this.options.outside());
-		this.workspace.write(this.layout.folder(), files);
-		ObjectNode read = json(config("", "--format=json"));
+		ObjectNode read = parse(files);
 		ComposeModel model = new ComposeModel(this.project.name(), this.layout.folder(), read,
 				new ModelSecrets(this.project.name(), this.secrets));
 		this.asRead = ModelDigest.settings(read);
@@ -106,6 +101,16 @@ public final class ModelLoader {
 			config("", "--profile=*", "--services").lines().forEach(model::keep);
 		}
 		return model;
+	}
+
+	/** Returns the JSON of the model, before the node has checked or changed it. */
+	public ObjectNode parse(Map<String, String> files) throws IOException, InterruptedException {
+		this.files = files;
+		this.options = DeployOptions.of(files);
+		this.workspace.redirect(this.options.outside().keySet());
+		this.workspace.write(this.layout.folder(), this.options.outside());
+		this.workspace.write(this.layout.folder(), files);
+		return json(config("", "--format=json"));
 	}
 
 	/**

@@ -47,7 +47,7 @@ final class MountedFiles {
 	/**
 	 * The variables and labels that let a container run on another host than the home.
 	 */
-	private static final List<String> LEAVING = List.of("reschedule:", "constraint:", "affinity:", "whitelist:",
+	static final List<String> LEAVING = List.of("reschedule:", "constraint:", "affinity:", "whitelist:",
 			"com.docker.swarm.");
 
 	private final ProjectId project;

@@ -18,6 +18,7 @@ import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -63,16 +64,25 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 	}
 
 	void save(DeployRun run, Deploy deploy) {
+		save(run, nameOf(deploy));
+	}
+
+	/** Saves the files of a run that has no journal. */
+	void save(DeployRun run) {
+		save(run, TIME.format(Instant.ofEpochMilli(this.history.now())) + "-" + RequestId.random().spanId());
+	}
+
+	private void save(DeployRun run, String change) {
 		ComposeModel model = run.model();
 		SentFiles sent = run.order().sent();
 		this.snapshots.secure(run);
-		this.folder.save(run, nameOf(deploy)).forEach(run.progress()::print);
+		this.folder.save(run, change).forEach(run.progress()::print);
 		this.volumes.fill(run.project(),
 				model.files().stream().filter((file) -> file.isPortable() || this.files.isHome(run.project())).toList(),
 				run.context());
 		this.files
 			.save(run.project(), run.draft().layout(), run.order().draft(), mounted(run), model::isSecret,
-					(sent != null) ? sent.left(model) : Set.of(), nameOf(deploy), run.context())
+					(sent != null) ? sent.left(model) : Set.of(), change, run.context())
 			.forEach(run.progress()::print);
 	}
 

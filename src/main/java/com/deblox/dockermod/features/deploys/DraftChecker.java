@@ -37,9 +37,11 @@ import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Loads a draft, and finds out what a run of it would change or lose. Each run starts
@@ -89,8 +91,7 @@ final class DraftChecker {
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		Loaded loaded;
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
-					this.secrets.of(project.owner(), project.name()), context.caller());
+			ModelLoader loader = loader(workspace, project, layout, context);
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
 					this.files.mounted(project));
 			Map<String, String> images = model.services()
@@ -260,10 +261,22 @@ final class DraftChecker {
 	ComposeModel read(ProjectId project, ProjectLayout layout, Map<String, String> texts, RequestContext context)
 			throws IOException, InterruptedException {
 		try (Workspace workspace = new Workspace()) {
-			return new ModelLoader(this.program, workspace, project, layout, this.hosts,
-					this.secrets.of(project.owner(), project.name()), context.caller())
-				.load(texts, Set.of(), List.of());
+			return loader(workspace, project, layout, context).load(texts, Set.of(), List.of());
 		}
+	}
+
+	/** Lets compose read some files, with placeholders for some secrets. */
+	ObjectNode parse(ProjectId project, ProjectLayout layout, Map<String, String> texts, Map<String, Secret> secrets,
+			RequestContext context) throws IOException, InterruptedException {
+		try (Workspace workspace = new Workspace()) {
+			return new ModelLoader(this.program, workspace, project, layout, this.hosts, secrets, context.caller())
+				.parse(texts);
+		}
+	}
+
+	private ModelLoader loader(Workspace workspace, ProjectId project, ProjectLayout layout, RequestContext context) {
+		return new ModelLoader(this.program, workspace, project, layout, this.hosts,
+				this.secrets.of(project.owner(), project.name()), context.caller());
 	}
 
 	/**
@@ -324,8 +337,7 @@ final class DraftChecker {
 			return null;
 		}
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = new ModelLoader(this.program, workspace, project, loaded.layout(), this.hosts,
-					this.secrets.of(project.owner(), project.name()), context.caller());
+			ModelLoader loader = loader(workspace, project, loaded.layout(), context);
 			ComposeModel model = loader.load(texts, Set.of(), this.files.mounted(project));
 			ComposePlan plan = new ComposePlan(model, loaded.containers());
 			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),

@@ -23,8 +23,10 @@ import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives a backup the compose files of a project on this host, and makes this host the
@@ -202,14 +204,75 @@ public final class ProjectBackups {
 	 */
 	public void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
 		ProjectId project = here(saved);
-		OpenedProject opened = this.local.projects().open(project, List.of(), context);
-		ProjectDraft draft = new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false);
-		try {
-			DeployOrder order = this.local.orders().apply(project, draft, images, context);
+		DeployOrder order = order(project, images, context);
+		withCompose(() -> {
 			this.local.deployer().check(project, order, context).warnings().forEach(warn);
 			this.local.deployer()
 				.start(project, ProjectChange.Kind.DEPLOY, null, () -> order, context)
 				.await(ComposeRuns.LONGEST_WAIT);
+			return order;
+		});
+	}
+
+	/**
+	 * Starts only some services of an adopted project, and lets the caller work on their
+	 * containers. After a failure, the project has no containers.
+	 */
+	public void startOnly(SavedProject saved, Set<String> services, Map<String, String> images, RequestContext context,
+			Consumer<List<ContainerSummary>> work) {
+		ProjectId project = here(saved);
+		Deployer deployer = this.local.deployer();
+		RunOutput progress = new RunOutput(() -> {
+		});
+		progress.concealWith(deployer.checks().concealer(project));
+		DraftChecker.Loaded loaded = withCompose(
+				() -> deployer.checks().load(project, order(project, images, context), context));
+		new PartialStart(deployer.sequence(), deployer.sequence().prepare(loaded, context, progress)).run(services,
+				work);
+	}
+
+	private DeployOrder order(ProjectId project, Map<String, String> images, RequestContext context) {
+		OpenedProject opened = this.local.projects().open(project, List.of(), context);
+		return this.local.orders()
+			.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false), images,
+					context);
+	}
+
+	/** Lets compose read a saved project, with placeholders for some secrets. */
+	public ObjectNode parse(SavedProject saved, Map<String, Secret> secrets, RequestContext context) {
+		return withCompose(() -> this.local.deployer()
+			.checks()
+			.parse(here(saved), saved.layout(), saved.files(), secrets, context));
+	}
+
+	/**
+	 * Returns the location for a copy of a project.
+	 * @param marker the file by which the files of an earlier copy are known
+	 * @throws EngineException if a project of that name has other files
+	 */
+	public ProjectLayout layoutOfCopy(String name, String marker) {
+		ProjectId project = new ProjectId(name, "", this.self.value());
+		if (this.store.of("")
+			.stream()
+			.anyMatch((stored) -> stored.project().name().equals(name) && !stored.files().containsKey(marker))) {
+			throw refusal("the cluster has the files of a project " + name + ": choose another name for the copy");
+		}
+		return this.files.layout(project, Map.of()).withoutFiles();
+	}
+
+	/** Deletes the files and the history of an earlier copy. */
+	public void forgetCopy(String name) {
+		RequestContext context = RequestContext.ofNode();
+		this.store.of("")
+			.stream()
+			.map(StoredProject::project)
+			.filter((project) -> project.name().equals(name))
+			.forEach((project) -> this.projects.deleteFiles(new Projects.Target(name, project.node(), context)));
+	}
+
+	private static <T> T withCompose(ComposeWork<T> work) {
+		try {
+			return work.run();
 		}
 		catch (IOException ex) {
 			throw new DeployFailure("Compose could not run: " + ex.getMessage());
@@ -218,6 +281,11 @@ public final class ProjectBackups {
 			Thread.currentThread().interrupt();
 			throw EngineException.stopping();
 		}
+	}
+
+	/** Returns the host of a container that this class has listed. */
+	public static NodeName nodeOf(ContainerSummary row) {
+		return ProjectContainers.nodeOf(row);
 	}
 
 	/** Asks the daemons for the containers of an adopted project. */
@@ -242,6 +310,12 @@ public final class ProjectBackups {
 		}
 		return new ProjectId(ProjectId.of(saved.name(), RequestContext.ofNode().caller(), this.self.value()).name(),
 				saved.owner(), this.self.value());
+	}
+
+	private interface ComposeWork<T> {
+
+		T run() throws IOException, InterruptedException;
+
 	}
 
 }

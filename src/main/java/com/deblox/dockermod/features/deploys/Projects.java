@@ -125,12 +125,13 @@ public final class Projects implements Secrets.Deployments {
 	 * the newest first.
 	 * @param all whether to add those that only have containers
 	 */
-	List<Listed> list(boolean all, RequestContext context) {
+	List<Listed> list(boolean all, LastBackups backups, RequestContext context) {
 		this.rights.checkUse(context, USE);
 		List<Listed> kept = ownersOf(context.caller()).flatMap((owner) -> this.store.of(owner).stream())
 			.sorted(Comparator.comparingLong(StoredProject::changed).reversed())
 			.map((stored) -> new Listed(stored.project().name(), stored.project().node(),
-					Instant.ofEpochMilli(stored.changed()).toString(), stored.by()))
+					Instant.ofEpochMilli(stored.changed()).toString(), stored.by(),
+					findBackup(stored.project(), backups, context)))
 			.toList();
 		return !all ? kept
 				: Stream
@@ -138,9 +139,19 @@ public final class Projects implements Secrets.Deployments {
 							this.places.projects(context.caller())
 								.filter((other) -> kept.stream()
 									.noneMatch((one) -> other.equals(List.of(one.name(), one.dockerInstance()))))
-								.map((other) -> new Listed(other.getFirst(), other.getLast(), "", ""))
+								.map((other) -> new Listed(other.getFirst(), other.getLast(), "", "",
+										findBackup(new ProjectId(other.getFirst(), ProjectId.ownerOf(context.caller()),
+												other.getLast()), backups, context)))
 								.sorted(Comparator.comparing(Listed::name).thenComparing(Listed::dockerInstance)))
 					.toList();
+	}
+
+	/** A backup knows a project by the owner of its containers. */
+	private LastBackups.@Nullable Last findBackup(ProjectId project, LastBackups backups, RequestContext context) {
+		return this.places.owners(project, context.caller())
+			.flatMap((owner) -> Stream.ofNullable(backups.of(new ProjectId(project.name(), owner, project.node()))))
+			.findFirst()
+			.orElse(null);
 	}
 
 	/**
@@ -374,7 +385,8 @@ public final class Projects implements Secrets.Deployments {
 	 * @param changed the time at which somebody last applied them
 	 * @param by the name of this user
 	 */
-	record Listed(String name, String dockerInstance, String changed, String by) {
+	record Listed(String name, String dockerInstance, String changed, String by,
+			@JsonInclude(JsonInclude.Include.NON_NULL) LastBackups.@Nullable Last backup) {
 	}
 
 	/**

@@ -30,14 +30,17 @@ class ProjectsController {
 
 	private final Projects projects;
 
-	ProjectsController(Projects projects) {
+	private final LastBackups backups;
+
+	ProjectsController(Projects projects, LastBackups backups) {
+		this.backups = backups;
 		this.projects = projects;
 	}
 
 	@GetMapping("/cluster/projects")
 	Map<String, List<Projects.Listed>> list(@RequestParam(defaultValue = "false") boolean all,
 			HttpServletRequest request) {
-		return Map.of("projects", this.projects.list(all, ObservedRequests.context(request)));
+		return Map.of("projects", this.projects.list(all, this.backups, ObservedRequests.context(request)));
 	}
 
 	@GetMapping("/cluster/projects/{name}/files")

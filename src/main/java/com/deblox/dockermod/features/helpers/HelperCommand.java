@@ -31,12 +31,14 @@ import com.deblox.dockermod.base.storage.FullDisk;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One command of {@code copy.sh} that runs in a helper. This stream is its output. At the
- * end of the output, it throws if the command has failed.
+ * One command of {@code copy.sh} that runs in a helper, or a command that a label names
+ * for its own container. This stream is its output. At the end of the output, it throws
+ * if the command has failed.
  */
 public final class HelperCommand extends ProducedStream {
 
@@ -82,17 +84,37 @@ public final class HelperCommand extends ProducedStream {
 	private volatile Runnable onAbort = () -> {
 	};
 
+	/** Names a label's command in errors. It is {@code null} for one of the script. */
+	private final @Nullable String title;
+
+	/** Takes the place of {@link #SILENCE}, if it is set. */
+	private volatile @Nullable Duration limit;
+
 	HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments) {
+		this(host, container, hasInput, arguments, null);
+	}
+
+	/**
+	 * Starts a command in a container, with that container's user and rights.
+	 * @param title names the command at the start of a sentence, or is {@code null} for
+	 * the arguments of {@code copy.sh}
+	 */
+	public HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments,
+			@Nullable String title) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode()
 			.put("AttachStdin", hasInput)
 			.put("AttachStdout", true)
 			.put("AttachStderr", true);
-		// the script goes into a variable, because Docker's events show the whole command
-		// line
-		spec.putArray("Env").add("SCRIPT=" + SCRIPT);
-		arguments.forEach(
-				spec.putArray("Cmd").add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy")::add);
+		ArrayNode words = spec.putArray("Cmd");
+		if (title == null) {
+			// the script goes into a variable, because Docker's events show the whole
+			// command line
+			spec.putArray("Env").add("SCRIPT=" + SCRIPT);
+			words.add("bash").add("-c").add("export -n SCRIPT; eval \"$SCRIPT\"").add("copy");
+		}
+		arguments.forEach(words::add);
 		this.host = host;
+		this.title = title;
 		this.writesFolders = List.of("receive", "unpack", "fill").contains(arguments.getFirst());
 		this.id = host.client().post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
 		this.response = host.stream(DockerPath.of("exec", this.id, "start"), JsonNodeFactory.instance.objectNode(),
@@ -110,11 +132,25 @@ public final class HelperCommand extends ProducedStream {
 		}
 	}
 
+	/** Lets the command be silent, and aborts it after some time in all. */
+	public HelperCommand within(Duration limit) {
+		this.limit = limit;
+		return this;
+	}
+
 	private void watch() {
+		long began = System.nanoTime();
 		try {
 			while (!this.closed.await(WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
 				this.host.check().run();
-				if (System.nanoTime() - this.lastByte > SILENCE.toNanos()) {
+				Duration limit = this.limit;
+				if (limit != null && System.nanoTime() - began > limit.toNanos()) {
+					throw new EngineException(ErrorCode.TIMEOUT, this.host.name(),
+							Objects.requireNonNullElse(this.title, "The load of a dump") + " has not ended after "
+									+ limit.toMinutes() + " minutes: raise dockermod.backups.dump-time on "
+									+ this.host.name() + " if it needs longer");
+				}
+				if (limit == null && System.nanoTime() - this.lastByte > SILENCE.toNanos()) {
 					throw new EngineException(ErrorCode.TIMEOUT, this.host.name(), "No data moved on "
 							+ this.host.name() + " for " + SILENCE.toMinutes() + " minutes: check its disk");
 				}
@@ -144,7 +180,7 @@ public final class HelperCommand extends ProducedStream {
 	 * @param progress gets the length of each piece that was sent
 	 * @return the output of the command
 	 */
-	String feed(InputStream input, LongConsumer progress) {
+	public String feed(InputStream input, LongConsumer progress) {
 		Thread.ofVirtual().name("move-copy").start(() -> send(input, progress));
 		return text();
 	}
@@ -215,7 +251,7 @@ public final class HelperCommand extends ProducedStream {
 					piece.write(bytes, 0, length);
 				}
 				else {
-					this.errors.write(bytes, 0, Math.min(length, LONGEST_ERROR - this.errors.size()));
+					noteError(bytes, length);
 				}
 			})) {
 				this.lastByte = System.nanoTime();
@@ -233,6 +269,16 @@ public final class HelperCommand extends ProducedStream {
 		return null;
 	}
 
+	/** The first error of the script is the cause, but other programs print notices. */
+	private void noteError(byte[] bytes, int length) {
+		this.errors.write(bytes, 0, length);
+		if (this.errors.size() > LONGEST_ERROR) {
+			byte[] all = this.errors.toByteArray();
+			this.errors.reset();
+			this.errors.write(all, (this.title == null) ? 0 : all.length - LONGEST_ERROR, LONGEST_ERROR);
+		}
+	}
+
 	/**
 	 * Throws if the command has failed. It waits for the exit code, because the daemon
 	 * can close the output a moment before it knows the code.
@@ -247,6 +293,10 @@ public final class HelperCommand extends ProducedStream {
 		int code = exec.path("ExitCode").asInt(0);
 		if (code != 0) {
 			String error = this.errors.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s*\n", "; ");
+			if (this.title != null) {
+				throw DataHost
+					.refusal(this.title + " ended with exit code " + code + (error.isEmpty() ? "" : ": " + error));
+			}
 			String message = "The copy failed on " + this.host.name() + ": "
 					+ (error.isEmpty() ? "its helper ended with exit code " + code : error);
 			throw DataHost.refusal(

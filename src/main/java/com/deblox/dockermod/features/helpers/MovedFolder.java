@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A folder or a file of the source that is copied to the same path on the target.
@@ -19,6 +20,11 @@ public record MovedFolder(String path, boolean isNew) {
 
 	public String tree() {
 		return "folders" + this.path;
+	}
+
+	/** Returns the path of a folder's tree, or {@code null} for another tree. */
+	public static @Nullable String pathOfTree(String tree) {
+		return tree.startsWith("folders/") ? tree.substring("folders".length()) : null;
 	}
 
 	/**

@@ -30,9 +30,9 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 
 	public static final String PROJECT = "project";
 
-	static final String CONTAINER = "container";
+	public static final String CONTAINER = "container";
 
-	static final String VOLUME = "volume";
+	public static final String VOLUME = "volume";
 
 	private static final List<String> KINDS = List.of(PROJECT, CONTAINER, VOLUME, "name");
 

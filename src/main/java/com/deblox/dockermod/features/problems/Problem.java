@@ -15,6 +15,8 @@ import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.features.backups.BackupRecords;
+import com.deblox.dockermod.features.backups.BackupSubject;
 import com.deblox.dockermod.features.deploys.FailedDeploys;
 import com.deblox.dockermod.features.ingress.IngressProblem;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -51,6 +53,9 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	private static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE,
 			Kind.CERTIFICATE_NEEDED);
 
+	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
+			Kind.BACKUP_OVERDUE);
+
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
 	}
@@ -83,6 +88,16 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 						+ (deploy.owner().isEmpty() ? "says" : "tells its owner " + deploy.owner())
 						+ " why, and which version runs",
 				shortened(deploy.error(), MAX_TEXT));
+	}
+
+	static Problem of(BackupRecords.Missing backup) {
+		BackupSubject subject = backup.subject();
+		boolean hasFailed = !backup.error().isEmpty();
+		return new Problem(hasFailed ? Kind.BACKUP_FAILED : Kind.BACKUP_OVERDUE, backup.node(), "", subject.title(),
+				subject.owner().isEmpty() ? null : subject.owner(), backup.since().getEpochSecond(), 0,
+				backup.last() + (hasFailed ? ": fix the error, and repeat 'dockermod backup'"
+						: ": check the job that runs 'dockermod backup'"),
+				shortened(backup.error(), MAX_TEXT));
 	}
 
 	static Problem of(IngressProblem problem) {
@@ -118,6 +133,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 			case DISK_FULL -> "disk";
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
+			case BACKUP_FAILED, BACKUP_OVERDUE -> "backup/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
@@ -130,8 +146,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	/** Whether each client may know of it, whoever its owner is. */
 	boolean isPublic() {
-		return !isOfContainer() && this.kind != Kind.CHANGE_UNFINISHED && this.kind != Kind.DEPLOY_FAILED
-				&& !OF_DOMAINS.contains(this.kind);
+		return !isOfContainer() && !OF_PROJECTS.contains(this.kind) && !OF_DOMAINS.contains(this.kind);
 	}
 
 	String statement() {
@@ -179,7 +194,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		INGRESS_FAILING("fails as an ingress host"), DOMAIN_UNREACHABLE("misses requests"),
 		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
-		DEPLOY_FAILED("has a failed deploy");
+		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
+		BACKUP_OVERDUE("has no recent backup");
 
 		private final String words;
 

@@ -30,6 +30,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.backups.BackupRecords;
 import com.deblox.dockermod.features.deploys.FailedDeploys;
 import com.deblox.dockermod.features.ingress.Sites;
 import com.deblox.dockermod.features.updates.FailedUpdates;
@@ -141,13 +142,13 @@ class ProblemsConfiguration {
 	}
 
 	/** The other packages that know of problems. */
-	record Sources(FailedUpdates updates, HostNotices notices, Holds holds, FailedDeploys deploys, Sites sites) {
+	record Sources(FailedUpdates updates, HostNotices notices, Holds holds, FailedDeploys deploys, Sites sites,
+			BackupRecords backups) {
 
 		List<Problem> problems() {
-			return Stream
-				.of(problemsOf(this.updates).stream(), this.notices.all().stream().map(Problem::of),
-						this.holds.troubled().stream().map(Problem::of), this.deploys.open().stream().map(Problem::of),
-						this.sites.problems().stream().map(Problem::of))
+			return Stream.of(problemsOf(this.updates).stream(), this.notices.all().stream().map(Problem::of),
+					this.holds.troubled().stream().map(Problem::of), this.deploys.open().stream().map(Problem::of),
+					this.sites.problems().stream().map(Problem::of), this.backups.missing().stream().map(Problem::of))
 				.flatMap(Function.identity())
 				.toList();
 		}

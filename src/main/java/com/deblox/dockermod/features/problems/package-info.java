@@ -9,7 +9,7 @@
 @ApplicationModule(id = "problems",
 		allowedDependencies = { "updates", "index", "membership", "replication", "rest", "security", "web", "client",
 				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds",
-				"deploys", "ingress" })
+				"deploys", "ingress", "backups" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

@@ -137,6 +137,11 @@ public final class SecretStore {
 		return secret;
 	}
 
+	/** Gives another project of the same owner the value of a secret. */
+	public void copy(Secret secret, String project, Caller caller) {
+		set(new SecretName(secret.name().owner(), project, secret.name().name()), secret.bytes(), Map.of(), caller);
+	}
+
 	private static String random() {
 		return UUID.randomUUID().toString().replace("-", "");
 	}

@@ -37,6 +37,7 @@ final class SettingsPage {
 		GROUPS.put("Requests",
 				List.of("dockermod.task-timeout", "dockermod.new-container-timeout", "dockermod.max-instances"));
 		GROUPS.put("Deploys", List.of("dockermod.compose."));
+		GROUPS.put("Backups", List.of("dockermod.backups."));
 		GROUPS.put("Placement", List.of("dockermod.placement."));
 		GROUPS.put("Failover", List.of("dockermod.restart."));
 		GROUPS.put("Updates", List.of("dockermod.update."));

@@ -257,7 +257,8 @@ class BackupJournalsTests {
 			}).given(projects).start(any(), any(), any(), any());
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
-					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(), mock());
+					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(), mock(),
+					new BackupProperties(null, Duration.ofHours(1)));
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {
@@ -302,8 +303,8 @@ class BackupJournalsTests {
 				.of(TarHeaders.archive(TarHeaders.file("manifest.json", manifest.length, 0, 0, 0, 0),
 						new ByteArrayInputStream(manifest))::readAllBytes)
 				.get());
-			JsonNode result = new HostRestore(this.services).run(tar, new RestoreSelection(true, List.of(), true),
-					RequestContext.ofNode());
+			JsonNode result = new HostRestore(this.services).run(tar,
+					new RestoreSelection(true, List.of(), true, null, List.of()), RequestContext.ofNode());
 			assertThat(this.hasFailed || result.path("started").asBoolean()).as(result.toString()).isTrue();
 		}
 
@@ -319,7 +320,7 @@ class BackupJournalsTests {
 			MoveSelection selection = MoveSelection.ofBackup(this.services.self(),
 					new MoveOrder("project", "shop", null, null, null, List.of(), false));
 			return new BackupPlan(selection, List.of(), FolderSelector.ofBackup(selection, null), DiskSurvey.EMPTY,
-					List.of(), List.of());
+					List.of(), List.of(), List.of());
 		}
 
 		byte[] backUp(BackupPlan plan) {

@@ -82,12 +82,12 @@ class BackupsTests {
 	@Test
 	void divideRefusesToLeaveWhatNoHostHas() {
 		MoveOrder order = SHOP.leaving(List.of("cache", "/srv/tpyo"));
-		assertThatExceptionOfType(EngineException.class)
-			.isThrownBy(() -> Backups.divide(order,
-					Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of("/srv/tpyo"))), new ArrayList<>()))
+		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> Backups.divide(order,
+				Map.of(A, lacking("a", order.leave()), B, lacking("b", List.of("/srv/tpyo"))), false,
+				new ArrayList<>()))
 			.withMessageStartingWith("--leave /srv/tpyo matches nothing in shop");
-		assertThat(
-				Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", null)), new ArrayList<>()))
+		assertThat(Backups.divide(order, Map.of(A, lacking("a", order.leave()), B, lacking("b", null)), false,
+				new ArrayList<>()))
 			.as("an older node does not tell")
 			.containsOnlyKeys(A, B);
 	}
@@ -102,7 +102,7 @@ class BackupsTests {
 		Map<NodeName, BackupPlan.Summary> plans = new LinkedHashMap<>();
 		plans.put(A, new BackupPlan.Summary(first, true, stops, List.of(), null, null, null, null, null, null, null));
 		plans.put(B, new BackupPlan.Summary(second, true, stops, List.of(), null, null, null, null, null, null, null));
-		return Backups.divide(SHOP, plans, new ArrayList<>());
+		return Backups.divide(SHOP, plans, false, new ArrayList<>());
 	}
 
 	@Test

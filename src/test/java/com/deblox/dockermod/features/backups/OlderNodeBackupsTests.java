@@ -29,11 +29,12 @@ class OlderNodeBackupsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "RESTORE_CHOICES, restores all volumes and no folders",
+			"RESTORE_COPIES, cannot restore a project under another name",
 			"RESTORE_STARTS, cannot start a restored project", "RESTORE_SUBFOLDERS, would restore a subfolder" })
 	void restoreWhenTargetLacksAChoiceNamesIt(Capability capability, String lack) {
 		FakeCluster cluster = new FakeCluster(NodeFixtures.lacking("old", capability));
 		assertThatThrownBy(() -> new Restores(cluster, mock()).restore("old", InputStream.nullInputStream(),
-				new RestoreSelection(true, List.of("/srv/part"), true), Requests.ORIGIN))
+				new RestoreSelection(true, List.of("/srv/part"), true, "try", List.of()), Requests.ORIGIN))
 			.hasMessageStartingWith("old has an older version of DockerMod, which " + lack);
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}
@@ -45,10 +46,10 @@ class OlderNodeBackupsTests {
 		SourceFinder sources = mock();
 		given(sources.findAll(order, Requests.ORIGIN))
 			.willReturn(List.of(new SourceFinder.Found(cluster.self(), order)));
-		Backups backups = new Backups(cluster, mock(), sources, mock(), mock());
-		assertThatThrownBy(() -> backups.preview(order, BackupMode.STOP, Requests.ORIGIN))
+		Backups backups = new Backups(cluster, mock(), sources, mock(), mock(), mock());
+		assertThatThrownBy(() -> backups.preview(order, BackupMode.STOP, false, Requests.ORIGIN))
 			.hasMessageContaining("which has no preview of a backup");
-		assertThatThrownBy(() -> backups.backup(order, BackupMode.STOP, null, Requests.ORIGIN, (failure) -> {
+		assertThatThrownBy(() -> backups.backup(order, BackupMode.STOP, null, false, Requests.ORIGIN, (failure) -> {
 		})).hasMessageContaining("which cannot stop containers for a backup");
 		assertThat(cluster.engine("old").asked).isEmpty();
 	}

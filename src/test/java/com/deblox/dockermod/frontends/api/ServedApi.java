@@ -34,6 +34,7 @@ import com.deblox.dockermod.core.tokens.IssuedTokens;
 import com.deblox.dockermod.core.tokens.TokenFixtures;
 import com.deblox.dockermod.features.audit.AuditFixtures;
 import com.deblox.dockermod.features.audit.ClusterAudit;
+import com.deblox.dockermod.features.backups.BackupRecords;
 import com.deblox.dockermod.features.backups.Backups;
 import com.deblox.dockermod.features.backups.Restores;
 import com.deblox.dockermod.features.deploys.ComposeFixtures;
@@ -117,6 +118,9 @@ public abstract class ServedApi {
 
 	@MockitoBean
 	public Restores restores;
+
+	@MockitoBean
+	public BackupRecords backupRecords;
 
 	@MockitoBean
 	public Evacuation evacuation;

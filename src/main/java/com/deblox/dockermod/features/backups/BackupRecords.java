@@ -1,0 +1,127 @@
+package com.deblox.dockermod.features.backups;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.LastBackups;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers on all nodes how the last backup of each subject has ended, and finds the
+ * backups that are missing. Thread-safe.
+ */
+public final class BackupRecords implements LastBackups {
+
+	private static final Logger logger = LoggerFactory.getLogger(BackupRecords.class);
+
+	private static final int LONGEST_ERROR = 1000;
+
+	/** For this time, the record of a subject that is gone waits for its restore. */
+	private static final Duration KEPT = Duration.ofDays(90);
+
+	private final DurableMap<BackupRecord> map;
+
+	private final BackupSubjects subjects;
+
+	private final @Nullable Duration maxAge;
+
+	private final Clock clock;
+
+	private final Instant began;
+
+	BackupRecords(DurableMap<BackupRecord> map, BackupSubjects subjects, @Nullable Duration maxAge, Clock clock) {
+		this.map = map;
+		this.subjects = subjects;
+		this.maxAge = maxAge;
+		this.clock = clock;
+		this.began = clock.instant();
+		map.expire(
+				(last) -> last.changed() < clock.millis() - KEPT.toMillis() && subjects.find(last.subject()).isEmpty());
+	}
+
+	/**
+	 * Records the end of a backup. It does not throw, because the archive matters more.
+	 * @param error why it is not complete, or an empty string
+	 */
+	synchronized void note(MoveOrder order, String error) {
+		try {
+			BackupSubjects.Found found = this.subjects.find(order);
+			if (found != null) {
+				BackupRecord before = this.map.copy().get(found.subject().key());
+				long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
+				this.map.put(new BackupRecord(found.subject(), now,
+						error.isEmpty() ? now : (before != null) ? before.completed() : 0,
+						error.substring(0, Math.min(error.length(), LONGEST_ERROR))));
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.warn("The other nodes may not know of the backup of {}: {}", order.name(), ex.toString());
+		}
+	}
+
+	@Override
+	public @Nullable Last of(ProjectId project) {
+		return Stream.of(project.node(), "")
+			.map((from) -> new BackupSubject(MoveOrder.PROJECT, project.name(), project.owner(), from))
+			.flatMap((subject) -> Stream.ofNullable(this.map.copy().get(subject.key())))
+			.max(Comparator.comparingLong(BackupRecord::changed))
+			.map((last) -> new Last((last.completed() > 0) ? Instant.ofEpochMilli(last.completed()).toString() : null,
+					last.error().isEmpty() ? null : Instant.ofEpochMilli(last.changed()).toString(),
+					last.error().isEmpty() ? null : last.error()))
+			.orElse(null);
+	}
+
+	/** Returns the backups that have failed or are too old, from memory. */
+	public List<Missing> missing() {
+		Map<BackupSubject, Missing> missing = new HashMap<>();
+		this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> !last.error().isEmpty())
+			.forEach((last) -> this.subjects.find(last.subject())
+				.ifPresent((found) -> missing.put(last.subject(), new Missing(last.subject(), found.home(),
+						Instant.ofEpochMilli(last.changed()), describe(last), last.error()))));
+		Duration maxAge = this.maxAge;
+		if (maxAge != null) {
+			for (BackupSubjects.Found project : this.subjects.projects()) {
+				BackupRecord last = this.map.copy().get(project.subject().key());
+				Instant due = (last != null) ? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
+				if (!due.isAfter(this.clock.instant()) && project.hasData()) {
+					missing.putIfAbsent(project.subject(),
+							new Missing(project.subject(), project.home(), due, describe(last), ""));
+				}
+			}
+		}
+		return List.copyOf(missing.values());
+	}
+
+	private static String describe(@Nullable BackupRecord last) {
+		return (last == null || last.completed() == 0) ? "it has no complete backup"
+				: "its last complete backup is from "
+						+ Instant.ofEpochMilli(last.completed()).truncatedTo(ChronoUnit.MINUTES);
+	}
+
+	/**
+	 * A subject that needs a backup.
+	 *
+	 * @param last says which backup it has, as a clause
+	 * @param error why the last one has failed, or an empty string if it is only too old
+	 */
+	public record Missing(BackupSubject subject, NodeName node, Instant since, String last, String error) {
+	}
+
+}

@@ -1,0 +1,71 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.Provenance;
+import com.deblox.dockermod.base.docker.BackupTrailer;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.helpers.DataHost;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The dump of a container's database in the manifest of a backup. Its JSON is a stored
+ * format.
+ *
+ * @param container the name of the container
+ * @param load the command that loads it, for those who do that by hand
+ * @param replaces the folders of the archive that are empty, because the dump has their
+ * data
+ */
+record Dump(String container, String load, List<String> replaces) {
+
+	/**
+	 * Runs a line so that each command in it counts. Otherwise, a failed dump in front of
+	 * a pipe would end with the status 0.
+	 */
+	private static final String SHELL = """
+			for shell in bash sh; do ! $shell -o pipefail -c : </dev/null 2>/dev/null || exec $shell -eo pipefail -c "$0"; done
+			case $0 in *\\|*) echo "This shell cannot tell whether a pipe fails: use an image with bash, or no pipe" >&2; exit 1; esac
+			exec sh -ec "$0\"""";
+
+	String tree() {
+		return BackupTrailer.DUMPS + "/" + this.container;
+	}
+
+	/** Says how to load it without a node. */
+	String byHand() {
+		return "start only " + this.container + " on empty storage, and run: tar -xOf FILE " + tree()
+				+ " | docker exec -i " + this.container + " "
+				+ (isList(this.load) ? words(this.load).stream() : Stream.of("sh", "-c", this.load))
+					.map((word) -> word.matches("[\\w./=-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+					.collect(Collectors.joining(" "));
+	}
+
+	/** Returns a label's command, or an empty string if only the image has the label. */
+	static String commandOf(String label, ContainerDetails container, DataHost host) {
+		return (!container.label(label).isBlank() && Provenance.isRequested(label, container, host.client()))
+				? container.label(label).strip() : "";
+	}
+
+	/** As in a Dockerfile, a command is a JSON array, or else a line for the shell. */
+	static List<String> words(String command) {
+		return isList(command) ? DockerFormat.texts(JsonMapper.shared().readTree(command))
+				: List.of("sh", "-c", SHELL, command);
+	}
+
+	private static boolean isList(String command) {
+		try {
+			JsonNode json = JsonMapper.shared().readTree(command);
+			return json.isArray() && !json.isEmpty() && json.valueStream().allMatch(JsonNode::isString);
+		}
+		catch (JacksonException ex) {
+			return false;
+		}
+	}
+
+}

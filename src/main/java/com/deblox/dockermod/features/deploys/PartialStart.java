@@ -1,0 +1,87 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.compose.ComposeProgram;
+
+/**
+ * Starts some services of a project that has no containers yet, with those that they
+ * depend on. It is no deploy, because the node would finish a deploy after a crash, and
+ * so start the other services too early.
+ */
+record PartialStart(DeploySequence sequence, DeployRun run) {
+
+	/**
+	 * Starts the services, and removes the project's containers again if that or the work
+	 * fails.
+	 * @param work gets the containers once they run
+	 */
+	void run(Set<String> services, Consumer<List<ContainerSummary>> work) {
+		Set<String> unknown = new TreeSet<>(services);
+		unknown.removeAll(this.run.model().services().keySet());
+		if (!unknown.isEmpty()) {
+			throw new DeployFailure("The compose files do not start the service " + String.join(", ", unknown));
+		}
+		if (!this.run.draft().findings().objections().isEmpty()) {
+			throw new DeployFailure(String.join(" ", this.run.draft().findings().objections()));
+		}
+		this.sequence.files().save(this.run);
+		this.sequence.pulls().pull(this.run);
+		try {
+			work.accept(start(services));
+		}
+		catch (RuntimeException ex) {
+			try {
+				compose(Stream.of("down", "--timeout=1"));
+			}
+			catch (RuntimeException second) {
+				// the caller finds the containers that are left
+				ex.addSuppressed(second);
+			}
+			throw this.run.progress().conceal(ex);
+		}
+	}
+
+	private List<ContainerSummary> start(Set<String> services) {
+		ProjectContainers containers = this.sequence.containers();
+		Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
+		ServiceHealth health = containers.health(this.run.project(), Map.of(), this.run.context(), this.run.progress());
+		this.sequence.compose()
+			.call(command(Stream.concat(Stream.of("up", "--detach", "--no-build", "--pull=never"), services.stream())),
+					this.run.context().caller(), (next) -> (request) -> {
+						EngineResponse response = next.execute(request);
+						hosts.add(response.node());
+						return response;
+					}, this.run.progress()::printOfCompose);
+		List<ContainerSummary> rows = containers
+			.listAlsoOn(hosts.stream(), this.run.project(), this.run.context(), (lost) -> {
+			})
+			.stream()
+			.filter((row) -> services.contains(row.label(Labels.SERVICE)))
+			.toList();
+		health.await(rows, this.run.progress());
+		return rows;
+	}
+
+	private void compose(Stream<String> words) {
+		this.sequence.compose()
+			.call(command(words), this.run.context().caller(), UnaryOperator.identity(),
+					this.run.progress()::printOfCompose);
+	}
+
+	private ComposeProgram.Command command(Stream<String> words) {
+		return this.run.model().command(words.toArray(String[]::new));
+	}
+
+}

@@ -1,0 +1,91 @@
+package com.deblox.dockermod.features.backups;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.MemoryMap;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.deploys.LastBackups;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Tests for {@link BackupRecords}.
+ */
+class BackupRecordsTests {
+
+	private static final MoveOrder SHOP = new MoveOrder("name", "shop", null, null, null, List.of(), false);
+
+	private final List<ContainerEntry> containers = new ArrayList<>();
+
+	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
+
+	@Test
+	void failureIsMissingUntilTheNextCompleteBackupAndKeepsTheLastOne() {
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "");
+		recordsAt(1).note(SHOP, "the disk is full");
+		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
+			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full"));
+		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
+		assertThat(recordsAt(2).missing()).extracting(BackupRecords.Missing::error).containsExactly("the disk is full");
+		recordsAt(2).note(SHOP, "");
+		assertThat(recordsAt(3).missing()).isEmpty();
+	}
+
+	@Test
+	void projectWithDataIsMissingWithoutARecentBackup() {
+		add("shop", "a", "a", "shop_data");
+		add("site", "a", "a", "site_dockermod-files", "/var/run/docker.sock");
+		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().name()).containsExactly("shop");
+		recordsAt(0).note(SHOP, "");
+		assertThat(recordsAt(25).missing()).isEmpty();
+		assertThat(recordsAt(27).missing()).extracting(BackupRecords.Missing::last)
+			.containsExactly("its last complete backup is from 2030-01-01T00:00:00Z");
+		this.containers.clear();
+		assertThat(recordsAt(27).missing()).isEmpty();
+	}
+
+	@Test
+	void backupOfOneHostCountsOnlyIfThatHasTheWholeProject() {
+		MoveOrder part = new MoveOrder("project", "shop", null, null, "a", List.of(), false);
+		add("shop", "a", "a", "shop_data");
+		add("shop", "b", "a", "shop_more");
+		recordsAt(0).note(part, "");
+		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().title()).containsExactly("shop");
+		this.containers.removeLast();
+		add("shop", "b", "b", "shop_data");
+		recordsAt(0).note(part, "");
+		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().title()).containsExactly("shop on b");
+	}
+
+	private void add(String project, String node, String home, String... files) {
+		this.containers.add(new ContainerEntry(project + node, new NodeName(node), List.of(), "image", "running", null,
+				null, 0, Map.of(Labels.PROJECT, project, Labels.HOME, home), 1, List.of(), List.of(files)));
+	}
+
+	private BackupRecords recordsAt(int hour) {
+		ContainerIndex index = mock();
+		given(index.all()).willReturn(this.containers);
+		given(index.byProject(any())).willAnswer(
+				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
+		return new BackupRecords(this.map, new BackupSubjects(mock(), index, mock()), Duration.ofHours(26),
+				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
+	}
+
+}

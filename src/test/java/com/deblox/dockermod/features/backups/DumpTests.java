@@ -1,0 +1,39 @@
+package com.deblox.dockermod.features.backups;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests how the command of a {@link Dump} runs.
+ */
+class DumpTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '@', quoteCharacter = '`', textBlock = """
+			echo a | cat                   @ 0
+			false | gzip                   @ 1
+			false; echo rows               @ 1
+			[ -n "$PATH" ] && echo 'a  b'  @ 0
+			["test", "$PATH", "=", "$PATH"] @ 0
+			["false", "||", "true"]        @ 1
+			""")
+	void commandFailsIfAnyOfItsPartsDoes(String command, int status) throws Exception {
+		Process process = new ProcessBuilder(Dump.words(command)).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+			.start();
+		assertThat(process.waitFor(Duration.ofMinutes(1))).isTrue();
+		assertThat(process.exitValue()).isEqualTo(status);
+	}
+
+	@Test
+	void byHandQuotesTheCommand() {
+		assertThat(new Dump("db", "sed 's/a/b/' | psql", List.of()).byHand())
+			.endsWith("tar -xOf FILE dumps/db | docker exec -i db sh -c 'sed '\\''s/a/b/'\\'' | psql'");
+	}
+
+}
