@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -64,6 +65,12 @@ class DocsLabTests extends LabTests {
 		lab.docker("node1", "network", "prune", "-f");
 		lab.docker("node1", "volume", "prune", "-af");
 		MoveLab.removeTools();
+		// several pages deploy projects of the same name
+		for (JsonNode project : node1.send("GET", "/cluster/projects").json().path("projects")) {
+			String files = "/cluster/projects/" + project.path("name").asString() + "/files?node="
+					+ project.path("dockerInstance").asString();
+			await(30).until(() -> node1.send("DELETE", files).status() == 204);
+		}
 		for (LabNode node : lab.nodes()) {
 			node1.send("POST", "/cluster/nodes/" + node.name() + "/undrain");
 			node1.send("POST", "/cluster/nodes/" + node.name() + "/register");
