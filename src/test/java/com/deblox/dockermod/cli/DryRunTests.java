@@ -42,6 +42,7 @@ class DryRunTests {
 				"containers": [{"name": "shop-web-1", "dockerInstance": "node1"}]}]}""")
 		.json("/images/a:2/json", "{}")
 		.json("/cluster/ingress", "{}")
+		.json("/cluster/domains", "{\"grants\": [{\"name\": \"b.test\", \"owner\": \"@dev\"}]}")
 		.json("/cluster/nodes/node1/drain/preview", "{\"moves\": [{\"project\": \"shop\", \"from\": \"node1\"}]}");
 
 	@TempDir
@@ -85,6 +86,9 @@ class DryRunTests {
 			ingress add-middleware a hazelcast.yaml | 0 | would check and store hazelcast.yaml.
 			ingress add-middleware a mvnw        | 1 | mvnw is no YAML map (line
 			domains grant a.test @pom.xml        | 0 | a.test would be granted to @pom.xml.
+			domains grant b.test bob             | 0 | would be granted to bob, in place of @dev.
+			domains grant a.test nobody          | 0 | does not show nobody
+			ingress remove node1                 | 1 | There is no ingress host node1
 			token rm ann                         | 0 | ann:1 would be revoked.
 			token revoke ann:7                   | 1 | No such token
 			share --revoke ann:2                 | 0 | ann:2 would be revoked.

@@ -1,5 +1,6 @@
 package com.deblox.dockermod.base.client;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -22,6 +23,9 @@ public final class Provenance {
 
 	/** The name of the proxy on an ingress host. */
 	public static final String INGRESS = "dockermod-ingress";
+
+	/** The TCP ports that this proxy opens in the network of its host. */
+	public static final List<Integer> INGRESS_PORTS = List.of(80, 443);
 
 	private static final String HOST_CONFIG = "HostConfig";
 

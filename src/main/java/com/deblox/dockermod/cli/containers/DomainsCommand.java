@@ -1,6 +1,9 @@
 package com.deblox.dockermod.cli.containers;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
@@ -81,8 +84,32 @@ public final class DomainsCommand implements Runnable {
 					description = "A domain, or all names below one, as in '*.team.example.com'") String name,
 			@Parameters(paramLabel = "OWNER", description = "A user, or a group as in @team") String owner,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		return change("PUT", DockerPath.of("cluster", "domains", name, "grant").with("owner", owner), dryRun,
-				name + (dryRun ? " would be" : " is") + " granted to " + owner + ".");
+		String former = ask("GET", PATH, null).path("grants")
+			.valueStream()
+			.filter((grant) -> CliJson.text(grant, "name").equals(name) && !CliJson.text(grant, "owner").equals(owner))
+			.map((grant) -> ", in place of " + CliJson.text(grant, "owner"))
+			.collect(Collectors.joining());
+		int status = change("PUT", DockerPath.of("cluster", "domains", name, "grant").with("owner", owner), dryRun,
+				name + (dryRun ? " would be" : " is") + " granted to " + owner + former + ".");
+		doubtOwner(owner, this.parent.node().get(DockerPath.of("cluster", "tokens")).path("tokens"))
+			.ifPresent(this.parent.err()::printNow);
+		return status;
+	}
+
+	/** It only warns, because a user can sign in later, or without a listed token. */
+	static Optional<String> doubtOwner(String owner, JsonNode tokens) {
+		List<JsonNode> held = tokens.valueStream()
+			.filter((token) -> owner.startsWith("@") ? CliJson.texts(token, "groups").contains(owner.substring(1))
+					: CliJson.text(token, "name").equals(owner))
+			.toList();
+		if (held.isEmpty()) {
+			return Optional.of("'dockermod token list' does not show " + owner + ": check the spelling.");
+		}
+		return held.stream()
+			.filter((token) -> !owner.startsWith("@") && token.hasNonNull("defaultGroup"))
+			.map((token) -> "The new containers of " + owner + " belong to @" + CliJson.text(token, "defaultGroup")
+					+ ", so grant the name to that group instead.")
+			.findFirst();
 	}
 
 	@Command(description = "Takes a grant back. The containers keep running, and lose the domain.")
@@ -114,14 +141,26 @@ public final class DomainsCommand implements Runnable {
 	}
 
 	private int change(String method, DockerPath path, boolean dryRun, String result) {
+		List<String> stopped = new ArrayList<>();
 		if (dryRun) {
 			new DryRun(this.parent).checkAdministration("change domains");
 		}
 		else {
-			ask(method, path, null);
+			stopped.addAll(sitesOf(ask("GET", PATH, null)));
+			stopped.removeAll(sitesOf(ask(method, path, null)));
 		}
 		this.parent.out().printNow(result);
+		stopped.forEach((site) -> this.parent.err().printNow(site + " gets no more requests."));
 		return ExitStatus.SUCCESS;
+	}
+
+	private static List<String> sitesOf(JsonNode answer) {
+		return answer.path("domains")
+			.valueStream()
+			.filter((site) -> site.has("owner"))
+			.map((site) -> "The site " + CliJson.text(site, "domain") + CliJson.text(site, "path") + " of "
+					+ CliJson.text(site, "owner"))
+			.toList();
 	}
 
 	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {

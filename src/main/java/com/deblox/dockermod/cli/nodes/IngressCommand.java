@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -49,6 +50,9 @@ public final class IngressCommand implements Runnable {
 
 	/** The time for a pull and a start. */
 	private static final Duration START_TIME = Duration.ofMinutes(11);
+
+	/** The time in which a new proxy joins the networks of the sites. */
+	private static final Duration JOIN_TIME = Duration.ofSeconds(30);
 
 	private static final Duration POLL = Duration.ofMillis(500);
 
@@ -98,7 +102,7 @@ public final class IngressCommand implements Runnable {
 		nodes.forEach(body.putArray("nodes")::add);
 		ask("POST", DockerPath.of("cluster", "ingress", "hosts"), body);
 		Deadline deadline = Deadline.in(START_TIME);
-		int status = ExitStatus.SUCCESS;
+		List<String> serving = new ArrayList<>();
 		for (String node : nodes) {
 			JsonNode host = find(node);
 			while (CliJson.text(host, "state").equals("starting") && !deadline.isExpired()) {
@@ -106,17 +110,40 @@ public final class IngressCommand implements Runnable {
 				host = find(node);
 			}
 			if (CliJson.text(host, "state").equals("serving")) {
-				this.parent.out().printNow(node + " serves the domains at ports 80 and 443.");
+				serving.add(node);
 			}
 			else {
 				this.parent.err()
 					.printNow(node + " is an ingress host, but does not serve yet, because " + (host.has("problem")
 							? CliJson.text(host, "problem") : "its node has not reported: see 'dockermod nodes'")
 							+ ".");
-				status = ExitStatus.FAILED;
 			}
 		}
-		return status;
+		boolean reachesAll = reportSites(serving);
+		return (serving.size() < nodes.size()) ? ExitStatus.FAILED
+				: reachesAll ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	private boolean reportSites(List<String> nodes) throws InterruptedException {
+		Deadline deadline = Deadline.in(JOIN_TIME);
+		boolean reachesAll = true;
+		for (String node : nodes) {
+			List<String> unreached = CliJson.texts(find(node), "unreached");
+			while (!unreached.isEmpty() && !deadline.isExpired()) {
+				Thread.sleep(POLL);
+				unreached = CliJson.texts(find(node), "unreached");
+			}
+			if (unreached.isEmpty()) {
+				this.parent.out().printNow(node + " serves the domains at ports 80 and 443.");
+			}
+			else {
+				this.parent.err()
+					.printNow(node + " is an ingress host, but cannot reach " + String.join(", ", unreached)
+							+ ". Point no DNS record of these sites at it yet: 'dockermod domains' says how to fix them.");
+				reachesAll = false;
+			}
+		}
+		return reachesAll;
 	}
 
 	private JsonNode find(String node) {
@@ -130,6 +157,14 @@ public final class IngressCommand implements Runnable {
 	@Command(aliases = "rm", description = "Removes the proxy of a host. Take the host out of your DNS records first.")
 	int remove(@Parameters(paramLabel = "NODE", description = "The node of the host") String node,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
+		List<String> hosts = ask("GET", PATH, null).path("hosts").findValuesAsString("name");
+		if (!hosts.contains(node)) {
+			throw new CommandException(ExitStatus.FAILED,
+					"There is no ingress host " + node + ": 'dockermod ingress' lists them");
+		}
+		if (hosts.size() == 1) {
+			this.parent.err().printNow(node + " is the last ingress host, so no site is served without it.");
+		}
 		if (dryRun) {
 			return preview("run no proxy on " + node);
 		}
@@ -151,8 +186,9 @@ public final class IngressCommand implements Runnable {
 		if (dryRun) {
 			return preview("check and store " + certificate);
 		}
-		printCertificate(ask("POST", DockerPath.of("cluster", "ingress", "certificates"), body));
-		return ExitStatus.SUCCESS;
+		JsonNode stored = ask("POST", DockerPath.of("cluster", "ingress", "certificates"), body);
+		printCertificate(stored);
+		return stored.has("warning") ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
 	}
 
 	@Command(name = "remove-certificate",
@@ -231,6 +267,9 @@ public final class IngressCommand implements Runnable {
 		this.parent.out()
 			.printNow("The cluster has your certificate for " + String.join(", ", CliJson.texts(certificate, "names"))
 					+ ", which is valid until " + CliJson.text(certificate, "expires") + ".");
+		if (certificate.has("warning")) {
+			this.parent.err().printNow(CliJson.text(certificate, "warning"));
+		}
 	}
 
 	private static String read(Path file) {

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -19,6 +20,7 @@ import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.labels.Labels;
 import org.springframework.core.env.Environment;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -90,6 +92,10 @@ public record TakenPorts(Set<Integer> ofNode) implements EngineFilter, NodePorts
 		EngineClient client = EngineClient.of(next, request.context().privileged(), request::deadline);
 		try {
 			for (ContainerSummary container : ContainerSummary.allOf(client.get(DockerPath.of("containers", "json")))) {
+				if (container.name().equals(Provenance.INGRESS) && Provenance.INGRESS_PORTS.contains(port)) {
+					return "This is an ingress host, whose proxy has port " + port + ": give the container the label "
+							+ Labels.DOMAIN + ", or publish another port";
+				}
 				if (container.ports().stream().anyMatch((published) -> published.publicPort() == port)) {
 					return "The container " + nameFor(request, container, next) + " has port " + port
 							+ ": stop it, or publish another port";

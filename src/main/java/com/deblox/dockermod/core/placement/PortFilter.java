@@ -9,7 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.HostConfig;
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.settings.Ranges;
 import com.deblox.dockermod.cluster.membership.Node;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,13 @@ public final class PortFilter implements PlacementFilter {
 		if (!this.hasChoice) {
 			return null;
 		}
+		HostPort ofProxy = findOfProxy(this.ports);
+		if (ofProxy != null && this.daemons.index()
+			.byName(Provenance.INGRESS)
+			.stream()
+			.anyMatch((proxy) -> proxy.node().equals(node.name()) && proxy.owner() == null)) {
+			return "port " + ofProxy + " is taken by the proxy of this ingress host: use the label " + Labels.DOMAIN;
+		}
 		List<JsonNode> containers = this.running.get(node.name());
 		if (containers == null) {
 			return "whether port " + this.ports.iterator().next() + " is taken is not known: it did not answer";
@@ -95,8 +104,18 @@ public final class PortFilter implements PlacementFilter {
 	 * null}.
 	 */
 	public static @Nullable String findTaken(JsonNode spec, JsonNode container) {
-		HostPort taken = conflict(HostPort.fixed(spec), container);
+		Set<HostPort> ports = HostPort.fixed(spec);
+		HostPort taken = new ContainerSummary(container).name().equals(Provenance.INGRESS) ? findOfProxy(ports)
+				: conflict(ports, container);
 		return (taken != null) ? taken.toString() : null;
+	}
+
+	/** The proxy of an ingress host is in the host's network, and publishes nothing. */
+	private static @Nullable HostPort findOfProxy(Set<HostPort> ports) {
+		return ports.stream()
+			.filter((port) -> Provenance.INGRESS_PORTS.contains(port.port()) && port.protocol().equals("tcp"))
+			.findFirst()
+			.orElse(null);
 	}
 
 	private static @Nullable HostPort conflict(Set<HostPort> ports, JsonNode container) {

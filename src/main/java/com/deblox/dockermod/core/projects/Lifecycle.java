@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.core.traffic.Traffic;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Stops and starts containers as their project wants it: with their hooks, and only after
  * they have left the traffic.
  */
-public record Lifecycle(Hooks.Source hooks, Traffic traffic) {
+public record Lifecycle(Hooks.Source hooks, Traffic traffic, SiteRoutes routes) {
 
 	/** The longest wait for a job or a hook of the administrators. */
 	private static final Duration LONGEST = Duration.ofHours(1);

@@ -91,12 +91,19 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 				throw new EngineException(ErrorCode.FORBIDDEN, null, excess);
 			});
 		Set<String> dropped = ids.apply(changing.stream().filter((step) -> step.is(Action.REMOVE)));
+		// a dropped service outlasts its successor's start only if all has room
+		List<DeployStep> fitted = (dropped.isEmpty()
+				|| this.usage.findExcess(owner, Set.of(), with.apply(Integer.MAX_VALUE)).isEmpty())
+						? plan
+						: plan.stream()
+							.map((step) -> step.is(Action.REMOVE) ? step.oneAtATime(step.order()) : step)
+							.toList();
 		if (this.usage.findExcess(owner, dropped, with.apply(Integer.MAX_VALUE)).isEmpty()) {
-			return plan;
+			return fitted;
 		}
 		Order order = this.usage.findExcess(owner, dropped, with.apply(1)).isEmpty() ? Order.START_FIRST
 				: Order.STOP_FIRST;
-		return plan.stream()
+		return fitted.stream()
 			.map((step) -> step.startsFirst() ? step.oneAtATime(order)
 				.withNote("One replica at a time is replaced, because the limits of " + owner
 						+ " leave no room for more.")

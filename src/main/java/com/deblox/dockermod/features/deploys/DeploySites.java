@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.ingress.LabelWarnings;
 import com.deblox.dockermod.features.ingress.SitePlans;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,6 @@ import tools.jackson.databind.JsonNode;
  * Checks the domains of a deploy's services, and names their addresses at its end.
  */
 record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
-
-	/** How long the applications may take to open their ports after the deploy. */
-	private static final Duration START_TIME = Duration.ofSeconds(30);
 
 	/**
 	 * Objects to a service that would not get the requests for its domains. An unchanged
@@ -51,7 +48,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	/** A site would lack its domain or its password without a word. */
 	static Stream<String> findIgnoredLabels(String name, JsonNode service) {
 		return Stream.concat(
-				Stream.of("dockermod.domains", "dockermod.middleware")
+				LabelWarnings.MISSPELLED.stream()
 					.filter(service.path("labels")::has)
 					.map((label) -> "The label " + label + " of the service " + name + " has no effect: write "
 							+ Labels.DOMAIN + " for domains, and " + Labels.MIDDLEWARES + " for middlewares."),
@@ -69,7 +66,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	 */
 	void finish(DeployRun run, ProjectContainers containers) {
 		Map<String, SitePlans.Service> services = services(run.draft(), true, run.context());
-		Deadline deadline = Deadline.in(START_TIME);
+		Deadline deadline = Deadline.in(SitePlans.START_TIME);
 		List<ContainerSummary> rows = services.isEmpty() ? List.of()
 				: run.current(containers.list(run.project(), run.context()));
 		List<String> failures = new ArrayList<>();
@@ -104,10 +101,11 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 		services.forEach((name, service) -> this.plans.findObstacles(service)
 			.forEach((obstacle) -> report.accept(name,
 					"The domain of the service " + name + " cannot work, because " + obstacle + ".")));
-		services.forEach((name, service) -> services.forEach((otherName, other) -> SitePlans.findShared(service, other)
-			.filter((address) -> name.compareTo(otherName) < 0)
-			.ifPresent((address) -> report.accept(name, "The services " + name + " and " + otherName
-					+ " would share the requests for " + address + ": give one of them another domain or path."))));
+		services.forEach((name, service) -> services
+			.forEach((otherName, other) -> SitePlans.findShared(service.domains(), other.domains())
+				.filter((address) -> name.compareTo(otherName) < 0)
+				.ifPresent((address) -> report.accept(name, "The services " + name + " and " + otherName
+						+ " would share the requests for " + address + ": give one of them another domain or path."))));
 	}
 
 	/** Before its build, the image of a service can still expose other ports. */
@@ -119,14 +117,15 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 			UnaryOperator<String> label = (key) -> ComposeModel.text(service.path("labels").path(key));
 			if (!label.apply(Labels.DOMAIN).isBlank()) {
 				boolean spans = this.hosts.spans(draft.model(), service);
-				boolean hasAddress = List.of("bridge", "default")
-					.contains(service.path("network_mode").asString("default"));
+				boolean hasAddress = !service.path("network_mode")
+					.asString("")
+					.matches("host|none|(service|container):.*");
 				services.put(name, new SitePlans.Service(
 						Objects.toString(context.caller().ownerOfNew(label.apply(Caller.OWNER)), ""), project.name(),
 						label.apply(Labels.DOMAIN), label.apply(Labels.PORT), label.apply(Labels.MIDDLEWARES),
 						(isBuilt || !service.has("build"))
 								? exposed(service, this.images.find(draft.model().imageOf(name), context)) : null,
-						(host) -> spans || (hasAddress && host.equals(project.node()))));
+						hasAddress ? (host) -> spans || host.equals(project.node()) : null));
 			}
 		});
 		return services;

@@ -37,7 +37,7 @@ record DeployStep(String service, Action action, String image, long containers,
 		return with(this.action, this.order, (this.reason != null) ? this.reason + " " + note : note);
 	}
 
-	DeployStep oneAtATime(Order order) {
+	DeployStep oneAtATime(@Nullable Order order) {
 		return new DeployStep(this.service, this.action, this.image, this.containers, order, this.reason, this.changes,
 				true);
 	}

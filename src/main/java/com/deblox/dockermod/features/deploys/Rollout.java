@@ -110,6 +110,8 @@ final class Rollout {
 
 	private final RolloutClients clients;
 
+	private final RolloutSites sites;
+
 	private final List<ServiceRollout> changed = new CopyOnWriteArrayList<>();
 
 	/** Completes when a service has its first new container. */
@@ -133,6 +135,7 @@ final class Rollout {
 		this.before = before;
 		this.client = containers.client(run.context());
 		this.clients = new RolloutClients(this, before);
+		this.sites = new RolloutSites(this, lifecycle.routes());
 	}
 
 	/**
@@ -150,12 +153,14 @@ final class Rollout {
 		plan.stream()
 			.filter((step) -> step.is(Action.CREATE, Action.RECREATE, Action.SCALE))
 			.forEach((step) -> plannedImage(step.service()));
+		this.sites.findRenamed(plan);
 		// stop these containers first, because another service may need their ports and
 		// volumes
 		retire(plan.stream()
 			.filter((step) -> step.is(Action.REMOVE) || (step.is(Action.RECREATE)
 					&& Obstacle.findHandover(this.model, step.service(), replicas(step.service())).isPresent()))
 			.flatMap((step) -> replicas(step.service()).stream())
+			.filter((one) -> !this.sites.outgoing().contains(one.id()))
 			.toList(), List.of(), false);
 		// as in compose, a service waits only for its own dependencies, because one
 		// without depends_on may not run until a later one does
@@ -178,7 +183,7 @@ final class Rollout {
 		this.clients.restartStale();
 		Set<String> ids = new HashSet<>(this.started);
 		this.before.containers().stream().filter(ContainerDetails::isWell).map(DockerObject::id).forEach(ids::add);
-		ids.removeAll(this.retired);
+		ids.removeAll(this.sites.outgoing());
 		this.before.containers()
 			.stream()
 			.filter(ContainerDetails::isWell)
@@ -186,6 +191,7 @@ final class Rollout {
 			.forEach(this.proved::add);
 		await(ids);
 		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
+		this.sites.handOver(this.started);
 	}
 
 	private CompletableFuture<Boolean> begun(String service) {
@@ -216,7 +222,7 @@ final class Rollout {
 		return this.model;
 	}
 
-	private ImageDetails plannedImage(String service) {
+	ImageDetails plannedImage(String service) {
 		return this.planned.computeIfAbsent(this.model.imageOf(service),
 				(name) -> this.images.find(name, this.run.context()));
 	}
@@ -267,6 +273,10 @@ final class Rollout {
 
 	Set<String> retired() {
 		return Set.copyOf(this.retired);
+	}
+
+	RolloutSites sites() {
+		return this.sites;
 	}
 
 	/**

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import tools.jackson.databind.JsonNode;
@@ -48,6 +49,11 @@ final class ServiceRollout {
 	/** The new replicas as they were when they took over. */
 	private final List<ContainerDetails> proved = new ArrayList<>();
 
+	/** The ids of the new replicas whose port a later service may open. */
+	private final List<String> unreached = new ArrayList<>();
+
+	private SiteRoutes.Arrival arrival = SiteRoutes.Arrival.NONE;
+
 	ServiceRollout(Rollout rollout, DeployStep step) {
 		this.rollout = rollout;
 		this.step = step;
@@ -72,6 +78,7 @@ final class ServiceRollout {
 		if (this.step.is(Action.KEEP, Action.WAIT)) {
 			return;
 		}
+		this.arrival = this.rollout.sites().expectSuccessors(this.name);
 		Set<Integer> numbers = new HashSet<>();
 		List<ContainerDetails> staying = all.stream()
 			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(Rollout.numberOf(one)))
@@ -114,7 +121,14 @@ final class ServiceRollout {
 							this.rollout.retire(old, successors, false);
 						}
 					});
-			await(created.stream().map(ReplicaGate.Created::id).toList());
+			List<String> ids = created.stream().map(ReplicaGate.Created::id).toList();
+			await(ids);
+			if (lendsNetwork()) {
+				this.unreached.addAll(ids);
+			}
+			else {
+				this.rollout.sites().awaitRequests(this.arrival, this.name, ids);
+			}
 			monitor(created, config.monitor());
 			if (startsFirst) {
 				this.rollout.retire(old, created, true);
@@ -126,6 +140,11 @@ final class ServiceRollout {
 		if (!this.isJob && config.order() == null) {
 			this.rollout.clients().replaced(this.step);
 		}
+	}
+
+	private boolean lendsNetwork() {
+		return this.model.all("services")
+			.anyMatch((other) -> other.path("network_mode").asString("").equals("service:" + this.name));
 	}
 
 	/**
@@ -146,6 +165,7 @@ final class ServiceRollout {
 	 * missed a service that was being replaced.
 	 */
 	void checkAgain() {
+		this.rollout.sites().awaitRequests(this.arrival, this.name, this.unreached);
 		List<ContainerDetails> restarted = this.proved.stream()
 			.flatMap((first) -> Stream.of(this.client.inspect(first.id()))
 				.filter((now) -> now.restartCount() > first.restartCount()))
@@ -195,7 +215,7 @@ final class ServiceRollout {
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
 
 		Set<String> all = new HashSet<>(hidden);
-		all.addAll(this.rollout.retired());
+		all.addAll(this.rollout.sites().outgoing());
 		return new ReplicaGate(this.rollout.template(this.name), all, slots, beforeStart);
 	}
 

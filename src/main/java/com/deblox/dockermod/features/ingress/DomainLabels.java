@@ -89,7 +89,8 @@ record DomainLabels(String owner, List<SiteAddress> sites, int port, List<String
 		return ports.getFirst();
 	}
 
-	static int parsePort(String text) {
+	static int parsePort(String label) {
+		String text = label.strip().replaceFirst("/tcp$", "");
 		if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > LAST_PORT) {
 			throw new IngressException("\"" + BadRequests.shown(text) + "\" is no port",
 					"set the label " + Labels.PORT + " to a number from 1 to " + LAST_PORT);

@@ -62,11 +62,7 @@ class DomainsController {
 	private Domain describe(Site site) {
 		SiteCertificate certificate = this.store.certificate(site.address().domain());
 		return new Domain(site.address().domain(), site.address().path(), site.owner().isEmpty() ? null : site.owner(),
-				site.replicas().stream().map(Replica::title).distinct().sorted().toList(),
-				site.replicas()
-					.stream()
-					.filter((replica) -> replica.canServe() && this.sites.isMember(replica.node()))
-					.count(),
+				site.replicas().stream().map(Replica::title).distinct().sorted().toList(), this.sites.countReady(site),
 				site.replicas().size(), site.middlewares(),
 				(certificate != null) ? ShownCertificate.of(certificate) : null);
 	}

@@ -15,12 +15,17 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IngressProperties.class)
 @Import({ Sites.class, SitePlans.class, LocalReplicas.class, ProxyContainer.class, ProxySupply.class, IngressHost.class,
-		AcmeIssuer.class, Renewals.class, IngressTasks.Parts.class })
+		AcmeIssuer.class, Renewals.class, IngressTasks.Parts.class, LabelWarnings.class })
 class IngressConfiguration {
 
 	@Bean
 	IngressStore ingressStore(DurableMaps maps, NodeName self, Clock clock) {
 		return new IngressStore(maps.open("ingress", IngressEntry.class), self, clock);
+	}
+
+	@Bean
+	SiteTraffic siteTraffic(IngressStore store, Sites sites) {
+		return new SiteTraffic(store, sites, SitePlans.START_TIME);
 	}
 
 	@Bean(initMethod = "start")

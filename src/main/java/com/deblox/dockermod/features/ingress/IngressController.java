@@ -74,7 +74,7 @@ class IngressController {
 		Report report = this.store.report(host);
 		IngressProblem problem = (report != null) ? report.proxyProblem() : null;
 		return new Host(host.value(), this.sites.stateOf(host).name().toLowerCase(Locale.ROOT),
-				(problem != null) ? problem.reason() : null);
+				(problem != null) ? problem.reason() : null, this.sites.unreachedBy(host));
 	}
 
 	@PostMapping("/cluster/ingress/hosts")
@@ -221,7 +221,7 @@ class IngressController {
 
 	/** An ingress host. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Host(String name, String state, @Nullable String problem) {
+	record Host(String name, String state, @Nullable String problem, List<String> unreached) {
 	}
 
 }

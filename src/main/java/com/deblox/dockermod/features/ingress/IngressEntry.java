@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.security.KeyPair;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -65,6 +66,11 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 */
 	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems,
 			@Nullable List<String> reached) {
+
+		/** Whether its proxy is known to reach none of some containers. */
+		boolean misses(List<String> ids) {
+			return this.reached != null && Collections.disjoint(this.reached, ids);
+		}
 
 		@Nullable IngressProblem proxyProblem() {
 			return this.problems.stream()

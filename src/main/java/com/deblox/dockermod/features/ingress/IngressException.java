@@ -29,6 +29,10 @@ final class IngressException extends RuntimeException {
 		this.retry = retry;
 	}
 
+	String what() {
+		return this.what;
+	}
+
 	/** Returns the time before which the other side wants no further try. */
 	Instant retry() {
 		return this.retry;

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.ingress;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +63,7 @@ final class IngressHost implements AutoCloseable {
 		this.proxy = proxy;
 		this.routes = new Routes(self,
 				new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(), clock),
-				departures::has, clock);
+				departures::has, sites::isMember, new HashMap<>(), clock);
 		this.challenges = new ChallengeResponder(store::account);
 	}
 
@@ -99,9 +100,13 @@ final class IngressHost implements AutoCloseable {
 	}
 
 	private void fail(IngressException ex) {
-		NodeName self = this.routes.self();
-		this.failure = ex.toProblem(Subject.HOST, self, self.value(), this.failure, this.routes.clock().instant());
+		this.failure = problemOf(ex);
 		this.served = null;
+	}
+
+	private IngressProblem problemOf(IngressException ex) {
+		NodeName self = this.routes.self();
+		return ex.toProblem(Subject.HOST, self, self.value(), this.failure, this.routes.clock().instant());
 	}
 
 	private void reconcile() {
@@ -124,8 +129,9 @@ final class IngressHost implements AutoCloseable {
 		else if (!this.proxy.serves(file)) {
 			this.proxy.update(file);
 		}
+		IngressException refusal = this.proxy.refusal();
 		this.served = file;
-		this.failure = null;
+		this.failure = (refusal != null) ? problemOf(refusal) : null;
 	}
 
 	private TraefikFile currentFile() {
@@ -133,9 +139,11 @@ final class IngressHost implements AutoCloseable {
 		List<Site> all = this.sites.with(host.replicas());
 		Map<SiteAddress, List<String>> targets = this.routes.choose(all, host);
 		this.unreachable = all.stream()
-			.flatMap((site) -> site.replicas().stream())
-			.filter((replica) -> this.sites.isMember(replica.node()))
-			.flatMap((replica) -> this.routes.problemOf(replica).stream())
+			.flatMap((site) -> Stream.concat(this.routes.outageOf(site).stream(),
+					site.replicas()
+						.stream()
+						.filter((replica) -> this.sites.isMember(replica.node()))
+						.flatMap((replica) -> this.routes.problemOf(replica).stream())))
 			.toList();
 		return TraefikFile.of(all, targets, this.store.middlewares().toList(),
 				all.stream()

@@ -182,8 +182,12 @@ final class IngressStore {
 				.thenComparing(SiteCertificate::rank)
 				.thenComparingLong(SiteCertificate::end))
 			.orElse(null);
-		SiteCertificate issued = find(ISSUED + domain, IngressEntry::certificate);
+		SiteCertificate issued = issued(domain);
 		return (own != null && (issued == null || !own.hasEnded(this.clock.instant()))) ? own : issued;
+	}
+
+	@Nullable SiteCertificate issued(String domain) {
+		return find(ISSUED + domain, IngressEntry::certificate);
 	}
 
 	Stream<SiteCertificate> ownCertificates() {

@@ -10,6 +10,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.docker.DockerEngine;
@@ -27,6 +28,7 @@ import com.deblox.dockermod.base.outgoing.OutgoingException;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.routing.Cluster;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -41,16 +43,21 @@ final class ProxyContainer {
 
 	private static final String NAME = Provenance.INGRESS;
 
+	/** A new proxy has this reserved name until it serves. */
+	private static final String TRIAL = "dockermod-helper-000000000000.ingress";
+
 	private static final String FILE = "dockermod/routes/routes.yml";
 
 	private static final String NEXT_FILE = "dockermod/next";
 
-	private static final String SEE_LOG = "read 'docker logs " + NAME
-			+ "' at the Docker engine of that host, and check dockermod.ingress.image";
+	private static final String CHECK_IMAGE = "check that dockermod.ingress.image names an image of Traefik 3";
 
 	private static final List<String> ARGUMENTS = List.of("--entryPoints." + TraefikFile.HTTP + ".address=:80",
 			"--entryPoints." + TraefikFile.HTTPS + ".address=:443",
 			"--entryPoints." + TraefikFile.HTTPS + ".http.tls=true",
+			// the default splits a query at each semicolon
+			"--entryPoints." + TraefikFile.HTTP + ".http.encodeQuerySemicolons=true",
+			"--entryPoints." + TraefikFile.HTTPS + ".http.encodeQuerySemicolons=true",
 			// the default ends an upload after a minute
 			"--entryPoints." + TraefikFile.HTTPS + ".transport.respondingTimeouts.readTimeout=1h",
 			"--serversTransport.forwardingTimeouts.dialTimeout=1500ms", "--providers.file.directory=/dockermod/routes",
@@ -74,6 +81,11 @@ final class ProxyContainer {
 	private final RegistryLogins logins;
 
 	private final String image;
+
+	/** The last version that has failed where the one before it works, and why. */
+	private String refused = "";
+
+	private @Nullable IngressException refusal;
 
 	ProxyContainer(DockerEngine daemon, Cluster cluster, RegistryLogins logins, IngressProperties properties) {
 		this.daemon = EngineClient.ofNode(daemon, TIME);
@@ -104,44 +116,93 @@ final class ProxyContainer {
 	}
 
 	/**
-	 * Whether the proxy runs, and can stay. An outdated one stays until the new image is
-	 * here.
+	 * Whether the proxy runs, and can stay. An outdated one stays until a new image is
+	 * here, and works.
 	 */
 	boolean isRunning() {
-		ContainerDetails container = find();
+		ContainerDetails container = find(NAME);
+		String version = version();
+		if (!version.equals(this.refused)) {
+			this.refusal = null;
+		}
 		return container != null && container.isRunning()
-				&& (container.label(Labels.INGRESS).equals(version()) || !hasImage());
+				&& (container.label(Labels.INGRESS).equals(version) || this.refusal != null || !hasImage());
+	}
+
+	/** Says why the proxy is outdated, if it is. */
+	@Nullable IngressException refusal() {
+		return this.refusal;
 	}
 
 	private String version() {
-		return Sha256.hex(this.image + ARGUMENTS);
+		return Sha256.hex(this.daemon.findImage(this.image).id() + ARGUMENTS);
 	}
 
-	private @Nullable ContainerDetails find() {
-		ContainerDetails container = this.daemon.find(NAME);
+	private @Nullable ContainerDetails find(String name) {
+		ContainerDetails container = this.daemon.find(name);
 		return (container != null && container.owner().isEmpty() && container.hasLabel(Labels.INGRESS)) ? container
 				: null;
 	}
 
-	/** Starts a new container, and waits until it serves a file. */
+	/**
+	 * Starts a new container, and waits until it serves a file. If it does not, one of
+	 * another version starts again.
+	 */
 	void start(TraefikFile file) {
-		remove();
-		for (int port : List.of(80, 443)) {
-			if (PortProbe.failure("127.0.0.1:" + port, Duration.ofSeconds(1)).isEmpty()) {
+		remove(TRIAL);
+		ContainerDetails old = find(NAME);
+		if (old != null) {
+			this.daemon.stop(old);
+		}
+		checkPorts();
+		String version = version();
+		try {
+			this.daemon.create(TRIAL, spec(version));
+			launch(TRIAL, file);
+		}
+		catch (IngressException | DaemonError ex) {
+			remove(TRIAL);
+			IngressException failure = (ex instanceof IngressException known) ? known
+					: new IngressException("its proxy does not start (" + ex.getMessage() + ")", CHECK_IMAGE);
+			if (old == null || old.label(Labels.INGRESS).equals(version)) {
+				throw failure;
+			}
+			launch(NAME, file);
+			this.refused = version;
+			this.refusal = new IngressException(
+					"it keeps its former proxy, because with " + this.image + " " + failure.what(),
+					CHECK_IMAGE + ". The node tries again when that image changes, or after its own restart");
+			return;
+		}
+		remove(NAME);
+		this.daemon.rename(TRIAL, NAME);
+		this.refusal = null;
+	}
+
+	private void checkPorts() {
+		for (int port : Provenance.INGRESS_PORTS) {
+			// a container can publish the port at another address than the loopback
+			if (PortProbe.failure("127.0.0.1:" + port, Duration.ofSeconds(1)).isEmpty()
+					|| this.daemon.list("status", "running")
+						.stream()
+						.flatMap((row) -> row.ports().stream())
+						.anyMatch((published) -> published.publicPort() == port && published.type().equals("tcp"))) {
 				throw new IngressException("its port " + port + " is taken",
 						"stop the container or program that has it, which 'ss -ltnp' shows there");
 			}
 		}
-		String id = this.daemon.create(NAME, spec());
-		upload(id, FILE, file);
-		this.daemon.start(id);
-		await(file);
 	}
 
-	private ObjectNode spec() {
+	private void launch(String name, TraefikFile file) {
+		upload(name, FILE, file);
+		this.daemon.start(name);
+		await(name, file);
+	}
+
+	private ObjectNode spec(String version) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Image", this.image);
 		ARGUMENTS.forEach(spec.putArray("Cmd")::add);
-		spec.putObject("Labels").put(Labels.INGRESS, version());
+		spec.putObject("Labels").put(Labels.INGRESS, version);
 		// in the host's network, it sees the addresses of clients, and reaches each
 		// bridge
 		ObjectNode host = spec.putObject("HostConfig").put("NetworkMode", "host").put("UsernsMode", "host");
@@ -157,19 +218,24 @@ final class ProxyContainer {
 	 * until it counts.
 	 */
 	void update(TraefikFile file) {
-		ContainerDetails container = running();
+		ContainerDetails container = running(NAME);
 		upload(container.id(), NEXT_FILE, file);
 		ObjectNode exec = JsonNodeFactory.instance.objectNode();
 		exec.putArray("Cmd").add("mv").add("/" + NEXT_FILE).add("/" + FILE);
 		this.daemon.post(DockerPath.of("exec", this.daemon.createExec(container.id(), exec), "start"),
 				JsonNodeFactory.instance.objectNode().put("Detach", true));
-		await(file);
+		await(NAME, file);
 	}
 
-	private ContainerDetails running() {
-		ContainerDetails container = find();
+	private ContainerDetails running(String name) {
+		ContainerDetails container = find(name);
 		if (container == null || !container.isRunning()) {
-			throw new IngressException("its proxy has exited", SEE_LOG);
+			// without Traefik's time, each try has the same problem
+			String line = (container != null)
+					? new StartupCheck(this.daemon).lastLines(container, 1).replaceFirst("^[\\d/-]{10}[T ]\\S+ ", "")
+					: "";
+			throw new IngressException("its proxy has exited" + (line.isEmpty() ? "" : " (" + line + ")"),
+					"free ports 80 and 443, and " + CHECK_IMAGE);
 		}
 		return container;
 	}
@@ -184,13 +250,13 @@ final class ProxyContainer {
 			.close();
 	}
 
-	private void await(TraefikFile file) {
+	private void await(String name, TraefikFile file) {
 		Deadline deadline = Deadline.in(TIME);
 		while (!serves(file)) {
-			running();
+			running(name);
 			if (deadline.isExpired()) {
 				throw new IngressException("its proxy does not answer with the current routes at 127.0.0.1:80",
-						"run the node in the network of its host, " + SEE_LOG);
+						"run the node in the network of its host, and " + CHECK_IMAGE);
 			}
 			this.daemon.pause(POLL);
 		}
@@ -209,7 +275,12 @@ final class ProxyContainer {
 
 	/** Lets the proxy finish its requests, and removes it with its keys. */
 	void remove() {
-		ContainerDetails container = find();
+		remove(TRIAL);
+		remove(NAME);
+	}
+
+	private void remove(String name) {
+		ContainerDetails container = find(name);
 		if (container != null) {
 			this.daemon.stop(container);
 			this.daemon.remove(container.id(), true);

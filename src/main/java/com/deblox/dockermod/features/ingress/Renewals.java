@@ -35,6 +35,9 @@ final class Renewals {
 
 	private static final Duration CHECK_PAUSE = Duration.ofSeconds(30);
 
+	/** How long before the end of an administrator's certificate the next is ordered. */
+	private static final Duration HANDOVER = Duration.ofHours(1);
+
 	private static final Duration LIFETIME = Duration.ofDays(90);
 
 	private final Map<String, CertificateAuthority> authorities = new HashMap<>();
@@ -61,7 +64,10 @@ final class Renewals {
 		Attempt attempt = this.store.attempt(domain);
 		SiteCertificate present = this.store.certificate(domain);
 		Account account = this.store.account();
-		if (present != null && present.source().equals(SiteCertificate.OWN) && !present.hasEnded(now)) {
+		if (present != null && present.source().equals(SiteCertificate.OWN) && present.hasEnded(now.plus(HANDOVER))) {
+			present = this.store.issued(domain);
+		}
+		if (present != null && present.source().equals(SiteCertificate.OWN)) {
 			this.store.putAttempt(domain, null);
 		}
 		else if (account != null && this.store.hasRoomFor(site)

@@ -2,10 +2,12 @@ package com.deblox.dockermod.features.ingress;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,8 +18,11 @@ import com.deblox.dockermod.base.labels.Labels;
  * Chooses the replicas to which this ingress host sends requests. For one thread.
  *
  * @param isLeaving whether the container with an id is leaving the traffic
+ * @param isMember whether the node with a name is in the cluster
+ * @param down since when each site has had no ready replica
  */
-record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, Clock clock) {
+record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, Predicate<String> isMember,
+		Map<SiteAddress, Instant> down, Clock clock) {
 
 	/** How long an application may take to open its port before that is a problem. */
 	private static final Duration START_TIME = Duration.ofSeconds(20);
@@ -37,13 +42,37 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 		Map<SiteAddress, List<String>> targets = new LinkedHashMap<>();
 		for (Site site : sites) {
 			// the last replica serves to its end, and a lost probe takes no site down
-			targets.put(site.address(), Stream.of(isUsable.and(this.probes::answers), isUsable.and(leaves), isUsable)
+			targets.put(site.address(), Stream
+				.of(isUsable.and(this.probes::answers), isUsable.and(leaves), isUsable.and(this::mayLive))
 				.map((test) -> site.replicas().stream().filter(test).map(Replica::target).distinct().sorted().toList())
 				.filter((found) -> !found.isEmpty())
 				.findFirst()
 				.orElse(List.of()));
 		}
+		List<SiteAddress> idle = sites.stream()
+			.filter((site) -> site.replicas().stream().noneMatch((replica) -> replica.canServe() && mayLive(replica)))
+			.map(Site::address)
+			.toList();
+		this.down.keySet().retainAll(Set.copyOf(idle));
+		idle.forEach((address) -> this.down.putIfAbsent(address, this.clock.instant()));
 		return targets;
+	}
+
+	private boolean mayLive(Replica replica) {
+		return this.isMember.test(replica.node()) || this.probes.answers(replica);
+	}
+
+	private boolean isLongAgo(Instant time) {
+		return time.plus(START_TIME).isBefore(this.clock.instant());
+	}
+
+	Optional<IngressProblem> outageOf(Site site) {
+		return Optional.ofNullable(this.down.get(site.address()))
+			.filter(this::isLongAgo)
+			.map((since) -> site.replicas()
+				.getFirst()
+				.problem(this.self.value(), since.getEpochSecond(), "it has no ready replica",
+						"see in 'dockermod ps -a' whether its containers are stopped, unhealthy or lost. Remove them if the site is closed"));
 	}
 
 	private boolean isLocal(Replica replica) {
@@ -63,7 +92,7 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 					"put it into a network with the label " + Labels.PLACEMENT + "=" + Labels.SPREAD));
 		}
 		return Optional.ofNullable(this.probes.silentSince(replica))
-			.filter((since) -> since.plus(START_TIME).isBefore(this.clock.instant()))
+			.filter(this::isLongAgo)
 			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(),
 					what + " at port " + endpoint.port(), "let it listen at 0.0.0.0, and name its port in the label "
 							+ Labels.PORT + ". 'dockermod doctor' checks the network"));

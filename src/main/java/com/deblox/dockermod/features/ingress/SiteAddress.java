@@ -1,7 +1,9 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.net.IDN;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,7 +24,10 @@ record SiteAddress(String domain, String path) {
 	private static final Pattern DOMAIN = Pattern
 		.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
-	private static final Pattern PATH = Pattern.compile("(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~-]+)*");
+	private static final Pattern PATH = Pattern.compile("(/(?!\\.{1,2}(/|$))[A-Za-z0-9._~@-]+)*");
+
+	/** The sharp s, the final sigma, and the two joiners without a width. */
+	private static final Set<Integer> DEVIATIONS = Set.of(0xdf, 0x3c2, 0x200c, 0x200d);
 
 	SiteAddress {
 		if (!isDomain(domain) || path.length() > LONGEST || !PATH.matcher(path).matches()) {
@@ -49,8 +54,18 @@ record SiteAddress(String domain, String path) {
 
 	private static SiteAddress parse(String text) {
 		int slash = (text + "/").indexOf('/');
-		return new SiteAddress(text.substring(0, slash).toLowerCase(Locale.ROOT).replaceFirst("\\.$", ""),
+		return new SiteAddress(toAscii(text.substring(0, slash).toLowerCase(Locale.ROOT)).replaceFirst("\\.$", ""),
 				text.substring(slash).replaceFirst("/$", ""));
+	}
+
+	/** Java and browsers encode four characters differently, so those stay wrong. */
+	private static String toAscii(String domain) {
+		try {
+			return domain.chars().anyMatch(DEVIATIONS::contains) ? domain : IDN.toASCII(domain);
+		}
+		catch (IllegalArgumentException ex) {
+			return domain;
+		}
 	}
 
 	@Override

@@ -5,8 +5,10 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -54,21 +56,46 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 			throw new IngressException("The certificate cannot be read",
 					"send it as PEM, followed by those of its issuers");
 		}
-		SiteCertificate parsed = of(OWN, certificates, privateKey(key));
-		for (X509Certificate issuer : certificates.subList(1, certificates.size())) {
-			if (!issuer.equals(certificates.getFirst())
-					&& certificates.stream().noneMatch((other) -> !other.equals(issuer) && hasSigned(issuer, other))) {
-				throw new IngressException(
-						"The certificate of " + BadRequests.shown(issuer.getSubjectX500Principal().getName())
-								+ " has signed none of the others",
-						"send the chain that your CA gave you with the certificate");
-			}
-		}
+		PrivateKey parsedKey = privateKey(key);
+		SiteCertificate parsed = of(OWN, sort(certificates, parsedKey), parsedKey);
 		if (parsed.hasEnded(now) || now.getEpochSecond() < parsed.begin) {
 			throw new IngressException("The certificate is valid from " + Instant.ofEpochSecond(parsed.begin) + " to "
 					+ Instant.ofEpochSecond(parsed.end), "send one that is valid now");
 		}
 		return parsed;
+	}
+
+	/**
+	 * Puts the certificate of the key first, and each issuer after what it has signed.
+	 */
+	private static List<X509Certificate> sort(List<X509Certificate> certificates, PrivateKey key) {
+		List<X509Certificate> chain = new ArrayList<>(List.of(certificates.stream()
+			.filter((one) -> fits(key, one))
+			.findFirst()
+			.orElseThrow(() -> new IngressException("The key does not belong to the certificate",
+					"send the key with which it was requested"))));
+		for (int i = 0; i < chain.size(); i++) {
+			for (X509Certificate issuer : certificates) {
+				if (!chain.contains(issuer) && hasSigned(issuer, chain.get(i))) {
+					chain.add(issuer);
+				}
+			}
+		}
+		for (X509Certificate other : certificates) {
+			if (!chain.contains(other)) {
+				throw new IngressException(
+						"The certificate of " + BadRequests.shown(other.getSubjectX500Principal().getName())
+								+ " has signed none of the chain",
+						"send the chain that your CA gave you with the certificate");
+			}
+		}
+		return chain;
+	}
+
+	/** Whether it comes without any issuer, and is not self-signed. */
+	boolean lacksIssuers() {
+		List<X509Certificate> all = Pem.certificates(this.chain);
+		return all.size() == 1 && !hasSigned(all.getFirst(), all.getFirst());
 	}
 
 	private static boolean hasSigned(X509Certificate issuer, X509Certificate other) {
@@ -94,8 +121,8 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 	static SiteCertificate of(String source, List<X509Certificate> chain, PrivateKey key) {
 		X509Certificate first = chain.getFirst();
 		if (!fits(key, first)) {
-			throw new IngressException("The key does not belong to the first certificate",
-					"send its RSA or ECDSA key, and put the certificates of the issuers last");
+			throw new IngressException("The CA has sent a certificate for another key",
+					"check dockermod.ingress.acme-directory");
 		}
 		List<String> names = namesOf(first);
 		if (names.isEmpty()) {
@@ -106,11 +133,20 @@ record SiteCertificate(String source, List<String> names, long begin, long end, 
 	}
 
 	private static boolean fits(PrivateKey key, X509Certificate certificate) {
+		Signature signature;
+		byte[] signed;
 		try {
-			Signature signature = Signature
-				.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
+			signature = Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
 			signature.initSign(key);
-			byte[] signed = signature.sign();
+			signed = signature.sign();
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IngressException(
+					"The key has the type " + ((key instanceof ECKey curve) ? curve.getParams() : key.getAlgorithm())
+							+ ", which browsers do not accept",
+					"use RSA, or ECDSA with the curve P-256 or P-384");
+		}
+		try {
 			signature.initVerify(certificate.getPublicKey());
 			return signature.verify(signed);
 		}

@@ -3,12 +3,10 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
@@ -21,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * has containers.
  */
 public final class SitePlans {
+
+	/** How long a started application may take to open its port. */
+	public static final Duration START_TIME = Duration.ofSeconds(30);
 
 	private static final Duration POLL = Duration.ofMillis(200);
 
@@ -51,33 +52,31 @@ public final class SitePlans {
 		catch (IngressException ex) {
 			obstacles.add(String.valueOf(ex.getMessage()));
 		}
-		List<String> apart = this.store.hosts()
-			.stream()
-			.map(NodeName::value)
-			.filter(service.isReachedBy().negate())
-			.toList();
+		Predicate<String> isReachedBy = service.isReachedBy();
+		List<String> apart = (isReachedBy == null) ? List.of()
+				: this.store.hosts().stream().map(NodeName::value).filter(isReachedBy.negate()).toList();
 		if (this.store.hosts().isEmpty()) {
 			obstacles.add("the cluster has no ingress host: ask an administrator to run 'dockermod ingress add HOST'");
+		}
+		else if (isReachedBy == null) {
+			obstacles.add("its network_mode gives it no address of its own: remove that line, "
+					+ "or put the labels on the service whose network it shares");
 		}
 		else if (!apart.isEmpty()) {
 			obstacles.add(String.join(", ", apart)
 					+ " cannot reach it: give it a network that spans hosts, as in \"networks: {default: {labels: {"
 					+ Labels.PLACEMENT + ": " + Labels.SPREAD + "}}}\"");
 		}
-		this.store.hosts()
-			.stream()
-			.filter(this.sites::hasFrozenProxy)
-			.forEach((host) -> obstacles.add("the node of the ingress host " + host
-					+ " is down, so its proxy would go on with the old containers: start that node first"));
+		this.sites.findFrozenProxy().ifPresent(obstacles::add);
 		return obstacles;
 	}
 
-	/** Returns an address that both services ask for. */
-	public static Optional<String> findShared(Service one, Service other) {
+	/** Returns an address that two values of {@link Labels#DOMAIN} have in common. */
+	public static Optional<String> findShared(String one, String other) {
 		try {
-			return DomainLabels.parseSites(one.domains())
+			return DomainLabels.parseSites(one)
 				.stream()
-				.filter(DomainLabels.parseSites(other.domains())::contains)
+				.filter(DomainLabels.parseSites(other)::contains)
 				.map(SiteAddress::toString)
 				.findFirst();
 		}
@@ -136,21 +135,19 @@ public final class SitePlans {
 	}
 
 	private Optional<String> findUnserved(List<String> ids) {
-		List<Report> serving = this.store.hosts()
-			.stream()
-			.filter((host) -> this.sites.stateOf(host) == Sites.HostState.SERVING)
-			.flatMap((host) -> Stream.ofNullable(this.store.report(host)))
-			.toList();
+		List<Report> serving = this.sites.serving().toList();
 		if (serving.isEmpty()) {
 			return Optional.of("no ingress host is serving: ask an administrator to look at 'dockermod ingress'");
 		}
-		List<String> apart = serving.stream()
-			.filter((report) -> report.reached() != null && Collections.disjoint(report.reached(), ids))
-			.map(Report::node)
-			.toList();
-		return apart.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", apart)
+		List<String> apart = serving.stream().filter((report) -> report.misses(ids)).map(Report::node).toList();
+		return apart.isEmpty() ? Optional.empty()
+				: Optional.of(describeSilence(apart) + ". 'dockermod domains' says more");
+	}
+
+	static String describeSilence(List<String> hosts) {
+		return String.join(", ", hosts)
 				+ " cannot connect to it: let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
-				+ ". If it only starts slowly, give it a health check. 'dockermod domains' says more");
+				+ ". If it only starts slowly, give it a health check";
 	}
 
 	/** Returns a line for each address of a service without obstacles. */
@@ -174,10 +171,11 @@ public final class SitePlans {
 	 * @param middlewares its label {@link Labels#MIDDLEWARES}, or an empty string
 	 * @param exposed its ports, as in {@code 80/tcp}, or {@code null} while its image is
 	 * not known
-	 * @param isReachedBy whether a host will have one of its networks
+	 * @param isReachedBy whether a host will have one of its networks, or {@code null} if
+	 * it has none
 	 */
 	public record Service(String owner, String project, String domains, String port, String middlewares,
-			@Nullable Collection<String> exposed, Predicate<String> isReachedBy) {
+			@Nullable Collection<String> exposed, @Nullable Predicate<String> isReachedBy) {
 	}
 
 }

@@ -141,8 +141,44 @@ public final class Sites implements Check {
 		return (report != null && report.proxyProblem() != null) ? HostState.FAILING : HostState.STARTING;
 	}
 
-	/** Whether the proxy of a host serves while its node is down. Blocks briefly. */
-	boolean hasFrozenProxy(NodeName host) {
+	/** Returns the reports of the ingress hosts that are serving. */
+	Stream<Report> serving() {
+		return this.store.hosts()
+			.stream()
+			.filter((host) -> stateOf(host) == HostState.SERVING)
+			.flatMap((host) -> Stream.ofNullable(this.store.report(host)));
+	}
+
+	/** Counts the replicas to which some ingress host passes requests. */
+	long countReady(Site site) {
+		return site.replicas()
+			.stream()
+			.filter((replica) -> replica.canServe()
+					&& serving().anyMatch((report) -> !report.misses(List.of(replica.id()))))
+			.count();
+	}
+
+	/** Returns the sites with a ready replica of which a serving host reaches none. */
+	List<String> unreachedBy(NodeName host) {
+		return all().stream()
+			.filter((site) -> site.replicas().stream().anyMatch((one) -> one.canServe() && isMember(one.node())))
+			.filter((site) -> serving().anyMatch((report) -> report.node().equals(host.value())
+					&& report.misses(site.replicas().stream().map(Replica::id).toList())))
+			.map((site) -> site.address().toString())
+			.toList();
+	}
+
+	/** Describes a proxy that serves while its node is down. Blocks briefly. */
+	Optional<String> findFrozenProxy() {
+		return this.store.hosts()
+			.stream()
+			.filter(this::hasFrozenProxy)
+			.findFirst()
+			.map((host) -> "the node of the ingress host " + host
+					+ " is down, so its proxy would go on with the old containers: start that node first");
+	}
+
+	private boolean hasFrozenProxy(NodeName host) {
 		Node node = this.nodes.find(host);
 		return node != null && !isMember(host.value())
 				&& PortProbe.failure(node.host() + ":443", Duration.ofSeconds(1)).isEmpty();

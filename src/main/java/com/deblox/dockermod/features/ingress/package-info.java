@@ -13,8 +13,8 @@
  */
 @ApplicationModule(id = "ingress",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "index", "labels",
-				"linux", "membership", "networks", "outgoing", "provisioning", "replication", "rest", "routing",
-				"security", "settings", "tasks", "traffic", "web", "tokens" })
+				"linux", "membership", "networks", "outgoing", "provisioning", "recreation", "replication", "rest",
+				"routing", "security", "settings", "tasks", "traffic", "web", "tokens" })
 @NullMarked
 package com.deblox.dockermod.features.ingress;
 

@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.moves;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.DaemonError;
@@ -15,6 +17,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -57,6 +60,11 @@ final class Move {
 	 * a crash, so a rollback then restarts them.
 	 */
 	private boolean mayBeStopping = true;
+
+	/** The waits for the ingress hosts, by container name. A crash loses them. */
+	private final Map<String, SiteRoutes.Arrival> arrivals = new ConcurrentHashMap<>();
+
+	private boolean startsFirst;
 
 	Move(MoveJournal journal, Parts parts) {
 		this.parts = parts;
@@ -110,6 +118,12 @@ final class Move {
 		journal.remove(this.source, MoveJournal.Phase.COPYING);
 		this.parts.hosts().checkUp(this.target.name());
 		enter(new MoveJournal.Entry(journal, MoveJournal.Phase.STOPPING));
+		SiteRoutes routes = this.parts.lifecycle().routes();
+		now.containers()
+			.stream()
+			.filter((one) -> routes.findLocalSite(List.of(one)).isEmpty())
+			.forEach((one) -> this.arrivals.put(one.name(), routes.expectSuccessors(List.of(one))));
+		this.startsFirst = plan.startsFirst();
 		this.mayBeStopping = !plan.startsFirst();
 		if (plan.startsFirst()) {
 			journal.members().forEach(new SourceCopy(this.source, journal)::freeName);
@@ -286,6 +300,7 @@ final class Move {
 		this.status.allowCancel();
 		try {
 			copy.start(this.status::endDowntime);
+			this.arrivals.forEach(this::awaitRequests);
 			this.status.refuseCancel();
 			return true;
 		}
@@ -301,6 +316,20 @@ final class Move {
 		}
 		finally {
 			this.status.refuseCancelQuietly();
+		}
+	}
+
+	/** Only a move without data rolls back for this, so that nothing written is lost. */
+	private void awaitRequests(String name, SiteRoutes.Arrival arrival) {
+		try {
+			arrival.await(List.of(name), this.target.client());
+		}
+		catch (DaemonError ex) {
+			String reason = name + " gets no requests, because " + ex.getMessage();
+			if (this.startsFirst) {
+				throw new DaemonError(ex.status(), reason);
+			}
+			this.status.warnOfLoss(reason + ".");
 		}
 	}
 

@@ -33,6 +33,7 @@ import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.recreation.TakenNames;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -50,7 +51,7 @@ import org.springframework.util.unit.DataSize;
  * @param isShared whether all hosts share a folder
  */
 record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
-		Deploys deploys, Predicate<String> isShared) {
+		Deploys deploys, SiteRoutes routes, Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;
 
@@ -65,7 +66,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		whenSelected.accept(selection);
 		selection.checkMovable();
 		selection.containers().forEach((container) -> checkNetworks(container, source));
-		TargetSelector choice = new TargetSelector(this.placement, source, selection);
+		TargetSelector choice = new TargetSelector(this.placement, this.routes, source, selection);
 		NodeName node = (order.to() != null) ? this.hosts.nodes().get(order.to()).name() : choice.choose();
 		if (node.equals(source.name())) {
 			throw DataHost.refusal(order.name() + " is on " + node + " already: choose another node");
@@ -80,6 +81,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		checkProjectFiles(selection, node);
 		selection.containers().forEach((container) -> checkMounts(container, node));
 		List<String> warnings = new ArrayList<>(choice.check(node));
+		warnings.addAll(choice.checkSites(node));
 		checkPorts(selection, residents, node);
 		PortAddresses.check(selection.containers(), target, this.hosts.nodes().get(source.name().value()).address());
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));

@@ -6,6 +6,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Deploys;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -28,8 +29,8 @@ class MovesConfiguration {
 
 	@Bean
 	MovePlanner movePlanner(DataHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
-			Projects projects, ProjectBackups files, Deploys deploys) {
-		return new MovePlanner(hosts, placement, index, projects, files, deploys, properties::isShared);
+			Projects projects, ProjectBackups files, Deploys deploys, SiteRoutes routes) {
+		return new MovePlanner(hosts, placement, index, projects, files, deploys, routes, properties::isShared);
 	}
 
 	@Bean

@@ -16,6 +16,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -35,11 +36,14 @@ public final class Rebalancer {
 
 	private final Placement placement;
 
+	private final SiteRoutes routes;
+
 	private final RoleRights rights;
 
 	private final AtomicBoolean isRunning = new AtomicBoolean();
 
-	Rebalancer(Evacuation evacuation, DataHosts hosts, Placement placement, RoleRights rights) {
+	Rebalancer(Evacuation evacuation, DataHosts hosts, Placement placement, SiteRoutes routes, RoleRights rights) {
+		this.routes = routes;
 		this.evacuation = evacuation;
 		this.hosts = hosts;
 		this.placement = placement;
@@ -167,7 +171,8 @@ public final class Rebalancer {
 				MoveSelection selection = MoveSelection.of(source, group.order());
 				group.checkMovesAs(selection);
 				selection.checkMovable();
-				return new TargetSelector(Rebalancer.this.placement, source, selection).findAll();
+				return new TargetSelector(Rebalancer.this.placement, Rebalancer.this.routes, source, selection)
+					.findAll();
 			}
 			catch (EngineException | DaemonError ex) {
 				this.staying.put(group.order().name(), String.valueOf(ex.getMessage()));

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.moves;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.ContainerNeeds;
 import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.recreation.ContainerBuilder;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -25,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Asks the placement whether a node can take some containers, or which node can. Their
  * files and networks do not count, because these move with them.
  */
-record TargetSelector(Placement placement, DataHost source, MoveSelection selection) {
+record TargetSelector(Placement placement, SiteRoutes routes, DataHost source, MoveSelection selection) {
 
 	private static final List<String> COME_ALONG = List.of("Binds", "Mounts", "VolumesFrom", "Links", "NetworkMode",
 			"PidMode", "IpcMode");
@@ -36,9 +38,15 @@ record TargetSelector(Placement placement, DataHost source, MoveSelection select
 	 */
 	private static final List<String> POLICY = List.of(Labels.FAILOVER, ReschedulePolicy.LABEL);
 
+	private static final String SPAN = "give its network the label " + Labels.PLACEMENT + "=" + Labels.SPREAD;
+
 	/** Returns the least loaded node that can take all containers. */
 	NodeName choose() {
-		return common(ContainerNeeds.CONSTRAINTS).getFirst();
+		List<NodeName> nodes = common(ContainerNeeds.CONSTRAINTS);
+		return nodes.stream()
+			.filter((node) -> localSite().isEmpty() || this.routes.isIngressHost(node))
+			.findFirst()
+			.orElse(nodes.getFirst());
 	}
 
 	/**
@@ -46,7 +54,26 @@ record TargetSelector(Placement placement, DataHost source, MoveSelection select
 	 * as the constraints.
 	 */
 	List<NodeName> findAll() {
+		localSite().ifPresent((site) -> {
+			throw DataHost.refusal(site + " is served only on " + this.source.name() + ": " + SPAN);
+		});
 		return common(ContainerNeeds.RULES);
+	}
+
+	private Optional<String> localSite() {
+		return this.routes.findLocalSite(this.selection.containers());
+	}
+
+	/** Refuses a move that would take a site down, and returns warnings. */
+	List<String> checkSites(NodeName target) {
+		this.routes.checkReplaceable(this.selection.containers());
+		return localSite().stream().map((site) -> {
+			if (!this.routes.isIngressHost(target)) {
+				throw DataHost.refusal("No ingress host would reach " + site + " on " + target + ": " + SPAN
+						+ ", or choose an ingress host");
+			}
+			return "Only " + target + " serves " + site + " afterwards: point its DNS records there.";
+		}).toList();
 	}
 
 	private List<NodeName> common(List<String> rules) {

@@ -23,6 +23,7 @@ import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,9 @@ final class Recreation {
 			throw new DaemonError(CONFLICT, "An update of " + old.name()
 					+ " cannot run the pre_start of its compose file: use 'dockermod deploy' instead");
 		}
+		this.lifecycle.routes().checkReplaceable(group);
+		Map<String, SiteRoutes.Arrival> arrivals = new HashMap<>();
+		group.forEach((one) -> arrivals.put(one.id(), this.lifecycle.routes().expectSuccessors(List.of(one))));
 		List<ContainerDetails> tied = followers.tiedTo(old);
 		Replacement replacement = new Replacement(this.client, old, change);
 		List<Pair> pairs = new ArrayList<>(
@@ -87,6 +91,12 @@ final class Recreation {
 				culprit = changes ? follower : old;
 				follow(follower, changes ? change : null, follower.isRunningOrRestarting(),
 						hooks.getOrDefault(follower.id(), Hooks.NONE), pairs, warnings);
+			}
+			// This comes last, because a follower can be the one that opens the port.
+			culprit = old;
+			for (Pair pair : pairs) {
+				failed = "The new container of " + pair.name() + " gets no requests";
+				arrivals.getOrDefault(pair.oldId(), SiteRoutes.Arrival.NONE).await(List.of(pair.id()), this.client);
 			}
 		}
 		catch (DaemonError ex) {

@@ -54,7 +54,8 @@ class BackupCommandTests {
 	void backupWritesOnlyTheArchiveToStandardOutput() {
 		assertThat(CommandResult.at(this.node, "backup", "--volume", "db", "--live", "--from", "node1"))
 			.isEqualTo(new CommandResult(0, ARCHIVE, ""));
-		assertThat(this.node.requests).containsExactly("POST /cluster/backups?live=true", "POST /cluster/backups/result");
+		assertThat(this.node.requests).containsExactly("POST /cluster/backups?live=true",
+				"POST /cluster/backups/result");
 		assertThat(this.bodies).containsExactly("{\"volume\":\"db\",\"from\":\"node1\"}");
 	}
 
@@ -93,13 +94,16 @@ class BackupCommandTests {
 				{"subjects": [{"kind": "project", "name": "bad", "owner": "", "from": ""},
 				{"kind": "project", "name": "shop", "owner": "ann", "from": ""}], "errors": ["node3 is lost"]}""";
 		this.node.on("/cluster/backups", (exchange) -> {
-			boolean isBad = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("bad");
+			boolean isBad = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)
+				.contains("bad");
 			answer(exchange, exchange.getRequestMethod().equals("GET") ? subjects : isBad ? VOLUME : ARCHIVE);
 		});
 		CommandResult result = CommandResult.at(this.node, "backup", "--all", "-o", this.folder + "/new");
 		assertThat(result.status()).isEqualTo(4);
 		assertThat(result.err()).contains("The backup of bad broke off", "node3 is lost");
-		assertThat(result.out()).containsPattern("bad +failed").containsPattern("ann/shop +complete").contains("1 of 2");
+		assertThat(result.out()).containsPattern("bad +failed")
+			.containsPattern("ann/shop +complete")
+			.contains("1 of 2");
 		assertThat(this.folder.resolve("new").toFile().list()).containsExactly("shop.ann-20261128T031000Z.tar");
 	}
 

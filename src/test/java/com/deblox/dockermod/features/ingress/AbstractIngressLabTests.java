@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLSocket;
@@ -101,8 +102,14 @@ abstract class AbstractIngressLabTests extends LabTests {
 
 	/** Deploys two replicas on different hosts. */
 	void deploy(String version) {
+		Dockermod deploy = deploy(version, UnaryOperator.identity());
+		assertThat(deploy.status()).as(deploy.toString()).isZero();
+		assertThat(deploy.out()).contains("Site of web: https://" + this.shop);
+	}
+
+	Dockermod deploy(String version, UnaryOperator<String> edit) {
 		try {
-			Files.writeString(this.folder.resolve("compose.yaml"), """
+			Files.writeString(this.folder.resolve("compose.yaml"), edit.apply("""
 					name: site
 					services:
 					  web:
@@ -116,13 +123,12 @@ abstract class AbstractIngressLabTests extends LabTests {
 					networks:
 					  default:
 					    labels: {dockermod.placement: spread}
-					""".formatted(SERVER.replace("$", "$$"), version, this.shop));
+					""".formatted(SERVER.replace("$", "$$"), version, this.shop)));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		assertThat(run("deploy", "--project-directory", this.folder.toString()))
-			.contains("Site of web: https://" + this.shop);
+		return Dockermod.run(node1, "deploy", "--project-directory", this.folder.toString());
 	}
 
 	/** Tells Pebble's name server where a domain leads. */

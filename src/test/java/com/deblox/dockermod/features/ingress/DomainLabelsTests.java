@@ -64,9 +64,23 @@ class DomainLabelsTests {
 			.containsExactly("a.test", "b.test/api", "c.test");
 	}
 
+	@Test
+	void labelsMayBeWrittenAsInABrowserOrInExpose() {
+		this.labels.put(Labels.DOMAIN, "Bücher.test/@me").put(Labels.PORT, "80/tcp");
+		assertThat(read().sites()).map(SiteAddress::toString).containsExactly("xn--bcher-kva.test/@me");
+		assertThat(read().port()).isEqualTo(80);
+	}
+
+	@Test
+	void createWarnsOfLabelsThatCannotWork() {
+		assertThat(LabelWarnings.find(this.container)).isEmpty();
+		this.labels.put(Labels.PORT, "http").put("dockermod.middleware", "staff");
+		assertThat(String.join(" ", LabelWarnings.find(this.container))).contains("is no port", "has no effect");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "https://shop.test", "*.shop.test", "shop", "10.0.0.1", "shop.test:80", "a.test/../b",
-			"a.test`", "," })
+			"a.test`", "straße.test", "a..test", "," })
 	void wrongDomainIsAMistake(String domain) {
 		this.labels.put(Labels.DOMAIN, domain);
 		assertThat(read().mistake()).hasMessageContaining("is no domain");

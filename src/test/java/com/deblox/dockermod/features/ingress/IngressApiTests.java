@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.net.http.HttpRequest.BodyPublishers;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.List;
 
@@ -32,7 +34,7 @@ class IngressApiTests extends ServedApi {
 	}
 
 	@Test
-	void certificateIsStoredOnlyIfAProxyCanUseIt() {
+	void certificateIsStoredOnlyIfAProxyCanUseIt() throws NoSuchAlgorithmException {
 		SiteCertificate good = IngressBeans.certificate(SiteCertificate.OWN, "*.shop.test", Instant.now());
 		SiteCertificate old = IngressBeans.certificate(SiteCertificate.OWN, "shop.test", Instant.EPOCH);
 		assertThat(add(good.chain(), old.key())).contains("does not belong");
@@ -44,7 +46,13 @@ class IngressApiTests extends ServedApi {
 			.contains("has signed none");
 		assertThat(add(good.chain() + Pem.of(List.of(CertificateAuthority.forSites("test").certificate())), good.key()))
 			.contains("expires");
-		assertThat(add(good.chain(), good.key())).contains("*.shop.test").doesNotContain("PRIVATE");
+		String issuer = Pem.of(List.of(CertificateAuthority.forSites("test").certificate()));
+		assertThat(SiteCertificate.parse(issuer + good.chain(), good.key(), Instant.now()).chain())
+			.isEqualTo(good.chain() + issuer);
+		assertThat(add(issuer + good.chain(), good.key())).contains("expires").doesNotContain("warning");
+		assertThat(add(good.chain(), Pem.of(KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate())))
+			.contains("has the type Ed");
+		assertThat(add(good.chain(), good.key())).contains("*.shop.test", "fullchain.pem").doesNotContain("PRIVATE");
 		assertThat(send("DELETE", CERTIFICATES + "/*.shop.test").statusCode()).isEqualTo(200);
 	}
 

@@ -36,8 +36,8 @@ class IngressLabTests extends AbstractIngressLabTests {
 				"site/web has " + this.shop, "exposes no port", "node2, node3 cannot reach it", "Nothing has changed");
 		try (Socket plain = Visitor.connect(node2, 80)) {
 			assertThat(Visitor.get(plain, this.shop, "/a?b")).contains("Location: https://" + this.shop + "/a?b");
-			assertThat(visitor.get(node2, this.shop, "/cgi-bin/env"))
-				.contains("X_FORWARDED_FOR=" + plain.getLocalAddress().getHostAddress());
+			assertThat(visitor.get(node2, this.shop, "/cgi-bin/env?a;b")).contains("QUERY_STRING=a%3Bb",
+					"X_FORWARDED_FOR=" + plain.getLocalAddress().getHostAddress());
 		}
 		OverlayLab.done(lab.docker("node1", "run", "-d", "-e", "constraint:node==node1", "--expose", "81", "-l",
 				"dockermod.domain=" + this.shop + "/echo", "busybox", "nc", "-ll", "-p", "81", "-e", "sh", "-c", ECHO));
@@ -87,6 +87,10 @@ class IngressLabTests extends AbstractIngressLabTests {
 		assertThat(alice.send(node2, "GET", "/cluster/problems", null).text()).doesNotContain("bob");
 		assertThat(bob.send(node2, "GET", "/cluster/domains", null).text()).contains("bob may not use")
 			.doesNotContain("alices", "team");
+		assertThat(Dockermod.run(node1, "domains", "grant", "*." + suffix, "alice").toString())
+			.contains("in place of @team", wiki + " of @team gets no more requests", "belong to @team");
+		run("domains", "grant", "*." + suffix, "@team");
+		visitor.await(node1, wiki, "/", "page of alices");
 		run("domains", "revoke", "*." + suffix);
 		await(30).untilAsserted(() -> assertThat(visitor.get(node1, wiki, "/")).doesNotContain("page of"));
 	}

@@ -92,7 +92,9 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		serve("rival", "node1", this.shop, "--expose 80 -l com.docker.compose.project=other");
 		awaitProblem("the CA could not validate it", "at port 81", "it exposes no port", "no IPv4 address of its own",
 				"web has the address");
-		run("ingress", "add", "node3");
+		Dockermod added = Dockermod.run(node1, "ingress", "add", "node3");
+		assertThat(added.status()).isEqualTo(4);
+		assertThat(added.err()).contains("cannot reach " + this.shop);
 		run("domains", "renew", this.shop);
 		Visitor visitor = visitor();
 		visitor.await(node1, this.shop, "/", "page of web");
@@ -119,9 +121,13 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 	void deployIsRefusedWhileAProxyServesWithoutItsNode() {
 		run("ingress", "add", "node1", "node3");
 		deploy("one");
+		serve("plain", "node1", this.shop + "/api", "--expose 80");
+		await(60).until(() -> run("domains").contains("plain"));
 		breaks("stop", "node3");
 		await(60).until(() -> node1.stateOf("node3").equals("lost"));
 		assertThatThrownBy(() -> deploy("two")).hasMessageContaining("ingress host node3 is down");
+		assertThat(Dockermod.run(node1, "update", "--keep-image", "--env", "V=two", "plain").toString())
+			.contains("ingress host node3 is down");
 	}
 
 	@Test

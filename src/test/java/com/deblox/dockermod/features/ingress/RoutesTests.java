@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ class RoutesTests {
 
 	private final Routes routes = new Routes(new NodeName("a"),
 			new ReplicaProbes((target) -> this.probed.add(target) && !this.silent.contains(target), this.clock),
-			this.leaving::contains, this.clock);
+			this.leaving::contains, (node) -> !node.equals("lost"), new HashMap<>(), this.clock);
 
 	@Test
 	void onlyReadyReplicasInTheNetworksOfThisHostAreTargets() {
@@ -63,6 +64,21 @@ class RoutesTests {
 		this.clock.goOn(Duration.ofMinutes(1));
 		assertThat(this.routes.problemOf(all[1]).orElseThrow().what())
 			.isEqualTo("a cannot reach shop/web on b at port 80");
+	}
+
+	@Test
+	void silentReplicaOfALostNodeIsNoTargetAndItsSiteBecomesAProblem() {
+		Replica replica = replica("one", "lost", "net", true);
+		Site site = Site.allOf(Stream.of(replica)).getFirst();
+		assertThat(choose(replica)).containsExactly("one:80");
+		this.silent.add("one:80");
+		assertThat(choose(replica)).isEmpty();
+		assertThat(this.routes.outageOf(site)).isEmpty();
+		this.clock.goOn(Duration.ofMinutes(1));
+		assertThat(this.routes.outageOf(site).orElseThrow().what()).isEqualTo("it has no ready replica");
+		this.silent.clear();
+		choose(replica);
+		assertThat(this.routes.outageOf(site)).isEmpty();
 	}
 
 	private @Nullable List<String> choose(Replica... replicas) {

@@ -6,19 +6,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TestClock;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.frontends.api.ServedApi;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
 
 /**
@@ -210,8 +218,66 @@ class SitesTests extends ServedApi {
 
 	@Test
 	void servicesShareOnlyTheSameDomainAndPath() {
-		assertThat(SitePlans.findShared(service("a.test,b.test"), service("B.test/"))).contains("b.test");
-		assertThat(SitePlans.findShared(service("a.test"), service("a.test/api"))).isEmpty();
+		assertThat(SitePlans.findShared("a.test,b.test", "B.test/")).contains("b.test");
+		assertThat(SitePlans.findShared("a.test", "a.test/api")).isEmpty();
+	}
+
+	@Test
+	void successorMustBeReachedOnlyByTheServingHostsThatReachedTheOldContainer() {
+		SiteTraffic traffic = new SiteTraffic(this.store, this.sites, Duration.ZERO);
+		EngineClient client = mock(EngineClient.class);
+		willReturn(container("new", SHOP)).given(client).inspect("new");
+		willReturn(container("plain", "")).given(client).inspect("plain");
+		reach(true, "old");
+		traffic.expectSuccessors(List.of(container("broken", SHOP))).await(List.of("new"), client);
+		SiteRoutes.Arrival arrival = traffic.expectSuccessors(List.of(container("old", SHOP)));
+		assertThatThrownBy(() -> arrival.await(List.of("new"), client)).hasMessageContaining("node1 cannot connect");
+		arrival.await(List.of("plain"), client);
+		reach(true, "new");
+		arrival.await(List.of("new"), client);
+		reach(false, "old");
+		arrival.await(List.of("new"), client);
+	}
+
+	@Test
+	void replicaIsReadyOnlyIfAProxyReachesIt() {
+		reach(true, "other");
+		assertThat(this.sites.countReady(this.sites.all().getFirst())).isZero();
+		assertThat(this.sites.unreachedBy(this.node.nodes.self())).containsExactly(SHOP);
+		reach(true, "id");
+		assertThat(this.sites.countReady(this.sites.all().getFirst())).isOne();
+		assertThat(this.sites.unreachedBy(this.node.nodes.self())).isEmpty();
+	}
+
+	@Test
+	void successorOfAnOwnCertificateIsOrderedOnceAndBeforeItsEnd() throws InterruptedException {
+		SiteCertificate own = IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant());
+		this.store.putOwn(SHOP, own);
+		assertThat(ordersAfter(Duration.ofSeconds(own.end() - this.clock.instant().getEpochSecond() - 1800))).isOne();
+		assertThat(ordersAfter(Duration.ofMinutes(20))).isOne();
+		assertThat(this.store.certificate(SHOP)).isEqualTo(own);
+		assertThat(ordersAfter(Duration.ofMinutes(20))).isOne();
+		assertThat(this.store.certificate(SHOP)).isNotEqualTo(own);
+	}
+
+	@Test
+	void serviceWithoutAnAddressIsNotToldToSpanHosts() {
+		assertThat(new SitePlans(this.store, this.sites)
+			.findObstacles(new SitePlans.Service("", "shop", SHOP, "80", "", null, null))).singleElement()
+			.asString()
+			.contains("network_mode");
+	}
+
+	private void reach(boolean isServing, String id) {
+		this.store.publish(new IngressEntry.Report("node1", List.of(guarded(new Replica.Guard(List.of(), true))),
+				isServing, List.of(), List.of(id)));
+	}
+
+	private static ContainerDetails container(String id, String domain) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode().put("Id", id);
+		json.putObject("State").put("Status", "running");
+		json.putObject("Config").putObject("Labels").put(Labels.DOMAIN, domain);
+		return new ContainerDetails(json);
 	}
 
 	private static SitePlans.Service service(String domains) {

@@ -1,0 +1,98 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.traffic.SiteRoutes;
+import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+
+/**
+ * Tells deploys, updates and moves where the requests of the sites go. It reads the
+ * reports of the ingress hosts, and asks none of them.
+ *
+ * @param patience how long a started application may take to open its port
+ */
+record SiteTraffic(IngressStore store, Sites sites, Duration patience) implements SiteRoutes {
+
+	private static final Duration POLL = Duration.ofMillis(200);
+
+	@Override
+	public Arrival expectSuccessors(List<? extends ContainerView> containers) {
+		List<String> old = runningIds(containers);
+		List<String> hosts = this.sites.serving()
+			.filter((report) -> report.reached() != null && !report.misses(old))
+			.map(Report::node)
+			.toList();
+		return hosts.isEmpty() ? Arrival.NONE
+				: (references, client) -> await(hosts,
+						references.stream()
+							.map(client::inspect)
+							.filter((one) -> !one.label(Labels.DOMAIN).isBlank())
+							.map(ContainerDetails::id)
+							.toList(),
+						client);
+	}
+
+	private void await(List<String> hosts, List<String> ids, EngineClient client) {
+		Deadline deadline = Deadline.in(this.patience);
+		while (true) {
+			List<String> apart = this.sites.serving()
+				.filter((report) -> hosts.contains(report.node())
+						&& ids.stream().map(List::of).anyMatch(report::misses))
+				.map(Report::node)
+				.toList();
+			if (apart.isEmpty()) {
+				return;
+			}
+			if (deadline.isExpired()) {
+				throw new DaemonError(ErrorCode.CONFLICT.status(), SitePlans.describeSilence(apart));
+			}
+			client.pause(POLL);
+		}
+	}
+
+	@Override
+	public void checkReplaceable(List<? extends ContainerView> containers) {
+		replicasOf(containers).findFirst().ifPresent((replica) -> this.sites.findFrozenProxy().ifPresent((reason) -> {
+			throw new DaemonError(ErrorCode.CONFLICT.status(),
+					replica.site() + " would lose requests, because " + reason);
+		}));
+	}
+
+	@Override
+	public Optional<String> findLocalSite(List<? extends ContainerView> containers) {
+		return replicasOf(containers)
+			.filter((replica) -> replica.endpoint() != null && replica.endpoint().overlay().isEmpty()
+					&& isIngressHost(new NodeName(replica.node())))
+			.map((replica) -> replica.site().toString())
+			.findFirst();
+	}
+
+	@Override
+	public boolean isIngressHost(NodeName node) {
+		return this.store.hosts().contains(node);
+	}
+
+	private Stream<Replica> replicasOf(List<? extends ContainerView> containers) {
+		List<String> ids = runningIds(containers);
+		return this.sites.all()
+			.stream()
+			.flatMap((site) -> site.replicas().stream())
+			.filter((replica) -> ids.contains(replica.id()));
+	}
+
+	private static List<String> runningIds(List<? extends ContainerView> containers) {
+		return containers.stream().filter((one) -> one.status().equals("running")).map(ContainerView::id).toList();
+	}
+
+}
