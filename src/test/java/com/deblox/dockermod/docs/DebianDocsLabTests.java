@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 /**
  * Follows word for word, on two Debian hosts that have only Docker, the documentation
  * pages that begin on such a host.
@@ -56,9 +58,14 @@ class DebianDocsLabTests {
 	@ParameterizedTest
 	@MethodSource("pages")
 	void everyCommandOfPageSucceeds(Page page) throws Exception {
+		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		List<DebianHost> hosts = hostsWithTheirNames();
-		if (commands(page).stream().anyMatch((line) -> line.startsWith("docker compose"))) {
+		if (page.hasCommand(PLACE, "dockermod deploy")) {
 			hosts.forEach(this::addComposeAndImages);
+		}
+		if (page.hasCommand(PLACE, "dockermod ingress add")) {
+			this.lab.run("ingress");
+			hosts.forEach((host) -> load(host, this.lab.folder().resolve("traefik.tar").toString()));
 		}
 		for (Part part : parts(page.commands(PLACE))) {
 			String off = part.fences().getFirst().off();
@@ -74,8 +81,11 @@ class DebianDocsLabTests {
 	private void addComposeAndImages(DebianHost host) {
 		Lab.execute(List.of("install", "-D", this.lab.dockerConfig() + "/cli-plugins/docker-compose",
 				host.root().resolve("usr/libexec/docker/cli-plugins/docker-compose").toString()));
-		Lab.execute(
-				List.of("install", "-D", this.lab.standIns(), host.root().resolve("var/tmp/images.tar").toString()));
+		load(host, this.lab.standIns());
+	}
+
+	private static void load(DebianHost host, String archive) {
+		Lab.execute(List.of("install", "-D", archive, host.root().resolve("var/tmp/images.tar").toString()));
 		host.shell("docker load --quiet --input /var/tmp/images.tar");
 	}
 

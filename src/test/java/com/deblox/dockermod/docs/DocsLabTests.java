@@ -87,7 +87,7 @@ class DocsLabTests extends LabTests {
 
 	/** The other pages repeat the paths of their features' own tests. */
 	private static boolean isMain(Page page) {
-		return Stream.of("api.md", "docker.md", "move.md").anyMatch(page.path()::endsWith);
+		return Stream.of("README.md", "api.md", "docker.md", "move.md").anyMatch(page.path()::endsWith);
 	}
 
 	@ParameterizedTest
@@ -100,6 +100,7 @@ class DocsLabTests extends LabTests {
 	@ParameterizedTest
 	@MethodSource
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
+		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		assumeTrue(!page.path().endsWith("web-ui.md") || Lab.hasLandlock());
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
 			.as(DocsLabTests::withLabNodes)
@@ -119,6 +120,7 @@ class DocsLabTests extends LabTests {
 	@ParameterizedTest
 	@MethodSource
 	void commandsOfClonePagesSucceed(Page page) throws Exception {
+		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		breaks("env");
 		new PageRun(page, PAGE_SECONDS).as(DocsLabTests::inThisLab).run(page.commands("clone"));
 	}

@@ -76,6 +76,19 @@ public record Page(Path path, List<String> lines, List<Fence> fences, Map<String
 		return all().stream().filter((page) -> !page.commands(place).isEmpty());
 	}
 
+	/** Whether {@code DOCKERMOD_PAGES} names this page, or is not set. */
+	boolean isSelected() {
+		String names = System.getenv("DOCKERMOD_PAGES");
+		return names == null || List.of(names.split(",", -1)).contains(this.path.getFileName().toString());
+	}
+
+	/** Whether a line of the fences for a place begins with some words. */
+	boolean hasCommand(String place, String words) {
+		return commands(place).stream()
+			.flatMap((fence) -> fence.text().stream())
+			.anyMatch((line) -> line.startsWith(words));
+	}
+
 	static Page read(Path path) {
 		try {
 			return parse(path, Files.readAllLines(path));

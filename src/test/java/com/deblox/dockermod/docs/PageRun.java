@@ -3,6 +3,7 @@ package com.deblox.dockermod.docs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,9 @@ import com.deblox.dockermod.docs.Page.Fence;
 public final class PageRun {
 
 	private static final Path DRIVER = Path.of("src/test/resources/docs/run-page.sh");
+
+	/** Gets what each fence has printed, from which the pages take their outputs. */
+	private static final Path OUTPUTS = Path.of("target/page-outputs");
 
 	private final Page page;
 
@@ -75,10 +79,18 @@ public final class PageRun {
 		finally {
 			try (Stream<Path> files = Files.list(folder)) {
 				for (Path file : files.toList()) {
+					keepIfOutput(file);
 					Files.delete(file);
 				}
 			}
 			Files.delete(folder);
+		}
+	}
+
+	private void keepIfOutput(Path file) throws IOException {
+		if (file.toString().endsWith(".out")) {
+			Path kept = Files.createDirectories(OUTPUTS.resolve(this.page.path().getFileName()));
+			Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
 		}
 	}
 
