@@ -43,6 +43,12 @@ test('an env file shows only its names, in the same lines', () => {
   expect(['.env.prod', 'a/db.env', 'settings', 'nginx.conf', 'compose.yaml'].map((name) => isConfidential(name, files))).toEqual([true, true, true, false, false]);
 });
 
+test('the file of a secret shows nothing', () => {
+  const files = { 'compose.yaml': 'secrets:\r\n  one: {file: ./key.txt}\r\n\r\n  two:\r\n    file: pin\r\nconfigs:\r\n  site: {file: site.conf}' };
+  expect(['key.txt', 'pin', 'site.conf'].map((name) => isConfidential(name, files))).toEqual([true, true, false]);
+  expect(concealed('key.txt', 'czNjcmV0=\nann:s3\n', files)).toBe('••••••••\n••••••••\n');
+});
+
 test.each([
   ['\n    image: a # b\n', '\n    deploy: {replicas: 4}\n    image: a # b\n'],
   ['\n    deploy:\n      replicas: 2 # two\n', '\n    deploy:\n      replicas: 4 # two\n'],

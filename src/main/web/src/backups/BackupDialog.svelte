@@ -19,12 +19,15 @@
 
   interface Preview {
     nodes: { dockerInstance: string; sources: string[]; stops: boolean; stopped?: string[] }[];
-    mounts?: { container: string; path: string; reason?: string }[];
+    mounts?: { container: string; path: string; copy?: string; reason?: string }[];
     leftOut?: { path: string; reason: string }[];
     errors: string[];
   }
 
   let { kind, name, from, owner, onclose }: Props = $props();
+
+  /** The cluster counts the backup only when the browser has the whole archive. */
+  const CONFIRMS = { 'X-DockerMod-Confirms': 'true' };
 
   const leaving = new AbortController();
   const { signal } = leaving;
@@ -37,8 +40,10 @@
 
   const body = $derived({ [kind]: name, ...(kind === 'project' ? { owner: owner || '-' } : { from }) });
   const writers = $derived(preview?.nodes.flatMap(({ stops, stopped, dockerInstance }) => (stops ? (stopped ?? [`containers on ${dockerInstance}`]) : [])) ?? []);
+  /** Only a mount that a dump replaces has both a place in the archive and a reason why that is empty. */
+  const dumped = $derived(preview?.mounts?.filter(({ copy, reason }) => copy && reason) ?? []);
   const skipped = $derived([
-    ...(preview?.mounts ?? []).flatMap(({ container, path, reason }) => (reason ? [`${path} of ${container}: ${reason}`] : [])),
+    ...(preview?.mounts ?? []).flatMap(({ container, path, copy, reason }) => (reason && !copy ? [`${path} of ${container}: ${reason}`] : [])),
     ...(preview?.leftOut ?? []).map(({ path, reason }) => `${path}: ${reason}`),
   ]);
 
@@ -56,13 +61,18 @@
     received = 0;
     try {
       // without a mode, the node refuses if a container has begun to write since the preview
-      const response = await node.ask(`/cluster/backups${writers.length > 0 ? `?${mode}=true` : ''}`, { method: 'POST', body, signal });
+      const response = await node.ask(`/cluster/backups${writers.length > 0 ? `?${mode}=true` : ''}`, { method: 'POST', headers: CONFIRMS, body, signal });
       const archive = await receive(response, (size) => (received = size));
       signal.throwIfAborted();
       const { complete, errors = [], note } = await manifestOf(archive);
-      const problems = [...new Set([...errors, ...(note ? [note] : [])])];
+      const named = [...new Set([...errors, ...(note ? [note] : [])])];
+      const problems = complete === false && named.length === 0 ? ['Some data are missing.'] : named;
       saveFile(file, archive);
-      saved = { file, size: archive.size, problems: complete === false && problems.length === 0 ? ['Some data are missing.'] : problems };
+      if (problems.length === 0) {
+        // if this report is lost, the cluster goes on showing the backup before
+        await node.ask('/cluster/backups/result', { method: 'POST', body, patience: 10_000 }).catch(() => undefined);
+      }
+      saved = { file, size: archive.size, problems };
     } finally {
       received = undefined;
     }
@@ -82,7 +92,7 @@
         <Warning tone="good" text="{saved.file} ({bytes(saved.size)}) is complete, and goes to your downloads." />
       {/if}
     </div>
-    <p class="soft">Check the file with <code>dockermod backup --verify</code>, and bring it back with <code>dockermod restore</code>.</p>
+    <p class="soft">Check the file with <code>dockermod backup --verify</code>, and bring it back with <em>Restore …</em> under <em>Projects</em>.</p>
   {:else if refusal}
     <Warning tone="bad" text={refusal} />
   {:else if !preview}
@@ -94,12 +104,16 @@
         {#each sources as source (source)}<li><span>{source}</span> <span class="soft">{dockerInstance}</span></li>{/each}
       {/each}
     </ul>
+    {#each dumped as { container, path }, i (i)}
+      <p><strong>{container}</strong> keeps running. The archive has its dump in place of the files in <code>{path}</code>.</p>
+    {/each}
     {#if preview.errors.length > 0}<Warning text="The backup would be incomplete." open>{@render lines(preview.errors)}</Warning>{/if}
     {#if skipped.length > 0}<Warning tone="info" text="Some paths are not saved.">{@render lines(skipped)}</Warning>{/if}
     {#if writers.length > 0}
       <p>These containers can write to the data: <strong>{writers.join(', ')}</strong></p>
       <label class="choice"><input type="radio" name="mode" value="stop" bind:group={mode} /> Stop them for the backup, and start them again</label>
       <label class="choice"><input type="radio" name="mode" value="live" bind:group={mode} /> Keep them running, which can corrupt the copy of a database</label>
+      {#if dumped.length === 0}<p class="soft">A database with the labels <code>dockermod.backup.dump</code> and <code>dockermod.backup.load</code> is saved while it runs.</p>{/if}
     {/if}
     {#if received !== undefined}<p class="bar"><progress aria-label="Backup"></progress> {bytes(received)} received</p>{/if}
   {/if}

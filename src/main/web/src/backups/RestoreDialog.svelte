@@ -19,6 +19,8 @@
     warnings?: string[];
     complete?: boolean;
     started?: boolean;
+    /** The containers that have loaded their dumps. */
+    loaded?: string[];
   }
 
   let { onclose }: { onclose: () => void } = $props();
@@ -34,6 +36,7 @@
   let restored = $state.raw<Restored>();
 
   const original = $derived(chosen?.manifest.project?.name);
+  const dumps = $derived(chosen?.manifest.dumps?.map(({ container }) => container) ?? []);
   const name = $derived(mode === 'copy' ? copy : (original ?? ''));
   const exists = (project?: string) => projects.all.some((each) => each.name === project && each.members.length > 0);
 
@@ -72,18 +75,19 @@
 
 <FormDialog title="Restore a backup" action={restored ? '' : 'Restore'} disabled={!chosen} onsubmit={restore} {onclose}>
   {#if restored}
-    {@const { dockerInstance, volumes, folders, warnings = [], complete, started } = restored}
+    {@const { dockerInstance, volumes, folders, warnings = [], complete, started, loaded = [] } = restored}
     <div role="status">
       {#if mode !== 'data' && !started}
         <Warning tone="bad" text="{name} has not started on {dockerInstance}. Only what is listed here is restored." />
       {:else if complete === false}
-        <Warning text="The restore on {dockerInstance} is incomplete." />
+        <Warning text="{started ? `${name} has started, but the` : 'The'} restore on {dockerInstance} is incomplete." />
       {:else}
         <Warning tone="good" text={started ? `${name} runs on ${dockerInstance}.` : `The data are restored on ${dockerInstance}.`} />
       {/if}
     </div>
     {@render contents(volumes, folders)}
-    {#each warnings as text, i (i)}<Warning {text} />{/each}
+    {#if loaded.length > 0}<p><span class="soft">Dumps loaded into:</span> {loaded.join(', ')}</p>{/if}
+    {#each warnings as text, i (i)}<Warning tone={complete === false ? 'warn' : 'info'} {text} />{/each}
     {#if started}<p><a href={addressOf({ name, host: dockerInstance })} onclick={onclose}>Open {name}</a></p>{/if}
   {:else}
     <Field title="Archive">
@@ -93,12 +97,14 @@
     {#if chosen}
       {@const { manifest, file } = chosen}
       {@render contents(manifest.volumes?.map(({ Name }) => Name) ?? [], manifest.folders)}
+      {#if dumps.length > 0}<p><span class="soft">Dumps of:</span> {dumps.join(', ')}</p>{/if}
       {#if manifest.complete === false}<Warning text="This backup is incomplete." open>{#each manifest.errors ?? [] as line, i (i)}<p>{line}</p>{/each}</Warning>{/if}
       {#if original}
         <label class="choice"><input type="radio" name="mode" value="start" bind:group={mode} /> Restore {original}, and start it</label>
         <label class="choice"><input type="radio" name="mode" value="copy" bind:group={mode} /> Start an isolated copy under another name</label>
         <label class="choice"><input type="radio" name="mode" value="data" bind:group={mode} /> Restore only the volumes and folders</label>
       {/if}
+      {#if mode === 'data' && dumps.length > 0}<Warning text="This loads no dump, so the databases stay empty. The result names the commands that load them." />{/if}
       <div class="pair">
         {#if mode === 'copy'}
           <Field title="Name of the copy">

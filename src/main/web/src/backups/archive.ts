@@ -5,6 +5,7 @@ export interface Manifest {
   project?: { name: string };
   volumes?: { Name: string }[];
   folders?: string[];
+  dumps?: { container: string }[];
 }
 
 const BLOCK = 512;

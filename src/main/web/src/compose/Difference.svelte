@@ -19,7 +19,7 @@
   /** The real texts are compared, so that a hidden value still shows as changed. */
   function linesOf(name: string): string[] {
     const texts = [before[name] ?? '', after[name] ?? ''] as const;
-    const [older, newer] = texts.map((text) => (isHidden(name) ? concealed(name, text) : text).split(/\r?\n/));
+    const [older, newer] = texts.map((text) => (isHidden(name) ? concealed(name, text, before, after) : text).split(/\r?\n/));
     const patch = structuredPatch('', '', ...texts, '', '', { context: 1, maxEditLength: 500, stripTrailingCr: true });
     return (
       patch?.hunks.flatMap(({ oldStart, newStart, lines }) => {

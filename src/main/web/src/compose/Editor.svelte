@@ -122,7 +122,7 @@
   {/if}
   {#if isHidden}
     <div class="card">
-      <pre>{concealed(name, text).trimEnd()}</pre>
+      <pre>{concealed(name, text, project.files).trimEnd()}</pre>
       <div><button onclick={() => (revealed[name] = true)}><Eye /> Show and edit the values</button></div>
     </div>
   {:else}

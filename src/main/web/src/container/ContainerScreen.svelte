@@ -7,11 +7,13 @@
   import { projectOf as screenOfProject } from '../compose/link';
   import { containers } from '../data/containers.svelte';
   import { keyOf } from '../data/key';
+  import { nodes } from '../data/nodes.svelte';
   import { projectOf } from '../data/search';
   import { ACTIONS, type ActionName, actions } from '../list/actions.svelte';
   import ContainerMenu from '../list/ContainerMenu.svelte';
   import { ICONS } from '../list/icons';
   import { editorOf } from '../list/links';
+  import Away from '../shared/Away.svelte';
   import { clock } from '../shared/clock.svelte';
   import { ago, exact } from '../shared/format';
   import { lastMoveOf, promiseOf } from '../shared/reschedule';
@@ -50,6 +52,8 @@
     return containers.find(reference);
   });
   const isBusy = $derived(container !== undefined && actions.busy.has(keyOf(container)));
+  const away = $derived(nodes.down.find(({ dockerInstance }) => dockerInstance === container?.dockerInstance));
+  const isAway = $derived(away !== undefined);
   const tabs = $derived(TABS.filter(({ right }) => node.may(right)));
   const tab = $derived(tabs.find(({ id }) => id === route.query.get('tab'))?.id ?? tabs[0]?.id);
   const id = $derived(container && containers.idOf(container));
@@ -63,7 +67,7 @@
   });
 
   $effect(() => {
-    void [version, node.returns];
+    void [version, node.returns, isAway];
     if (!id) {
       return;
     }
@@ -128,7 +132,11 @@
       {/if}
     </dl>
     {#if !isBusy}<Reason {container} {inspected} />{/if}
-    {#if error}<Warning tone="bad" text={error} />{/if}
+    {#if away}
+      <Away tone="bad" host={away} effect="so this is the container's last known state" />
+    {:else if error}
+      <Warning tone="bad" text={error} />
+    {/if}
     <Tabs label="Parts" tabs={tabs.map(({ id, title }) => ({ name: title, href: hrefOf(id) }))} current={tabs.find(({ id }) => id === tab)?.title ?? ''} />
   </header>
   {#if tab === 'logs'}

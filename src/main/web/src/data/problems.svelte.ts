@@ -1,5 +1,6 @@
 import { node } from '../api/node.svelte';
 import type { Problem } from '../api/types';
+import type { Place } from '../compose/link';
 
 /** The node answers from its memory. */
 const INTERVAL = 2_000;
@@ -8,6 +9,11 @@ const INTERVAL = 2_000;
 export class ProblemList {
   all = $state.raw<Problem[]>([]);
   total = $state(0);
+
+  /** The failure of a project's last deploy, until another one succeeds. */
+  failedDeployOf({ name, host, owner }: Place): Problem | undefined {
+    return this.all.find((each) => each.kind === 'deploy-failed' && each.project === name && each.dockerInstance === host && (node.me?.role === 'user' || each.owner === owner));
+  }
 
   /** Keeps the list current, until the returned function is called. With an id, it has only that container. */
   watch(id?: string): () => void {
@@ -32,3 +38,6 @@ export class ProblemList {
     };
   }
 }
+
+/** All problems. The list outlives a screen, so that its rows do not jump when somebody comes back. */
+export const problems = new ProblemList();

@@ -9,9 +9,11 @@
   import ScrollText from '@lucide/svelte/icons/scroll-text';
   import { node } from '../api/node.svelte';
   import type { Container } from '../api/types';
-  import { projectOf } from '../compose/link';
+  import { placeOfContainer, projectOf } from '../compose/link';
   import { nodes } from '../data/nodes.svelte';
+  import { problems } from '../data/problems.svelte';
   import { moves } from '../moves/moves.svelte';
+  import Badge from '../shared/Badge.svelte';
   import Health from '../shared/Health.svelte';
   import IconButton from '../shared/IconButton.svelte';
   import Menu from '../shared/Menu.svelte';
@@ -33,6 +35,7 @@
   let { name, members, columns, isOpen, isActive, ontoggle }: Props = $props();
 
   const known = $derived(members.filter(({ dockerInstance }) => nodes.isUp(dockerInstance)));
+  const hasFailed = $derived(members.map(placeOfContainer).some((place) => place && problems.failedDeployOf(place)));
   const title = $derived(name || 'Without a project');
   const main = $derived(known.some(ACTIONS.stop.fits) ? 'stop' : 'start');
   const logs = $derived(`/ui/logs?q=project:${encodeURIComponent(name)}`);
@@ -45,6 +48,7 @@
     <strong class="cut">{title}</strong>
   </button>
   <Health {members} />
+  {#if hasFailed}<Badge shape="failed" tone="bad" text="deploy failed" />{/if}
   {#if name}
     <span class="buttons">
       <span>{#if node.may('logs')}<IconButton icon={ScrollText} {tabindex} href={logs} label="Logs of {name}" />{/if}</span>

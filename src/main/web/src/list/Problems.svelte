@@ -1,10 +1,3 @@
-<script module lang="ts">
-  import { ProblemList } from '../data/problems.svelte';
-
-  /** It outlives the screen, so that the rows below do not jump when somebody comes back. */
-  const problems = new ProblemList();
-</script>
-
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { MediaQuery } from 'svelte/reactivity';
@@ -13,6 +6,7 @@
   import { addressOf } from '../compose/link';
   import { causeIn } from '../container/inspect';
   import { containers } from '../data/containers.svelte';
+  import { problems } from '../data/problems.svelte';
   import { count, exact, number, readable, timeOfDay } from '../shared/format';
   import { screenOf } from './links';
 
@@ -25,9 +19,12 @@
 
   $effect(() => problems.watch());
 
-  function linkTo({ containerId, name = '', dockerInstance, project, owner }: Problem): string {
+  function linkTo({ kind, containerId, name = '', dockerInstance, project, owner }: Problem): string {
     if (project) {
       return addressOf({ name: project, host: dockerInstance, owner: node.me?.role === 'user' ? undefined : owner });
+    }
+    if (kind.startsWith('backup-')) {
+      return '/ui/projects';
     }
     return containerId ? screenOf({ containerId, name, dockerInstance }) : `/ui/nodes/${dockerInstance}`;
   }
@@ -37,7 +34,7 @@
       return readable(output?.replace(/( Its last lines:)?\n[^]*/, '') ?? '');
     }
     const away = containerId ? undefined : containers.nodes.find((each) => each.dockerInstance === dockerInstance);
-    return output ?? (reason && causeIn(reason)) ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
+    return output ?? (reason && readable(causeIn(reason))) ?? (away?.count && away.asOf ? `you see its ${count(away.count, 'container')} as of ${timeOfDay(away.asOf)}` : '');
   }
 </script>
 

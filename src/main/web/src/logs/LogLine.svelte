@@ -2,7 +2,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Anser from 'anser';
-  import { exact, timeOfDay } from '../shared/format';
+  import { exact, readable, timeOfDay } from '../shared/format';
   import { colourOf } from './colours';
   import { readJson } from './json';
   import type { LogEntry } from './log.svelte';
@@ -44,7 +44,7 @@
 {#snippet marked(text: string)}{#each split(text) as part, i (i)}{#if i % 2}<mark>{part}</mark>{:else}{part}{/if}{/each}{/snippet}
 
 {#if entry.isNotice}
-  <div class="notice">{entry.text || '…'}</div>
+  <div class="notice">{readable(entry.text) || '…'}</div>
 {:else}
   <div class="line" class:wrapped={isWrapped} class:hit={entry.isHit}>
     <time datetime={entry.time} title={exact(entry.time)}>{timeOfDay(entry.time)}{milliseconds}</time>

@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { ClusterNode } from '../api/types';
-  import { countsOf } from './counts';
+  import Health from '../shared/Health.svelte';
+  import { countsOf, rowsOf } from './counts';
 
   let { node }: { node: ClusterNode } = $props();
 
+  const members = $derived(rowsOf(node));
   const counts = $derived(countsOf(node));
   const facts = $derived([
     ['Address', node.address],
@@ -15,7 +17,10 @@
 
 <dl>
   {#if node.containers !== undefined}
-    <div><dt>Containers</dt><dd><a href="/ui/?q=node:{node.dockerInstance}">{node.state === 'up' ? `${counts.running} of ${counts.all} running` : `${counts.all} unreachable`}</a></dd></div>
+    <div>
+      <dt>Containers</dt>
+      <dd><a href="/ui/?q=node:{node.dockerInstance}">{#if members?.length}<Health {members} />{:else if node.state === 'up'}{counts.running} of {counts.all} running{:else}{counts.all} unreachable{/if}</a></dd>
+    </div>
   {/if}
   {#each facts as [title, value] (title)}
     {#if value}<div><dt>{title}</dt><dd>{value}</dd></div>{/if}
@@ -33,6 +38,10 @@
   dt {
     font-size: 0.86rem;
     color: var(--soft);
+  }
+
+  a:has(:global(.badge)) {
+    text-decoration: none;
   }
 
   dd {

@@ -12,7 +12,9 @@
   import { untrack } from 'svelte';
   import { node } from '../api/node.svelte';
   import BackupDialog from '../backups/BackupDialog.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import { moves } from '../moves/moves.svelte';
+  import Away from '../shared/Away.svelte';
   import { copy } from '../shared/copy';
   import Dialog from '../shared/Dialog.svelte';
   import Empty from '../shared/Empty.svelte';
@@ -47,6 +49,7 @@
   const words = $derived(query.toLowerCase().replace(/\b(node|owner):/g, '').split(/\s+/));
   const isBySize = $derived(route.query.get('sort') === 'size');
   const found = $derived(inventory.rows.filter(matches).sort((a, b) => (isBySize ? (b.size ?? -1) - (a.size ?? -1) : 0)));
+  const away = $derived(inventory.missing ? nodes.down : []);
   const nobody = $derived(inventory.doubt ? 'not known' : node.me?.role === 'user' ? 'none of yours' : 'no container');
 
   function matches(row: Row): boolean {
@@ -101,7 +104,8 @@
     {/if}
     <span class="push"><IconButton icon={RefreshCw} label="Refresh" onclick={load} /></span>
   </div>
-  {#if inventory.missing}<Warning text="Not everything is here. Missing: {inventory.missing}" />{/if}
+  {#each away as host (host.dockerInstance)}<Away {host} effect="so its {kind} are missing here" />{/each}
+  {#if inventory.missing && away.length === 0}<Warning text="Not everything is here. Missing: {inventory.missing}" />{/if}
   {#if inventory.error}<Warning tone="bad" text={inventory.error} />{/if}
   {#if inventory.isLoaded && found.length === 0 && !inventory.doubt}
     <Empty icon={query ? Search : Plus} title={inventory.rows.length > 0 ? `No ${noun} matches your search` : `There are no ${kind} yet`} />

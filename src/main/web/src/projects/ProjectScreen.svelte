@@ -16,6 +16,7 @@
   import { projectAt, settle } from '../compose/project.svelte';
   import { containers } from '../data/containers.svelte';
   import { nodes } from '../data/nodes.svelte';
+  import { problems } from '../data/problems.svelte';
   import { ACTIONS, actions } from '../list/actions.svelte';
   import { moves } from '../moves/moves.svelte';
   import { clock } from '../shared/clock.svelte';
@@ -54,9 +55,11 @@
   const named = $derived(projects.all.filter((each) => each.name === name && each.owner === owner));
   const found = $derived(named.find((each) => each.host === (project.host || each.host)));
   const members = $derived(found?.members ?? []);
-  const failure = $derived(found && projects.failureOf(found));
+  const failure = $derived(found && problems.failedDeployOf(found));
   const away = $derived(nodes.down.map((host) => ({ host, total: members.filter(({ dockerInstance }) => dockerInstance === host.dockerInstance).length })).filter(({ total }) => total > 0));
-  const mayDeploy = $derived(node.may('create') && !owner);
+  /** An address without an owner can mean the project of a user. */
+  const others = $derived(projects.isLoaded && named.length === 0 && !project.run ? projects.all.filter((each) => each.name === name) : []);
+  const mayDeploy = $derived(node.may('create') && !owner && others.length === 0);
   /** Also of the new replicas, which are no members until their deploy succeeds. */
   const states = $derived.by(() => {
     void containers.version;
@@ -160,9 +163,11 @@
     {/if}
     <Services project={name} {members} onscale={mayDeploy && !project.isRunning ? (service) => (scaled = service) : undefined} />
     {#if members.length === 0 && projects.isLoaded && !project.isRunning}
-      <Empty icon={Layers} title={found ? 'This project has no containers' : `There is no project ${name} here`}>
+      <Empty icon={Layers} title={found ? 'This project has no containers' : others.length > 0 ? `${name} has another owner` : `There is no project ${name} here`}>
         {#if found}<p>The cluster keeps its files, so you can deploy it again.</p>{/if}
-        {#each found ? [] : named as other (other.address)}<p><a href={other.address}>Open {name} on {other.host}</a></p>{/each}
+        {#each found ? [] : [...named, ...others] as other (other.address)}
+          <p><a href={other.address}>Open {name}{other.owner ? ` of ${other.owner}` : ''} on {other.host}</a></p>
+        {/each}
       </Empty>
     {/if}
     {#if found}<Facts project={found} onopen={(which) => (dialog = which)} />{/if}

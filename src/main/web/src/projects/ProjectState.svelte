@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { problems } from '../data/problems.svelte';
   import Badge from '../shared/Badge.svelte';
   import Health from '../shared/Health.svelte';
-  import { type Overview, projects } from './projects.svelte';
+  import type { Overview } from './projects.svelte';
 
   let { project }: { project: Overview } = $props();
 
-  const hasFailed = $derived(projects.failureOf(project) !== undefined);
+  const hasFailed = $derived(problems.failedDeployOf(project) !== undefined);
 </script>
 
 {#if project.members.length > 0 || !hasFailed}<Health members={project.members} />{/if}

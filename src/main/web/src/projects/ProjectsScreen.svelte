@@ -1,6 +1,7 @@
 <script lang="ts">
   import { node } from '../api/node.svelte';
   import { ports } from '../data/ports.svelte';
+  import { problems } from '../data/problems.svelte';
   import { route } from '../shared/route.svelte';
   import ProjectList from './ProjectList.svelte';
   import ProjectScreen from './ProjectScreen.svelte';
@@ -18,7 +19,7 @@
 
   void projects.load();
 
-  $effect(() => projects.problems.watch());
+  $effect(() => problems.watch());
 
   $effect(() => ports.look(running));
 

@@ -1,8 +1,7 @@
 import { node } from '../api/node.svelte';
-import type { Container, Problem } from '../api/types';
+import type { Container } from '../api/types';
 import { addressOf, type Place, placeOfContainer } from '../compose/link';
 import { containers } from '../data/containers.svelte';
-import { ProblemList } from '../data/problems.svelte';
 import { isTemporary } from '../history/temporary';
 import type { Backup, Stored } from './types';
 
@@ -19,7 +18,6 @@ export const serviceOf = ({ labels, name }: Container) => labels['com.docker.com
 class Projects {
   /** Why the stored projects are missing. */
   error = $state('');
-  readonly problems = new ProblemList();
 
   private stored = $state.raw<Stored[]>();
 
@@ -42,11 +40,6 @@ class Projects {
 
   get isLoaded(): boolean {
     return containers.isLoaded && this.stored !== undefined;
-  }
-
-  /** The failure of the last deploy, until another one succeeds. */
-  failureOf({ name, host, owner }: Place): Problem | undefined {
-    return this.problems.all.find((each) => each.project === name && each.dockerInstance === host && (node.me?.role === 'user' || each.owner === owner));
   }
 
   async load(): Promise<void> {

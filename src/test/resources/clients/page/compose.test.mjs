@@ -80,6 +80,8 @@ test('a person deploys a project, breaks it through another node, rolls back, an
   assert.ok(await hasFocus(other.getByRole('region', { name: 'Progress' })));
   await page.getByText('The last deploy failed and was rolled back').waitFor();
   await page.getByText('deploy failed', { exact: true }).waitFor();
+  await page.getByRole('link', { name: 'Containers', exact: true }).click();
+  await page.getByRole('gridcell').filter({ hasText: /blog.*deploy failed/s }).waitFor();
   await other.reload();
   await other.getByRole('button', { name: 'Restore the previous files' }).click();
   await other.getByText('The deploy succeeded').waitFor();
