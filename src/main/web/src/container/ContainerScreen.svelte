@@ -1,6 +1,7 @@
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import SearchX from '@lucide/svelte/icons/search-x';
+  import ServerOff from '@lucide/svelte/icons/server-off';
   import SquareTerminal from '@lucide/svelte/icons/square-terminal';
   import { node } from '../api/node.svelte';
   import type { Right } from '../api/types';
@@ -151,6 +152,8 @@
     {:else}
       <Empty icon={SquareTerminal} title="A terminal needs a running container"><p>Start {container.name} first.</p></Empty>
     {/if}
+  {:else if away && (tab === 'stats' || tab === 'changes' || (tab === 'inspect' && !inspected))}
+    <Empty icon={ServerOff} title="Only {away.dockerInstance} knows this"><p>It shows here as soon as that host answers again.</p></Empty>
   {:else if tab === 'stats'}
     {#await import('./Stats.svelte') then { default: Stats }}<Stats id={id!} isRunning={container.state === 'running'} />{/await}
   {:else if tab === 'files'}

@@ -87,6 +87,8 @@
   }
 
   button.fold {
+    flex: none;
+    max-width: 55%;
     gap: var(--space-3);
     padding-left: var(--space-1);
     border: 0;

@@ -116,6 +116,8 @@
   }
 
   a {
+    flex: none;
+    max-width: 50%;
     font-weight: 650;
     line-height: 24px;
     color: inherit;

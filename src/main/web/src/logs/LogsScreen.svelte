@@ -2,7 +2,9 @@
   import ScrollText from '@lucide/svelte/icons/scroll-text';
   import X from '@lucide/svelte/icons/x';
   import { containers } from '../data/containers.svelte';
+  import { nodes } from '../data/nodes.svelte';
   import { projectOf, Search } from '../data/search';
+  import Away from '../shared/Away.svelte';
   import { route } from '../shared/route.svelte';
   import Empty from '../shared/Empty.svelte';
   import IconButton from '../shared/IconButton.svelte';
@@ -31,11 +33,13 @@
     void containers.version;
     return [...new Set(containers.listed().map(projectOf))].filter(Boolean).sort().slice(0, MOST_NAMES);
   });
-  const matching = $derived.by(() => {
+  const sources = $derived.by(() => {
     void containers.version;
     const wanted = new Search(query);
-    return query ? [...containers.all()].filter((container) => wanted.matches(container)).length : chosen.length;
+    return query ? [...containers.all()].filter((container) => wanted.matches(container)) : chosen.map((name) => containers.find(name));
   });
+  const matching = $derived(sources.length);
+  const away = $derived(nodes.down.filter((host) => sources.some((each) => each?.dockerInstance === host.dockerInstance)));
 
   function choose(next: string[]): void {
     const parameters = new URLSearchParams(next.map((name) => ['c', name]));
@@ -78,6 +82,7 @@
   {#if matching > MOST}
     <div class="sheet"><Warning tone="bad" text="{matching} containers match: narrow the search to {MOST} at most." /></div>
   {:else}
+    {#each away as host (host.dockerInstance)}<div class="away"><Away {host} effect="so the lines of its containers are missing here" /></div>{/each}
     <LogView containers={chosen} {query} {search} onsearch={(text) => route.set({ search: text })} />
   {/if}
 {:else}
@@ -92,6 +97,10 @@
 <style>
   .head {
     padding: var(--space-4) var(--gutter) 0;
+  }
+
+  .away {
+    padding: var(--space-2) var(--gutter) 0;
   }
 
   h1 {

@@ -128,7 +128,7 @@
 {#if evacuation}<EvacuationPanel {name} {evacuation} />{/if}
 
 <section class="card" aria-label="Now">
-  <div class="load"><NodeLoad {node} /></div>
+  {#if node.state !== 'lost'}<div class="load"><NodeLoad {node} /></div>{/if}
   <NodeFacts {node} />
 </section>
 

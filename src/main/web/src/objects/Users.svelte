@@ -28,8 +28,13 @@
     margin-right: var(--space-2);
   }
 
+  a {
+    display: inline-block;
+    line-height: 24px;
+  }
+
   button.plain {
-    min-height: 1.5rem;
+    min-height: 24px;
     padding-block: 0;
     color: var(--soft);
   }
