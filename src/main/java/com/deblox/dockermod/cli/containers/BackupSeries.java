@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 import static com.deblox.dockermod.cli.output.CliJson.text;
 
 /**
- * {@code dockermod backup --all}: saves each project and each volume outside one, and
+ * {@code dockermod backup --all}: saves each project, and the data outside projects, and
  * goes on after a failure.
  */
 final class BackupSeries {

@@ -56,9 +56,10 @@ public final class ProblemsCommand implements Callable<Integer> {
 		else {
 			Instant now = this.parent.environment().clock().instant();
 			for (JsonNode problem : problems) {
-				listing.row(text(problem, "kind"), problem.path("name").asString(Listing.NONE),
-						text(problem, "dockerInstance"), TextFormat.ago(problem.path("since"), now),
-						text(problem, "reason"), text(problem, "containerId"), text(problem, "summary"));
+				listing.row(text(problem, "kind"),
+						problem.path("name").asString(problem.path("project").asString(Listing.NONE)),
+						text(problem, "dockerInstance"), TextFormat.ago(problem.path("since"), now), reasonOf(problem),
+						text(problem, "containerId"), text(problem, "summary"));
 			}
 			listing.print(List.of("Kind", "Name", "Node", "Since", "Reason"), this.parent.out());
 		}
@@ -67,6 +68,12 @@ public final class ProblemsCommand implements Callable<Integer> {
 			this.parent.err().printNow("This list is incomplete: there are " + more + " less serious problems");
 		}
 		return (more > 0) ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
+	}
+
+	/** No other command shows the error of a backup that a timer has started. */
+	private static String reasonOf(JsonNode problem) {
+		return (text(problem, "kind").equals("backup-failed") && problem.has("output"))
+				? text(problem, "reason") + ". The error: " + text(problem, "output") : text(problem, "reason");
 	}
 
 }

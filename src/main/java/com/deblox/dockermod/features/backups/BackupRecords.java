@@ -94,7 +94,7 @@ public final class BackupRecords implements LastBackups {
 			.filter((last) -> !last.error().isEmpty())
 			.forEach((last) -> this.subjects.find(last.subject())
 				.ifPresent((found) -> missing.put(last.subject(), new Missing(last.subject(), found.home(),
-						Instant.ofEpochMilli(last.changed()), describe(last), last.error()))));
+						Instant.ofEpochMilli(last.changed()), describe(last.subject(), last), last.error()))));
 		Duration maxAge = this.maxAge;
 		if (maxAge != null) {
 			for (BackupSubjects.Found project : this.subjects.projects()) {
@@ -102,16 +102,16 @@ public final class BackupRecords implements LastBackups {
 				Instant due = (last != null) ? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
 				if (!due.isAfter(this.clock.instant()) && project.hasData()) {
 					missing.putIfAbsent(project.subject(),
-							new Missing(project.subject(), project.home(), due, describe(last), ""));
+							new Missing(project.subject(), project.home(), due, describe(project.subject(), last), ""));
 				}
 			}
 		}
 		return List.copyOf(missing.values());
 	}
 
-	private static String describe(@Nullable BackupRecord last) {
-		return (last == null || last.completed() == 0) ? "it has no complete backup"
-				: "its last complete backup is from "
+	private static String describe(BackupSubject subject, @Nullable BackupRecord last) {
+		return (last == null || last.completed() == 0) ? subject.title() + " has no complete backup"
+				: "the last complete backup of " + subject.title() + " is from "
 						+ Instant.ofEpochMilli(last.completed()).truncatedTo(ChronoUnit.MINUTES);
 	}
 

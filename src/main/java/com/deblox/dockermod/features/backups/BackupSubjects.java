@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -36,6 +37,7 @@ import com.deblox.dockermod.features.compose.IsolatedModel;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -52,7 +54,7 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 
 	/**
 	 * Returns the projects with containers, from memory. The copies of a restore are not
-	 * among them.
+	 * among them, and neither is one in which a node runs.
 	 */
 	List<Found> projects() {
 		return this.containers.all()
@@ -72,7 +74,8 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	Stream<Found> projectsOf(String project) {
 		List<ContainerEntry> all = this.containers.byProject(project);
 		String name = all.isEmpty() ? "" : all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
-		if (all.isEmpty() || (all.getFirst().owner() == null && isCopy(name))) {
+		if (all.isEmpty() || all.stream().anyMatch(BackupSubjects::runsNode)
+				|| (all.getFirst().owner() == null && isCopy(name))) {
 			return Stream.empty();
 		}
 		boolean isOne = all.stream().map(ContainerEntry::home).distinct().count() == 1;
@@ -83,6 +86,10 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 			.map((part) -> new Found(new BackupSubject(MoveOrder.PROJECT, name,
 					Objects.requireNonNullElse(all.getFirst().owner(), ""), part.getKey()),
 					part.getValue().getFirst().home(), part.getValue()));
+	}
+
+	private static boolean runsNode(@Nullable ContainerEntry container) {
+		return container != null && container.labels().containsKey(Labels.RUNS_NODE);
 	}
 
 	private boolean isCopy(String project) {
@@ -132,7 +139,8 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	}
 
 	/**
-	 * Lists the projects, and asks the daemons for the volumes outside them.
+	 * Lists the projects, and asks the daemons for the containers and volumes outside
+	 * them.
 	 * @param errors gets the hosts of which the list can lack something
 	 */
 	List<BackupSubject> list(RequestContext context, Consumer<String> errors) {
@@ -148,11 +156,16 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 						+ "'dockermod doctor' says how to bring it back");
 				continue;
 			}
-			Set<String> taken = ContainerSummary.allOf(mounting)
-				.stream()
-				.filter((row) -> !row.label(Labels.PROJECT).isEmpty() || HelperContainer.isOfNode(row))
-				.flatMap(ContainerSummary::volumes)
-				.collect(Collectors.toSet());
+			Set<String> taken = new HashSet<>();
+			for (ContainerSummary row : ContainerSummary.allOf(mounting)) {
+				if (!row.label(Labels.PROJECT).isEmpty() || HelperContainer.isOfNode(row)
+						|| runsNode(this.containers.on(node.name(), row.id()))) {
+					row.volumes().forEach(taken::add);
+				}
+				else if (hasDataOutsideVolumes(row)) {
+					all.add(new BackupSubject(MoveOrder.CONTAINER, row.name(), "", node.name().value()));
+				}
+			}
 			VolumeDetails.allOf(listed)
 				.stream()
 				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume)
@@ -163,6 +176,13 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 				.forEach((name) -> all.add(new BackupSubject(MoveOrder.VOLUME, name, "", node.name().value())));
 		}
 		return all;
+	}
+
+	private static boolean hasDataOutsideVolumes(ContainerSummary row) {
+		return row.hasLabel(Labels.DUMP) || MovedFolder.bindsOf(row)
+			.filter(MountPoint::isWritable)
+			.map(MovedFolder::pathOf)
+			.anyMatch((path) -> !HostPaths.isOfHost(path) && !HostPaths.isOfSystem(path));
 	}
 
 	private boolean isOutside(VolumeDetails volume) {

@@ -8,6 +8,8 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -21,6 +23,7 @@ import com.deblox.dockermod.features.moves.MoveSelection;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A running container whose labels ask for a dump, and the mounts that the dump replaces.
@@ -49,6 +52,7 @@ record DumpPlan(ContainerDetails container, String command, List<String> mounts,
 			throw DataHost.refusal(container.name() + " has the label " + Labels.DUMP
 					+ ", and no restore could load that dump: add the label " + Labels.LOAD);
 		}
+		checkEnded(container, command, self);
 		List<String> paths = new ArrayList<>();
 		List<String> trees = new ArrayList<>();
 		for (MountPoint mount : choose(container, self, selection, survey)) {
@@ -74,6 +78,7 @@ record DumpPlan(ContainerDetails container, String command, List<String> mounts,
 		String label = Dump.commandOf(Labels.DUMP_REPLACES, container, self);
 		if (!label.isEmpty()) {
 			return Stream.of(label.split(","))
+				.filter((path) -> !path.equals("none"))
 				.map((path) -> UnixPaths.clean(path.strip()))
 				.map((path) -> written.stream()
 					.filter((mount) -> mount.destination().equals(path))
@@ -89,14 +94,40 @@ record DumpPlan(ContainerDetails container, String command, List<String> mounts,
 			.stream()
 			.map(UnixPaths::clean)
 			.toList();
-		return written.stream()
+		List<MountPoint> folders = written.stream()
 			.filter((mount) -> !mount.name().endsWith("_" + FileVolumes.WRITTEN) && !FileVolume.isName(mount.name()))
-			.filter((mount) -> !survey.get(mount.source()).type().equals("f"))
+			.filter((mount) -> mount.isVolume() || survey.get(MovedFolder.pathOf(mount)).folder()
+					|| !survey.get(MovedFolder.pathOf(mount)).exists())
+			.toList();
+		List<MountPoint> chosen = folders.stream()
 			.filter((mount) -> UnixPaths.isIn(mount.destination(), declared) || (mount.isVolume()
 					&& Stream.<ContainerView>concat(selection.containers().stream(), selection.others().stream())
 						.noneMatch((other) -> !other.id().equals(container.id())
 								&& other.volumes().anyMatch(mount.name()::equals))))
 			.toList();
+		if (chosen.isEmpty() && !folders.isEmpty()) {
+			throw DataHost.refusal("The node cannot tell which mount has the database of " + container.name()
+					+ ", and would copy its files while it runs: set its label " + Labels.DUMP_REPLACES + " to one of "
+					+ folders.stream().map(MountPoint::destination).toList() + ", or to none");
+		}
+		return chosen;
+	}
+
+	/**
+	 * Refuses to pile up dumps that hang. Docker cannot end an exec, and a database takes
+	 * a killed process of its container for a crash.
+	 */
+	private static void checkEnded(ContainerDetails container, String command, DataHost self) {
+		List<String> words = Dump.words(command);
+		for (String id : DockerFormat.texts(container.json().path("ExecIDs"))) {
+			JsonNode exec = self.client().executeIfFound("GET", DockerPath.of("exec", id, "json"));
+			if (exec != null && exec.path("Running").asBoolean(false)
+					&& exec.at("/ProcessConfig/entrypoint").asString("").equals(words.getFirst())
+					&& DockerFormat.texts(exec.at("/ProcessConfig/arguments")).equals(words.subList(1, words.size()))) {
+				throw DataHost.refusal("An earlier dump still runs in " + container.name() + ", as 'docker top "
+						+ container.name() + "' shows: wait for its end, or end its session in the database");
+			}
+		}
 	}
 
 	/** Refuses to leave out a folder in which the backup knows of other files. */

@@ -46,8 +46,8 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 			RestoreSelection choice, List<String> written, Consumer<String> errors) {
 		List<Dump> dumps = new ArrayList<>();
 		for (Dump dump : of(manifest)) {
-			String reason = !choice.starts() ? "only --start loads it"
-					: (project.containerOf(dump) == null) ? "its container is no service of the project"
+			String reason = (project.containerOf(dump) == null || project.project() == null) ? "the archive cannot start its container"
+					: !choice.starts() ? "only --start loads it"
 							: dump.replaces().stream().allMatch((tree) -> isNew(tree, written, choice)) ? null
 									: "its storage is left out or shared, and can have data";
 			if (reason == null) {
@@ -71,6 +71,8 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 								+ " has files, over which the dump would be loaded: move them away");
 					}
 				});
+			// the restore of the folders takes a survey of its own
+			HelperContainer.of(unpacked.host(), work, "survey").close();
 		}
 		return new DumpRestore(unpacked, dumps, project.services());
 	}

@@ -72,7 +72,7 @@ record HostRestore(BackupFilter.Services services) {
 				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
 				project.storeSnapshots(manifest, helper);
 				if (copy != null) {
-					copy.prepare(helper);
+					copy.prepare(helper, warnings::add);
 				}
 				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
 						data.volumes().stream().map(DockerObject::name).toList(),

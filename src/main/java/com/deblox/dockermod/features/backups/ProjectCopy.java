@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.backups;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.features.compose.IsolatedModel;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
@@ -67,6 +70,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	/** The trees of its dumps, by their trees in the archive. */
 	private final Map<String, String> dumps = new LinkedHashMap<>();
 
+	private final List<String> warnings = new ArrayList<>();
+
 	private ProjectCopy(JsonNode saved, SavedProject original, RestoreSelection choice,
 			BackupFilter.Services services) {
 		this.saved = saved;
@@ -93,6 +98,14 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			.filter((left) -> !BackupTrailer.matches(saved, left)
 					&& !saved.path("mounts").findValuesAsString("source").contains(left))
 			.toList(), "the archive");
+		if (!restore.services()
+			.resources()
+			.nodes(ResourceEntry.Kind.VOLUME, choice.copy() + "_" + IsolatedModel.FOLDERS)
+			.isEmpty()) {
+			throw DataHost.refusal("Nothing was restored, because there is a copy " + choice.copy()
+					+ " already: remove it with 'docker compose -p " + choice.copy()
+					+ " down --volumes', or choose another name");
+		}
 		ProjectCopy copy = new ProjectCopy(saved, original, choice, restore.services());
 		Map<String, Secret> secrets = new HashMap<>(copy.services.secrets().of("", original.name()));
 		secrets.putAll(copy.services.secrets().of("", copy.name));
@@ -113,11 +126,20 @@ final class ProjectCopy implements IsolatedModel.Sources {
 
 	private void describe(IsolatedModel model, List<SavedContainer> containers) {
 		Map<String, String> keys = new TreeMap<>(model.volumes());
+		keys.forEach((key, volume) -> {
+			if (treeOf(volume).isEmpty() && this.saved.path("mounts").findValuesAsString("source").contains(volume)
+					&& !this.choice.leave().contains(volume)) {
+				this.warnings
+					.add("The volume " + this.name + "_" + key + " is empty, because the backup lacks " + volume + ".");
+			}
+		});
 		keys.put(FileVolumes.WRITTEN, this.original.name() + "_" + FileVolumes.WRITTEN);
 		keys.forEach((key, volume) -> treeOf(volume).ifPresent((tree) -> addVolume(tree, this.name + "_" + key, key)));
 		addVolume("folders", this.name + "_" + IsolatedModel.FOLDERS, IsolatedModel.FOLDERS);
 		Map<String, String> files = new LinkedHashMap<>(this.original.files());
 		files.put(FILE, model.isolate(this.choice.skipped()));
+		checkFree(ResourceEntry.Kind.VOLUME, "volume", model.keysOf("volumes"));
+		checkFree(ResourceEntry.Kind.NETWORK, "network", model.keysOf("networks"));
 		DeployOptions options = DeployOptions.of(files);
 		boolean isOnHost = this.original.layout().hasFilesOnHost();
 		files = new DeployOptions(List.of(FILE), isOnHost ? this.original.layout().envFiles() : options.envFiles(),
@@ -144,6 +166,17 @@ final class ProjectCopy implements IsolatedModel.Sources {
 				this.manifest.withArrayProperty(BackupTrailer.DUMPS).addPOJO(own);
 			});
 		}
+	}
+
+	/** Compose would use an existing object, with its data or its way out. */
+	private void checkFree(ResourceEntry.Kind kind, String noun, Collection<String> keys) {
+		keys.stream()
+			.map((key) -> this.name + "_" + key)
+			.filter((taken) -> !this.services.resources().nodes(kind, taken).isEmpty())
+			.forEach((taken) -> {
+				throw DataHost.refusal("Nothing was restored, because the " + noun + " " + taken
+						+ " exists: remove it if nobody needs it, or choose another name for the copy");
+			});
 	}
 
 	private Optional<String> treeOf(String volume) {
@@ -207,7 +240,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	}
 
 	/** Gives the unpacked data the names of the copy, and forgets an earlier copy. */
-	void prepare(HelperContainer unpacked) {
+	void prepare(HelperContainer unpacked, Consumer<String> warn) {
+		this.warnings.forEach(warn);
 		Map<String, String> trees = new LinkedHashMap<>(this.dumps);
 		this.volumes.forEach((tree, volume) -> trees.put(tree, HostVolumes.tree(volume)));
 		unpacked

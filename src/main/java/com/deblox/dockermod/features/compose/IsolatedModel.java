@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.compose;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -117,6 +118,11 @@ public final class IsolatedModel {
 			.asYaml(this.model.retain("services", "volumes", "networks", "configs", "secrets").toPrettyString()) + "\n";
 	}
 
+	/** Returns the keys of the copy's {@code volumes} or {@code networks}. */
+	public Collection<String> keysOf(String section) {
+		return this.model.path(section).propertyNames();
+	}
+
 	private void check(String name, JsonNode service) {
 		REFUSED.stream()
 			.filter((key) -> service.path(key).asBoolean(!service.path(key).isEmpty()))
@@ -128,6 +134,14 @@ public final class IsolatedModel {
 						|| (value.equals("host") && !key.equals("volumes_from")))
 				.forEach((value) -> refuse(name, "has " + key + ": " + value));
 		}
+		NAMESPACES.stream()
+			.flatMap((key) -> key.equals("volumes_from")
+					? service.path(key).valueStream().map((one) -> "service:" + one.asString(""))
+					: Stream.of(service.path(key).asString("")))
+			.filter((value) -> value.startsWith("service:"))
+			.map((value) -> value.split(":", -1)[1])
+			.filter((other) -> !this.model.path("services").has(other))
+			.forEach((other) -> refuse(name, "shares a namespace or volumes with " + other + ", which the copy lacks"));
 		service.path("cap_add")
 			.valueStream()
 			.map((capability) -> capability.asString("").toUpperCase(Locale.ROOT).replaceFirst("^CAP_", ""))
@@ -224,6 +238,8 @@ public final class IsolatedModel {
 		}
 		service.path("deploy").asObjectOpt().ifPresent((deploy) -> deploy.remove(List.of("placement", "labels")));
 		service.withObjectProperty("depends_on").retain(this.model.path("services").propertyNames());
+		service.withArrayProperty("links")
+			.removeIf((link) -> !this.model.path("services").has(link.asString("").split(":", -1)[0]));
 		// a label can ask any program that reads Docker's API for requests or jobs
 		service.withObjectProperty("labels").retain(Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES);
 		service.withObjectProperty("environment")

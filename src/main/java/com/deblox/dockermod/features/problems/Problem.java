@@ -171,8 +171,15 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
 				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
-				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null,
-				(this.kind == Kind.DEPLOY_FAILED) ? this.name.split(" ", 2)[0] : null);
+				(!this.output.isEmpty() && caller.owns(this.owner)) ? this.output : null, project());
+	}
+
+	/**
+	 * The name of a project can end with its host, and a volume's begins with its kind.
+	 */
+	private @Nullable String project() {
+		return (OF_PROJECTS.contains(this.kind) && this.kind != Kind.CHANGE_UNFINISHED
+				&& this.name.matches("\\S+( on \\S+)?")) ? this.name.split(" ", 2)[0] : null;
 	}
 
 	/** What one client sees of a problem. */

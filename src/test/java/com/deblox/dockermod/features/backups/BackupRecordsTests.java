@@ -56,7 +56,7 @@ class BackupRecordsTests {
 		recordsAt(0).note(SHOP, "");
 		assertThat(recordsAt(25).missing()).isEmpty();
 		assertThat(recordsAt(27).missing()).extracting(BackupRecords.Missing::last)
-			.containsExactly("its last complete backup is from 2030-01-01T00:00:00Z");
+			.containsExactly("the last complete backup of shop is from 2030-01-01T00:00:00Z");
 		this.containers.clear();
 		assertThat(recordsAt(27).missing()).isEmpty();
 	}

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,14 +141,17 @@ class DumpLabTests extends LabTests {
 		sh("books-db-1", "echo rows >/data/rows; echo kept >/conf/file");
 		dockermod(0, "backup", "books", "-o", tar());
 		assertThat(dockermod(1, "restore", tar(), "--as", "books").err()).contains("another name");
+		docker("network create taken_default");
+		assertThat(dockermod(1, "restore", tar(), "--as", "taken").err()).contains("network taken_default exists");
 		dockermod(0, "restore", tar(), "node3", "--as", "try");
 		assertThat(MoveLab.onDaemon("node3", "exec try-db-1 sh -c",
 				"echo $(cat /data/rows /conf/file); echo own >/conf/file"))
 			.isEqualTo("rows kept");
 		assertThat(this.folder.resolve("books/conf/file")).hasContent("kept");
-		assertThat(dockermod(1, "restore", tar(), "--as", "try").err()).contains("has containers on node3");
+		assertThat(dockermod(1, "restore", tar(), "--as", "try").err()).contains("there is a copy try already");
 		assertThat(dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out()).contains("1 of 1");
 		done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
+		await(30).until(() -> !(node2.send("GET", "/volumes").text() + node2.send("GET", "/networks").text()).contains("try_"));
 
 		sh("books-db-1", "echo damaged >/data/rows");
 		Files.delete(Path.of(tar()));
@@ -155,6 +160,35 @@ class DumpLabTests extends LabTests {
 				"exit code 1");
 		assertThat(MoveLab.containers("node2")).isEmpty();
 		assertThat(MoveLab.volumes("node2")).isEmpty();
+	}
+
+	@Test
+	@Tag("release-variants")
+	void dumpReplacesTheFolderThatALabelNamesAndNeverLoadsOverFiles() throws IOException {
+		String compose = """
+				services:
+				  db: {%s, volumes: ['./conf:/d'], labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows'%s}}
+				""";
+		deploy(compose.formatted(IDLE, ""));
+		assertThat(dockermod(1, "backup", "books", "--stop", "-o", tar()).err()).contains("to one of [/d]");
+		Path books = MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
+		dockermod(0, "deploy", "--pull", "never", "--project-directory", books.toString());
+		sh("books-db-1", "mkfifo /d/rows");
+		MoveLab.onDaemon("node1", "exec -d books-db-1 sleep 1000");
+		CompletableFuture<Dockermod> first = CompletableFuture
+			.supplyAsync(() -> Dockermod.run(node1, "backup", "books", "-o", tar()), Thread::startVirtualThread);
+		await(60).until(() -> sh("books-db-1", "ps").contains("cat /d/rows"));
+		assertThat(dockermod(1, "backup", "books", "-o", tar() + ".2").err()).contains("An earlier dump still runs");
+		assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +books .*An earlier dump");
+		sh("books-db-1", "echo rows >/d/rows");
+		assertThat(first).succeedsWithin(Duration.ofMinutes(2)).matches((backup) -> backup.status() == 0);
+
+		dockermod(0, "projects", "remove", "books");
+		await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
+		assertThat(dockermod(1, "restore", tar(), "--start").err()).contains("conf on node1 has files");
+		FileSystemUtils.deleteRecursively(books.resolve("conf"));
+		dockermod(0, "restore", tar(), "--start");
+		assertThat(books.resolve("conf/rows")).hasContent("rows");
 	}
 
 	@Test
@@ -170,6 +204,10 @@ class DumpLabTests extends LabTests {
 				.docker(node1, "run", "-d", "--name", "anns", "-u", "70", "-l",
 						"dockermod.backup.dump=[\"id\", \"-u\"]", "-l", "dockermod.backup.load=cat", "busybox", "sleep",
 						"1000"));
+			docker("run -d --name folder -v " + this.folder + "/data:/data busybox sleep 1000");
+			assertThat(dockermod(4, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out())
+				.containsPattern("container +anns on node. +complete")
+				.containsPattern("container +folder on node. +failed");
 			dockermod(0, "backup", "anns", "-o", tar());
 			assertThat(Lab.execute(List.of("tar", "-xOf", tar(), "dumps/anns")).strip()).isEqualTo("70");
 		}

@@ -24,13 +24,15 @@ class IsolatedModelTests {
 			'network_mode': 'host'                                      | has network_mode: host
 			'pid': 'container:shop-db-1'                                | has pid: container:shop-db-1
 			'volumes_from': ['container:shop-db-1']                     | has volumes_from: container:shop-db-1
+			'network_mode': 'service:vpn'                               | shares a namespace or volumes with vpn
 			'devices': [{'source': '/dev/sda'}]                         | has devices
 			'cap_add': ['cap_sys_admin']                                | has the capability SYS_ADMIN
 			'post_start': [{'privileged': true}]                        | has a privileged hook
 			'volumes': [{'type': 'bind', 'source': '/run/docker.sock'}] | mounts /run/docker.sock
 			""")
 	void isolateWhenServiceReachesItsHostRefusesUnlessItIsSkipped(String setting, String reason) {
-		String model = "{'services': {'web': {" + setting + "}, 'job': {'depends_on': {'web': {}}}}}";
+		String model = "{'services': {'web': {" + setting
+				+ "}, 'job': {'depends_on': {'web': {}}, 'links': ['web:site']}}}";
 		assertThatThrownBy(() -> isolate(model)).hasMessageContaining("The service web " + reason)
 			.hasMessageEndingWith("--skip web");
 		assertThat(isolate(model, "web").toString()).doesNotContain("web");
