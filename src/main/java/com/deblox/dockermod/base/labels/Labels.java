@@ -96,6 +96,9 @@ public final class Labels {
 	/** The paths of the mounts whose content the dump replaces, separated by commas. */
 	public static final String DUMP_REPLACES = "dockermod.backup.replaces";
 
+	/** Marks the containers and volumes of the copy that a restore has started. */
+	public static final String COPY = "dockermod.backup.copy";
+
 	/** The journal of a move from this host, as JSON. */
 	public static final String MOVE = "dockermod.move";
 

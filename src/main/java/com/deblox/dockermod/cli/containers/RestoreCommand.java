@@ -92,6 +92,13 @@ public final class RestoreCommand implements Callable<Integer> {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"The project is not started, because the node has an older version of DockerMod: run 'docker compose up -d'");
 		}
+		printStart(result);
+		boolean isComplete = result.path("complete").asBoolean(true)
+				&& this.start == result.path("started").asBoolean(false);
+		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	private void printStart(JsonNode result) {
 		CliJson.texts(result, "loaded").forEach((name) -> this.parent.out().printNow(name + " has loaded its dump."));
 		if (result.path("started").asBoolean(false)) {
 			this.parent.out()
@@ -103,9 +110,6 @@ public final class RestoreCommand implements Callable<Integer> {
 				.printNow(
 						"To remove the copy with its data, run 'docker compose -p " + this.copy + " down --volumes'.");
 		}
-		boolean isComplete = result.path("complete").asBoolean(true)
-				&& this.start == result.path("started").asBoolean(false);
-		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
 	private JsonNode send(InputStream archive) {

@@ -85,6 +85,15 @@ public final class Holds {
 			});
 	}
 
+	/** Refuses a change that takes no hold, while one of a kind has its things. */
+	public void checkFreeOf(ProjectChange.Kind kind, ProjectChange change) {
+		all().filter((other) -> other.change().kind() == kind && blocks(other, change))
+			.findFirst()
+			.ifPresent((other) -> {
+				throw refusal(other, change);
+			});
+	}
+
 	/** Returns the changes that their nodes have tried to end, in vain so far. */
 	public List<HoldRecord> troubled() {
 		return this.store.all().filter((one) -> !one.trouble().isEmpty() && stateOf(one).isPresent()).toList();

@@ -34,7 +34,8 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 		List<String> networks, @Nullable List<String> files) {
 
 	/** The labels that the index stores. */
-	public static final Set<String> LABELS = Set.of(Caller.OWNER, Labels.PROJECT, Labels.SERVICE, Labels.HOME);
+	public static final Set<String> LABELS = Set.of(Caller.OWNER, Labels.PROJECT, Labels.SERVICE, Labels.HOME,
+			Labels.COPY);
 
 	/**
 	 * The key among the labels of an entry that names the node from whose disk the

@@ -88,6 +88,12 @@ public final class BackupFilter implements EngineFilter {
 		List<HoldScope> held = (modeOf(request) == BackupMode.STOP) ? plan.scopes(services.scopes(), toStop)
 				: List.of();
 		services.holds().checkFree(ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(), held));
+		if (!plan.dumps().isEmpty()) {
+			// the database can have only a part of its dump
+			services.holds()
+				.checkFreeOf(ProjectChange.Kind.RESTORE, ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(),
+						plan.scopes(services.scopes(), List.of())));
+		}
 		return plan.summary(host, services.placement()::isShared, services.images(), services.projectBackups(), toStop,
 				held);
 	}

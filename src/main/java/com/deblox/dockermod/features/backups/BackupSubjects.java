@@ -49,8 +49,8 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
-	/** The labels of the volumes that the nodes keep for themselves. */
-	private static final List<String> OF_NODES = List.of(Labels.HELPER, Labels.MOVED, Labels.BUILDER);
+	/** The labels of the volumes that the nodes keep for themselves, and of copies. */
+	private static final List<String> OF_NODES = List.of(Labels.HELPER, Labels.MOVED, Labels.BUILDER, Labels.COPY);
 
 	/**
 	 * Returns the projects with containers, from memory. The copies of a restore are not
@@ -74,8 +74,7 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	Stream<Found> projectsOf(String project) {
 		List<ContainerEntry> all = this.containers.byProject(project);
 		String name = all.isEmpty() ? "" : all.getFirst().labels().getOrDefault(Labels.PROJECT, "");
-		if (all.isEmpty() || all.stream().anyMatch(BackupSubjects::runsNode)
-				|| (all.getFirst().owner() == null && isCopy(name))) {
+		if (all.isEmpty() || all.stream().anyMatch(BackupSubjects::runsNode) || isCopy(name, all)) {
 			return Stream.empty();
 		}
 		boolean isOne = all.stream().map(ContainerEntry::home).distinct().count() == 1;
@@ -92,12 +91,14 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 		return container != null && container.labels().containsKey(Labels.RUNS_NODE);
 	}
 
-	private boolean isCopy(String project) {
+	/** The label alone could come from an image, and the volume from an earlier copy. */
+	private boolean isCopy(String project, List<ContainerEntry> containers) {
 		String marker = project + "_" + IsolatedModel.FOLDERS;
-		return this.resources.nodes(ResourceEntry.Kind.VOLUME, marker)
-			.stream()
-			.flatMap((node) -> Stream.ofNullable(this.resources.volume(marker, node)))
-			.anyMatch((volume) -> volume.owner() == null);
+		return containers.stream().allMatch((one) -> one.owner() == null && one.labels().containsKey(Labels.COPY))
+				&& this.resources.nodes(ResourceEntry.Kind.VOLUME, marker)
+					.stream()
+					.flatMap((node) -> Stream.ofNullable(this.resources.volume(marker, node)))
+					.anyMatch((volume) -> volume.owner() == null);
 	}
 
 	/**
@@ -189,9 +190,9 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 		String project = volume.label(Labels.PROJECT);
 		return OF_NODES.stream().noneMatch(volume::hasLabel) && !HostVolumes.hasProjectFiles(volume)
 				&& !volume.option("type").equals("tmpfs")
-				&& (project.isEmpty() || (!(volume.owner().isEmpty() && isCopy(project)) && this.containers
+				&& (project.isEmpty() || this.containers
 					.byProject(ContainerEntry.project(project, volume.owner().isEmpty() ? null : volume.owner()))
-					.isEmpty()));
+					.isEmpty());
 	}
 
 	private Map<NodeName, JsonNode> ask(DockerPath path, RequestContext context) {

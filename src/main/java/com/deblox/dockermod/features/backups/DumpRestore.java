@@ -46,7 +46,8 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 			RestoreSelection choice, List<String> written, Consumer<String> errors) {
 		List<Dump> dumps = new ArrayList<>();
 		for (Dump dump : of(manifest)) {
-			String reason = (project.containerOf(dump) == null || project.project() == null) ? "the archive cannot start its container"
+			String reason = (project.containerOf(dump) == null || project.project() == null)
+					? "the archive cannot start its container"
 					: !choice.starts() ? "only --start loads it"
 							: dump.replaces().stream().allMatch((tree) -> isNew(tree, written, choice)) ? null
 									: "its storage is left out or shared, and can have data";

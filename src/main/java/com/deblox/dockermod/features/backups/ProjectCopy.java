@@ -207,7 +207,9 @@ final class ProjectCopy implements IsolatedModel.Sources {
 				.addObject()
 				.put("Name", volume)
 				.putObject("Labels");
-			labels.put(Labels.PROJECT, this.name).put("com.docker.compose.volume", key.isEmpty() ? volume : key);
+			labels.put(Labels.COPY, "true")
+				.put(Labels.PROJECT, this.name)
+				.put("com.docker.compose.volume", key.isEmpty() ? volume : key);
 		}
 		return Objects.requireNonNullElse(earlier, volume);
 	}

@@ -93,7 +93,7 @@ record RestoreJournal(ProjectChange change, String request, List<String> volumes
 		for (ContainerSummary row : rows) {
 			if (!isPlaceholder(row) && row.volumes().anyMatch(volume::equals)) {
 				throw DataHost.refusal(row.name() + " uses the volume " + volume
-						+ ", which an unfinished restore may have left empty: "
+						+ ", which an unfinished restore may have left empty or half loaded: "
 						+ "remove that container with 'docker rm -f' and repeat the restore, or keep all as it is with 'docker rm -f "
 						+ helper.name() + "'");
 			}

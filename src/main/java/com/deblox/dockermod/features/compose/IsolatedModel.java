@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class IsolatedModel {
 
-	/** The key of the volume that has the copy's folders. It also marks a copy. */
+	/** The key of the volume that has the copy's folders. Each copy has it. */
 	public static final String FOLDERS = "dockermod-copy";
 
 	/** What ties a service to the original, or makes other programs act on it. */
@@ -99,6 +99,7 @@ public final class IsolatedModel {
 			}
 		});
 		volumes.putObject(FOLDERS);
+		volumes.forEach((volume) -> volume.withObjectProperty("labels").put(Labels.COPY, "true"));
 		ObjectNode networks = this.model.withObjectProperty("networks");
 		networks.putObject("default");
 		List.copyOf(networks.propertyNames()).forEach((key) -> {
@@ -241,7 +242,9 @@ public final class IsolatedModel {
 		service.withArrayProperty("links")
 			.removeIf((link) -> !this.model.path("services").has(link.asString("").split(":", -1)[0]));
 		// a label can ask any program that reads Docker's API for requests or jobs
-		service.withObjectProperty("labels").retain(Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES);
+		service.withObjectProperty("labels")
+			.retain(Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES)
+			.put(Labels.COPY, "true");
 		service.withObjectProperty("environment")
 			.properties()
 			.removeIf((variable) -> MountedFiles.LEAVING.stream().anyMatch(variable.getKey()::startsWith));

@@ -142,7 +142,7 @@ final class DraftChecker {
 				loaded.findings());
 		new MissingData(this.files, project, loaded).report(order, context);
 		checkOutside(project, order, loaded.findings(), context);
-		checkMovedFiles(project, loaded);
+		FolderMounts.checkMoved(project, loaded);
 		checkFolder(project, order, loaded.findings());
 		EnvReferences references = new EnvReferences(draft.files());
 		checkEnvFiles(references, order, loaded.findings());
@@ -235,26 +235,6 @@ final class DraftChecker {
 				.forEach((name) -> loaded.findings()
 					.add(true, "The service " + step.service() + " must wait, and its old container would get the new "
 							+ name + ": leave that file as it was, or deploy when all hosts are back.")));
-	}
-
-	/**
-	 * Objects if a container with changed files has moved to another host. It mounts a
-	 * copy of the folder there, and a deploy changes only the folder of the home.
-	 */
-	private static void checkMovedFiles(ProjectId project, Loaded loaded) {
-		loaded.goal()
-			.outdated()
-			.stream()
-			.flatMap((service) -> loaded.containers().getOrDefault(service, List.of()).stream())
-			.filter((row) -> !ProjectContainers.nodeOf(row).value().equals(project.node()))
-			.forEach((row) -> row.mounts()
-				.filter((mount) -> !mount.isVolume()
-						&& UnixPaths.isIn(mount.source(), List.of(loaded.layout().folder())))
-				.forEach((mount) -> loaded.findings()
-					.add(true,
-							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
-									+ ", and the changed files are on " + project.node()
-									+ ": copy them there, unless both hosts share the folder.")));
 	}
 
 	/** Loads the model of some files, without a check. */

@@ -53,6 +53,26 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 			.toList();
 	}
 
+	/**
+	 * Objects if a container with changed files has moved to another host. It mounts a
+	 * copy of the folder there, and a deploy changes only the folder of the home.
+	 */
+	static void checkMoved(ProjectId project, DraftChecker.Loaded loaded) {
+		loaded.goal()
+			.outdated()
+			.stream()
+			.flatMap((service) -> loaded.containers().getOrDefault(service, List.of()).stream())
+			.filter((row) -> !ProjectContainers.nodeOf(row).value().equals(project.node()))
+			.forEach((row) -> row.mounts()
+				.filter((mount) -> !mount.isVolume()
+						&& UnixPaths.isIn(mount.source(), List.of(loaded.layout().folder())))
+				.forEach((mount) -> loaded.findings()
+					.add(true,
+							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
+									+ ", and the changed files are on " + project.node()
+									+ ": copy them there, unless both hosts share the folder.")));
+	}
+
 	/** Returns the output lines for the client. */
 	List<String> save(DeployRun run, String change) {
 		return compare(run.project(), run.order(), run.model(), (tree, diff, dropped) -> {

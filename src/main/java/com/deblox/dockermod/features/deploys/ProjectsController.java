@@ -115,7 +115,7 @@ class ProjectsController {
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")
-	Map<String, List<Projects.Deployed>> deploys(@PathVariable String name,
+	Map<String, List<Deployed>> deploys(@PathVariable String name,
 			@RequestParam(required = false) @Nullable String node, @RequestParam(required = false) @Nullable Long files,
 			@RequestParam(required = false) @Nullable Long logs, @RequestParam(defaultValue = "false") boolean all,
 			HttpServletRequest request) {

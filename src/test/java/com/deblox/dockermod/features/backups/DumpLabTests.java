@@ -151,7 +151,8 @@ class DumpLabTests extends LabTests {
 		assertThat(dockermod(1, "restore", tar(), "--as", "try").err()).contains("there is a copy try already");
 		assertThat(dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out()).contains("1 of 1");
 		done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
-		await(30).until(() -> !(node2.send("GET", "/volumes").text() + node2.send("GET", "/networks").text()).contains("try_"));
+		await(30).until(
+				() -> !(node2.send("GET", "/volumes").text() + node2.send("GET", "/networks").text()).contains("try_"));
 
 		sh("books-db-1", "echo damaged >/data/rows");
 		Files.delete(Path.of(tar()));
@@ -189,6 +190,28 @@ class DumpLabTests extends LabTests {
 		FileSystemUtils.deleteRecursively(books.resolve("conf"));
 		dockermod(0, "restore", tar(), "--start");
 		assertThat(books.resolve("conf/rows")).hasContent("rows");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void databaseThatLoadsItsDumpIsNotSavedAndANamesakeOfACopyIs() throws IOException {
+		deploy("""
+				services:
+				  db: {%s, volumes: [/d], labels: {dockermod.backup.dump: echo rows, dockermod.backup.load: 'cat >/d/rows; until rm /go; do sleep 0.2; done'}}
+				"""
+			.formatted(IDLE));
+		dockermod(0, "backup", "books", "-o", tar());
+		CompletableFuture<Dockermod> restore = CompletableFuture
+			.supplyAsync(() -> Dockermod.run(node1, "restore", tar(), "--as", "try"), Thread::startVirtualThread);
+		await(120).until(() -> lab.docker("node1", "exec", "try-db-1", "cat", "/d/rows").exit() == 0);
+		assertThat(dockermod(1, "backup", "try", "-o", tar() + ".2").err()).contains("The restore of try");
+		sh("try-db-1", "touch /go");
+		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() == 0);
+		done(lab.docker("node1", "compose", "-p", "try", "down"));
+		done(lab.compose("node1", MoveLab.project(this.folder, "try", "services: {web: {%s}}".formatted(IDLE)), "up",
+				"-d"));
+		assertThat(dockermod(0, "backup", "--all", "--dry-run", "-o", this.folder.toString()).out())
+			.containsPattern("project +try +complete");
 	}
 
 	@Test

@@ -67,7 +67,7 @@ class IsolatedModelTests {
 				"srv/disk", "srv/key");
 		assertThat(copy.at("/services/web/volumes").findValuesAsString("target")).containsExactly("/a", "/c", "/d",
 				"/run/secrets/key");
-		assertThat(copy.path("volumes")).hasSize(3).allMatch(JsonNode::isEmpty);
+		assertThat(copy.path("volumes")).hasSize(3).allMatch((volume) -> volume.size() == 1 && volume.has("labels"));
 		assertThat(copy.findValuesAsString("file")).containsExactly("/copy/stored/site");
 	}
 
