@@ -70,9 +70,6 @@ public enum Capability {
 	/** It can start a project that it has restored. */
 	RESTORE_STARTS,
 
-	/** It can restore a project under another name. */
-	RESTORE_COPIES,
-
 	/** It can leave out a part of a folder in a restore. */
 	RESTORE_SUBFOLDERS,
 
@@ -89,7 +86,10 @@ public enum Capability {
 	HOLDS,
 
 	/** It reports the middlewares of its containers, and gives them to its proxy. */
-	MIDDLEWARES;
+	MIDDLEWARES,
+
+	/** It can restore a project under another name. */
+	RESTORE_COPIES;
 
 	/** The member attribute with the names, separated by commas. */
 	static final String ATTRIBUTE = "dockermod.capabilities";
