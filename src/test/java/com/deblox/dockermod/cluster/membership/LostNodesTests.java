@@ -115,8 +115,7 @@ class LostNodesTests {
 		NodeName name = new NodeName(addLostNode());
 		node.pool.setRegistered(name, false);
 		awaitLoss(name);
-		clock.goOn(TestNode.RETENTION.plusMillis(1));
-		awaitForgotten(name);
+		awaitForgottenLater(name);
 	}
 
 	@Test
@@ -130,8 +129,7 @@ class LostNodesTests {
 		awaitLoss(name);
 		node.lostNodes.checkRetention();
 		assertThat(node.nodes.isForgotten(name)).as("it can be a clone that restarts").isFalse();
-		clock.goOn(TestNode.RETENTION.plusMillis(1));
-		awaitForgotten(name);
+		awaitForgottenLater(name);
 	}
 
 	/** A node has a new member id after a merge, and writes a new record then. */
@@ -184,6 +182,15 @@ class LostNodesTests {
 	/** The event of an earlier write can hide the time of the loss for a moment. */
 	private static void awaitForgotten(NodeName name) {
 		await().until(() -> {
+			node.lostNodes.checkRetention();
+			return node.nodes.isForgotten(name);
+		});
+	}
+
+	/** A loss whose time was hidden gets a new time, so the clock keeps going. */
+	private static void awaitForgottenLater(NodeName name) {
+		await().until(() -> {
+			clock.goOn(TestNode.RETENTION.plusMillis(1));
 			node.lostNodes.checkRetention();
 			return node.nodes.isForgotten(name);
 		});
