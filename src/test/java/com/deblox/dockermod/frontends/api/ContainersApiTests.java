@@ -105,7 +105,7 @@ class ContainersApiTests extends ServedApi {
 					sort=size                | 400 | it must be one of created, image, name, node, state
 					sort=--name              | 400 | it must be one of created, image, name, node, state
 					state=alive              | 400 | it must be one of created, dead, exited, paused, removing, restarting, running
-					label=app%3Dweb          | 400 | the index keeps com.docker.compose.project, com.docker.compose.service, dockermod.home, dockermod.owner
+					label=app%3Dweb          | 400 | the index keeps com.docker.compose.project, com.docker.compose.service, dockermod.backup.copy, dockermod.home, dockermod.owner
 					node=nowhere             | 404 | No such node: nowhere. The nodes are: node1
 					all=true                 | 400 | knows id, image, label, limit, name, node, offset, q, sort, state
 					id=c1                    | 400 | The parameter "id" is "c1": it must be a full id, of 64 characters
