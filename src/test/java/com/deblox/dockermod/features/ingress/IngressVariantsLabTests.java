@@ -120,7 +120,10 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 	@Test
 	void deployIsRefusedWhileAProxyServesWithoutItsNode() {
 		run("ingress", "add", "node1", "node3");
+		// a replica on node3 would cause another refusal first
+		run("drain", "node3");
 		deploy("one");
+		run("undrain", "node3");
 		serve("plain", "node1", this.shop + "/api", "--expose 80");
 		await(60).until(() -> run("domains").contains("plain"));
 		breaks("stop", "node3");
