@@ -6,11 +6,12 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.DockerModApplication;
+import com.deblox.dockermod.base.shutdown.Restart;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -22,18 +23,18 @@ final class CrowdMain {
 
 	static final String DONE = "The crowd has done this.";
 
+	private static final Map<String, ConfigurableApplicationContext> nodes = new ConcurrentHashMap<>();
+
 	private CrowdMain() {
 	}
 
 	static void main(String[] arguments) {
-		Map<String, ConfigurableApplicationContext> nodes = new HashMap<>();
 		PrintStream out = System.out;
 		try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
 			for (String line = in.readLine(); line != null; line = in.readLine()) {
 				String[] words = line.split("\t", -1);
 				if (words.length > 1) {
-					nodes.put(words[0], SpringApplication.run(DockerModApplication.class,
-							Arrays.copyOfRange(words, 1, words.length)));
+					start(words[0], Arrays.copyOfRange(words, 1, words.length));
 				}
 				else {
 					Objects.requireNonNull(nodes.remove(words[0])).close();
@@ -46,6 +47,16 @@ final class CrowdMain {
 		}
 		// the threads of the nodes would keep the process alive
 		Runtime.getRuntime().halt(1);
+	}
+
+	/** The node has the last resort of one with a process of its own. */
+	private static void start(String name, String[] settings) {
+		ConfigurableApplicationContext node = SpringApplication.run(DockerModApplication.class, settings);
+		nodes.put(name, node);
+		node.getBean(Restart.class).allow(() -> {
+			node.close();
+			start(name, settings);
+		});
 	}
 
 }

@@ -21,6 +21,11 @@ final class Split {
 
 	private static final Duration LIMIT = Duration.ofMinutes(2);
 
+	/** A round that has missed its limit goes on, to show whether restarts end it. */
+	private static final Duration OVERTIME = Duration.ofMinutes(5);
+
+	private static final Duration REPORTS = Duration.ofSeconds(20);
+
 	private static final Duration INTERVAL = Duration.ofMillis(250);
 
 	private static final Duration SETTLED = Duration.ofSeconds(10);
@@ -39,7 +44,7 @@ final class Split {
 
 	void run(int rounds) throws IOException {
 		Out.line("DOCKERMOD_SEED=" + this.seed + " repeats these pauses.");
-		Out.row("paused", List.of("whole, s", "lists, s"));
+		Out.row("paused", List.of("whole, s", "lists, s", "CPU, s"));
 		for (int round = 0; round < rounds; round++) {
 			Set<Long> pids = new TreeSet<>();
 			if (round % 3 != 1) {
@@ -80,25 +85,45 @@ final class Split {
 
 	/** After a short pause, a node can be lost only when it has woken up. */
 	private void measureReturn(String name) throws IOException {
-		double resumed = Time.now();
-		double whole;
+		List<ScaleNode> nodes = this.fleet.nodes();
+		ProcessUsage resumed = ProcessUsage.read(nodes);
+		ProcessUsage untilWhole;
 		double right;
 		do {
-			for (String obstacle = obstacle(); obstacle != null; obstacle = obstacle()) {
-				if (Time.now() - resumed > LIMIT.toSeconds()) {
-					throw new IOException("Two minutes after the pause of " + name + ", " + obstacle);
-				}
-				Time.pause(INTERVAL);
-			}
-			whole = Time.now();
-			right = new Indexes(this.fleet).await();
+			awaitWhole(name, resumed);
+			untilWhole = ProcessUsage.read(nodes).since(resumed);
+			right = new Indexes(this.fleet).await() - resumed.seconds();
 		}
 		// after a long wait for the lists, the cluster can have been split in between
-		while (obstacle() != null || (right - whole > SETTLED.toSeconds() && whole - resumed <= LIMIT.toSeconds()));
-		Out.figures(name, whole - resumed, right - resumed);
-		if (whole - resumed > LIMIT.toSeconds()) {
+		while (obstacle() != null
+				|| (right - untilWhole.seconds() > SETTLED.toSeconds() && untilWhole.seconds() <= LIMIT.toSeconds()));
+		Out.figures(name, untilWhole.seconds(), right, processorTime(untilWhole));
+		if (untilWhole.seconds() > LIMIT.toSeconds()) {
 			throw new IOException("The cluster was whole only after more than two minutes");
 		}
+	}
+
+	/** Beyond the limit, the CPU use tells starved nodes from stuck ones. */
+	private void awaitWhole(String name, ProcessUsage resumed) throws IOException {
+		ProcessUsage reported = resumed;
+		for (String obstacle = obstacle(); obstacle != null; obstacle = obstacle()) {
+			double seconds = Time.now() - resumed.seconds();
+			if (seconds > LIMIT.plus(OVERTIME).toSeconds()) {
+				throw new IOException("Seven minutes after the pause of " + name + ", " + obstacle);
+			}
+			if (seconds > LIMIT.toSeconds() && Time.now() - reported.seconds() > REPORTS.toSeconds()) {
+				ProcessUsage now = ProcessUsage.read(this.fleet.nodes());
+				ProcessUsage used = now.since(reported);
+				Out.line("After " + Math.round(seconds) + " s, " + obstacle + ". The nodes use "
+						+ Out.number(processorTime(used) / used.seconds()) + " cores.");
+				reported = now;
+			}
+			Time.pause(INTERVAL);
+		}
+	}
+
+	private static double processorTime(ProcessUsage usage) {
+		return usage.nodes().values().stream().mapToDouble(ProcessUsage.Used::processor).sum();
 	}
 
 	/** Returns {@code null} if each node has all nodes. */
