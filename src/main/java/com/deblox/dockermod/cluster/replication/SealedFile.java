@@ -85,7 +85,7 @@ public final class SealedFile {
 	}
 
 	/** Adds texts to a file that {@link #isCurrent}. Of two with one name, both stay. */
-	synchronized boolean append(Map<String, String> texts) {
+	public synchronized boolean append(Map<String, String> texts) {
 		return isCurrent() && store(texts, true);
 	}
 

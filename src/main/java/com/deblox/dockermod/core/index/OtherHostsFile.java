@@ -1,12 +1,11 @@
 package com.deblox.dockermod.core.index;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
@@ -15,6 +14,7 @@ import com.deblox.dockermod.cluster.membership.NodePool;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.cluster.replication.ShardedMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -23,7 +23,10 @@ import tools.jackson.core.JacksonException;
  * Keeps the drains, the other hosts and their part of the index on this node's disk. So
  * the names of a host stay taken if it does not return from a stop of all hosts. Each
  * node has all this in memory, and a durable map would send and hold it once more.
- * Thread-safe.
+ * <p>
+ * To write 50,000 containers takes most of a second, and all nodes would do it at the
+ * same moment. So the file is a log: its first text has everything, and each further one
+ * the changes. Thread-safe.
  */
 final class OtherHostsFile implements AutoCloseable {
 
@@ -31,12 +34,11 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(OtherHostsFile.class);
 
-	/**
-	 * A change of the index waits this long for others, and longer in a large cluster.
-	 */
+	/** A change of the index waits this long for others. */
 	private static final Duration DELAY = Duration.ofSeconds(2);
 
-	private static final int CONTAINERS_PER_SECOND = 1000;
+	/** After a failed write, as on a full disk, each try writes the whole index. */
+	private static final Duration RETRY = Duration.ofSeconds(30);
 
 	private final Nodes nodes;
 
@@ -50,16 +52,21 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private final SealedFile file;
 
-	private final AtomicBoolean isIndexChanged = new AtomicBoolean();
+	private final IndexChanges changes = new IndexChanges();
 
-	/** Nothing reports a new secret. */
-	private final BackgroundTask task = BackgroundTask.of(NAME, this::save).every(Duration.ofMinutes(1));
+	/** Nothing reports a new secret. A long run would hold up other virtual threads. */
+	private final BackgroundTask task = BackgroundTask.of(NAME, this::save)
+		.every(Duration.ofMinutes(1))
+		.onPlatformThread();
 
 	private volatile KnownHosts saved = KnownHosts.NONE;
 
 	private volatile List<String> savedCopies = List.of();
 
-	private volatile Duration delay = DELAY;
+	private volatile boolean hasFailed;
+
+	/** The characters that further texts may have: at first as many as the first text. */
+	private int room;
 
 	OtherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
 			ShardedMap<ResourceEntry> resources, Set<String> ownCopies, SealedFile file) {
@@ -76,31 +83,40 @@ final class OtherHostsFile implements AutoCloseable {
 		if (!this.file.isStored()) {
 			return;
 		}
-		this.file.read().forEach(this::restore);
-		this.task.start();
+		restore(this.file.read());
 		this.nodes.addListener(() -> {
 			if (!this.pool.known().equals(this.saved)) {
 				this.task.wake();
 			}
 		});
 		this.containers.addListener((id, before, now) -> {
-			if (before == null || now == null
-					|| !StoredHosts.Container.of(before).equals(StoredHosts.Container.of(now))) {
-				indexChanged();
+			StoredHosts.Container former = (before != null) ? StoredHosts.Container.of(before) : null;
+			StoredHosts.Container present = (now != null) ? StoredHosts.Container.of(now) : null;
+			if (!Objects.equals(former, present)) {
+				indexChanged(former, present);
 			}
 		});
-		this.resources.addListener((key, before, now) -> indexChanged());
+		this.resources
+			.addListener((key, before, now) -> indexChanged((before != null) ? StoredHosts.Resource.of(before) : null,
+					(now != null) ? StoredHosts.Resource.of(now) : null));
+		this.task.start();
 	}
 
-	private void indexChanged() {
-		if (!this.isIndexChanged.getAndSet(true)) {
-			this.task.wakeAfter(this.delay);
+	private void indexChanged(StoredHosts.@Nullable Entry before, StoredHosts.@Nullable Entry now) {
+		StoredHosts.Entry entry = (now != null) ? now : before;
+		if (entry != null && !entry.node().equals(this.nodes.self().value())) {
+			this.changes.add(before, now);
 		}
+		// also for this host's containers, with which the own copies change
+		this.task.wakeAfter(this.hasFailed ? RETRY : DELAY);
 	}
 
-	private void restore(String text) {
+	private void restore(List<String> texts) {
+		if (texts.isEmpty()) {
+			return;
+		}
 		try {
-			StoredHosts stored = StoredHosts.decode(text);
+			StoredHosts stored = StoredHosts.decode(texts);
 			this.saved = stored.known();
 			this.ownCopies.addAll(stored.ownCopies());
 			for (NodeName host : this.pool.remember(stored.known())) {
@@ -129,11 +145,30 @@ final class OtherHostsFile implements AutoCloseable {
 	private synchronized void save() {
 		KnownHosts known = this.pool.known();
 		List<String> copies = this.ownCopies.stream().sorted().toList();
-		boolean isOutdated = this.isIndexChanged.getAndSet(false) || !copies.equals(this.savedCopies)
+		StoredHosts changed = this.changes.take(known, copies);
+		boolean isOutdated = changed == null || changed.hasIndex() || !copies.equals(this.savedCopies)
 				|| !this.file.isCurrent();
-		if (known.equals(this.saved) && (!isOutdated || known.equals(KnownHosts.NONE))) {
+		if (known.equals(this.saved) && !isOutdated) {
 			return;
 		}
+		if (known.equals(this.saved) && known.equals(KnownHosts.NONE)) {
+			// the file lacks these changes now
+			this.room = 0;
+		}
+		else if ((changed != null && append(changed)) || rewrite(known, copies)) {
+			this.saved = known;
+			this.savedCopies = copies;
+		}
+	}
+
+	private boolean append(StoredHosts changed) {
+		String text = changed.encode();
+		this.room -= text.length();
+		return this.room > 0 && this.file.append(Map.of(NAME, text));
+	}
+
+	private boolean rewrite(KnownHosts known, List<String> copies) {
+		this.room = 0;
 		NodeName self = this.nodes.self();
 		StoredHosts stored = new StoredHosts(known,
 				this.containers.values()
@@ -146,23 +181,19 @@ final class OtherHostsFile implements AutoCloseable {
 					.filter((one) -> !one.node().equals(self))
 					.map(StoredHosts.Resource::of)
 					.toList(),
-				copies);
-		this.delay = DELAY.plusSeconds(stored.containers().size() / CONTAINERS_PER_SECOND);
-		try {
-			if (this.file.write(Map.of(NAME, stored.encode()))) {
-				this.saved = known;
-				this.savedCopies = copies;
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+				copies, null);
+		String text = stored.encode();
+		this.room = text.length();
+		this.hasFailed = !this.file.write(Map.of(NAME, text));
+		return !this.hasFailed;
 	}
 
+	/** Leaves a single text, which is what older versions expect. */
 	@Override
 	public void close() {
 		this.task.closeWithoutInterrupt();
 		if (this.file.isStored()) {
+			this.changes.overflow();
 			save();
 		}
 	}

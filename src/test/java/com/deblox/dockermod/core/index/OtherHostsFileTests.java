@@ -1,8 +1,13 @@
 package com.deblox.dockermod.core.index;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
@@ -15,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class OtherHostsFileTests {
 
@@ -67,12 +73,67 @@ class OtherHostsFileTests {
 		}
 	}
 
+	@Test
+	void changesAreAppendedAndOutlastAPowerFailure() throws IOException {
+		Path path = this.folder.resolve("other-hosts");
+		List<String> atFailure;
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
+			addContainers(IndexChanges.MOST + 1);
+			await().until(() -> stored().containers().size() == IndexChanges.MOST + 2);
+			String first = Files.readAllLines(path).getFirst();
+			this.containers.remove("1");
+			this.containers.put("2", IndexFixtures.entry("2", "b", "cache"));
+			this.resources.remove(IndexFixtures.volume("data", "b", "shop").key());
+			a.pool.undrain("a");
+			await().until(() -> stored().known().equals(a.pool.known()) && stored().resources().isEmpty());
+			atFailure = Files.readAllLines(path);
+			assertThat(atFailure).startsWith(first);
+			assertThat(Files.size(path)).isLessThan(first.length() + 10_000);
+		}
+		assertThat(Files.readAllLines(path)).hasSize(1);
+		Files.write(path, atFailure);
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
+			assertThat(a.nodes.get("a").draining()).isFalse();
+			assertThat(this.containers.all()).hasSize(IndexChanges.MOST + 2).containsKey("2").doesNotContainKey("1");
+			assertThat(this.resources.values()).isEmpty();
+		}
+	}
+
+	@Test
+	void fileStaysSmallWhileItsChangesGoOn() throws IOException {
+		Path path = this.folder.resolve("other-hosts");
+		long size = Files.size(path);
+		try (TestNode a = TestNode.start("a", null); OtherHostsFile _ = open(a)) {
+			for (int round = 0; round < 5; round++) {
+				for (Consumer<String> change : List.<Consumer<String>>of(a.pool::undrain, a.pool::drain)) {
+					change.accept("a");
+					await().until(() -> stored().known().equals(a.pool.known()));
+					assertThat(Files.size(path)).isLessThan(3 * size);
+				}
+			}
+		}
+	}
+
+	private void addContainers(int count) {
+		this.containers.restore(B,
+				IntStream.range(0, count).mapToObj((i) -> IndexFixtures.entry("many" + i, "b", "web" + i)).toList(),
+				ContainerEntry::id);
+	}
+
+	private StoredHosts stored() throws IOException {
+		return StoredHosts.decode(file().read());
+	}
+
+	private SealedFile file() {
+		return new SealedFile(new DurableFile(this.folder.resolve("other-hosts")), TestMembers.SECRET);
+	}
+
 	private OtherHostsFile open(TestNode node) {
 		this.containers = IndexFixtures.containers("a");
 		this.resources = IndexFixtures.resources("a");
 		this.ownCopies.clear();
 		OtherHostsFile file = new OtherHostsFile(node.nodes, node.pool, this.containers, this.resources, this.ownCopies,
-				new SealedFile(new DurableFile(this.folder.resolve("other-hosts")), TestMembers.SECRET));
+				file());
 		file.start();
 		return file;
 	}
