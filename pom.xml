@@ -6,7 +6,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.1.2</version>
+		<version>4.2.1</version>
 		<relativePath/>
 	</parent>
 
@@ -31,17 +31,16 @@
 		<docker-java.version>3.7.1</docker-java.version>
 		<picocli.version>4.7.7</picocli.version>
 		<hazelcast.version>5.7.0</hazelcast.version>
-		<netty.version>4.2.21.Final</netty.version>
-		<nimbus.version>10.10</nimbus.version>
-		<nimbus-oidc.version>11.39</nimbus-oidc.version>
+		<nimbus.version>10.11.1</nimbus.version>
+		<nimbus-oidc.version>11.39.1</nimbus-oidc.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
-		<swagger-parser.version>2.1.48</swagger-parser.version>
-		<swagger-ui.version>5.34.1</swagger-ui.version>
+		<swagger-parser.version>2.1.49</swagger-parser.version>
+		<swagger-ui.version>5.36.0</swagger-ui.version>
 		<testcontainers.version>2.0.5</testcontainers.version>
-		<checkstyle.version>13.0.0</checkstyle.version>
-		<error-prone.version>2.52.0</error-prone.version>
-		<nullaway.version>0.14.3</nullaway.version>
-		<spring-javaformat.version>0.0.47</spring-javaformat.version>
+		<checkstyle.version>13.11.0</checkstyle.version>
+		<error-prone.version>2.54.0</error-prone.version>
+		<nullaway.version>0.14.4</nullaway.version>
+		<spring-javaformat.version>0.0.48</spring-javaformat.version>
 		<!-- -Dpackage.skip leaves out the Debian package -->
 		<package.skip>false</package.skip>
 		<!-- -Dpage.skip leaves out the web UI, which needs Node.js to be built -->
@@ -55,6 +54,24 @@
 		<!-- packed files get the time of the commit, because Java identifies a jar by its time and size -->
 		<project.build.outputTimestamp>${build.time}</project.build.outputTimestamp>
 	</properties>
+
+	<!-- acme4j's own choices are older, and these libraries parse what users and a CA send -->
+	<dependencyManagement>
+		<dependencies>
+			<dependency>
+				<groupId>org.bouncycastle</groupId>
+				<artifactId>bc-jdk18on-bom</artifactId>
+				<version>1.87</version>
+				<type>pom</type>
+				<scope>import</scope>
+			</dependency>
+			<dependency>
+				<groupId>org.bitbucket.b_c</groupId>
+				<artifactId>jose4j</artifactId>
+				<version>0.9.7</version>
+			</dependency>
+		</dependencies>
+	</dependencyManagement>
 
 	<dependencies>
 		<!-- HTTP, JSON, health -->
@@ -97,7 +114,7 @@
 		<dependency>
 			<groupId>com.google.re2j</groupId>
 			<artifactId>re2j</artifactId>
-			<version>1.8</version>
+			<version>1.9</version>
 		</dependency>
 		<!-- tar archives of images and files -->
 		<dependency>
@@ -522,7 +539,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.7.0</version>
+				<version>3.8.0</version>
 				<executions>
 					<!-- the web UI, past the filtering of resources -->
 					<execution>

@@ -244,7 +244,7 @@ class OpenApiTests extends ServedApi {
 
 	@ParameterizedTest
 	@CsvSource({ "/docs/index.html", "/docs/swagger-initializer.js", "/docs/../openapi.json", "/openapi.json",
-			"/webjars/swagger-ui/5.34.1/index.html", "/docs/" })
+			"/webjars/swagger-ui/5.36.0/index.html", "/docs/" })
 	void otherFilesOfTheJarAreNotServed(String path) {
 		assertThat(get(path).statusCode()).isEqualTo(404);
 	}
