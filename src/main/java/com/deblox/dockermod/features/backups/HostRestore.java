@@ -65,14 +65,10 @@ record HostRestore(BackupFilter.Services services) {
 			List<String> errors = new ArrayList<>();
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
 			try (Hold _ = this.services.holds().take(change.asReservation())) {
-				if (copy != null) {
-					project.checkStart();
-					copy.shareSecrets(context.caller(), warnings::add);
-				}
 				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
 				project.storeSnapshots(manifest, helper);
 				if (copy != null) {
-					copy.prepare(helper, warnings::add);
+					copy.prepare(helper, context.caller(), warnings::add);
 				}
 				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
 						data.volumes().stream().map(DockerObject::name).toList(),

@@ -80,7 +80,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		this.services = services;
 		this.name = Objects.requireNonNull(choice.copy());
 		this.layout = services.projectBackups().layoutOfCopy(this.name, FILE);
-		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors", BackupPlan.SECRETS);
+		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors");
 	}
 
 	/** Plans the copy, and changes nothing. */
@@ -222,7 +222,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	 * Gives the copy the original's secrets. It replaces none, because somebody may have
 	 * set it.
 	 */
-	void shareSecrets(Caller caller, Consumer<String> warn) {
+	private void shareSecrets(Caller caller, Consumer<String> warn) {
 		SecretStore store = this.services.secrets();
 		Map<String, Secret> own = store.of("", this.name);
 		List<String> used = DockerFormat.texts(this.saved.path(BackupPlan.SECRETS));
@@ -241,8 +241,11 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		});
 	}
 
-	/** Gives the unpacked data the names of the copy, and forgets an earlier copy. */
-	void prepare(HelperContainer unpacked, Consumer<String> warn) {
+	/**
+	 * Gives the unpacked data the names of the copy, and forgets an earlier copy. This is
+	 * the first change, so it comes after all refusals.
+	 */
+	void prepare(HelperContainer unpacked, Caller caller, Consumer<String> warn) {
 		this.warnings.forEach(warn);
 		Map<String, String> trees = new LinkedHashMap<>(this.dumps);
 		this.volumes.forEach((tree, volume) -> trees.put(tree, HostVolumes.tree(volume)));
@@ -251,6 +254,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 					"regroup")
 			.text();
 		this.services.projectBackups().forgetCopy(this.name);
+		shareSecrets(caller, warn);
 	}
 
 	@Override

@@ -161,21 +161,24 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			.filter((one) -> starts && one.anonymousVolumes().values().stream().anyMatch(volumes::contains))
 			.map((one) -> this.self.client().create(one.name(), placeholder(project, one, volumes)))
 			.toList();
+		List<String> aboutFiles = new ArrayList<>();
 		try {
 			Map<String, String> images;
 			try {
 				images = starts ? provideImages(warn, fail) : Map.of();
 			}
 			finally {
-				this.services.projectBackups().adopt(project, starts, warn);
+				this.services.projectBackups().adopt(project, starts, warn.andThen(aboutFiles::add));
 			}
 			load(project, dumps, images, context);
 			return () -> starts && start(project, images, volumes, placeholders, context, warn, fail);
 		}
 		catch (EngineException | DaemonError ex) {
 			if (!dumps.dumps().isEmpty()) {
+				// an error has no warnings, and the files stay replaced
 				throw DataHost.refusal("The project " + project.name()
-						+ " is not restored, because its database would be incomplete. " + ex.getMessage());
+						+ " is not restored, because its database would be incomplete. "
+						+ aboutFiles.stream().map((note) -> note + " ").collect(Collectors.joining()) + ex.getMessage());
 			}
 			fail.accept(notRunning(project, ex.getMessage()));
 			return () -> false;

@@ -161,6 +161,13 @@ class DumpLabTests extends LabTests {
 				"exit code 1");
 		assertThat(MoveLab.containers("node2")).isEmpty();
 		assertThat(MoveLab.volumes("node2")).isEmpty();
+
+		Path compose = this.folder.resolve("books/compose.yaml");
+		Files.writeString(compose, Files.readString(compose).replace("100000", "200000"));
+		dockermod(0, "deploy", "--pull", "never", "--project-directory", compose.getParent().toString());
+		done(lab.docker("node1", "compose", "-p", "books", "down", "--volumes"));
+		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1",
+				"differ from the backup in compose.yaml", ".before-restore");
 	}
 
 	@Test
