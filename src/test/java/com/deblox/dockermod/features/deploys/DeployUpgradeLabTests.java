@@ -2,24 +2,36 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
+import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.Person;
 import com.deblox.dockermod.upgrade.AbstractUpgradeLabTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A project of the last release keeps its containers and its history, and what an older
- * node would misread is refused.
+ * A project of the last release keeps its containers, its files and its history, also
+ * after a crash in a deploy. What an older node would misread is refused.
  */
 @Tag("release-upgrade")
 class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 
 	private static final String OLDER = "node3 has an older version of DockerMod";
+
+	private static final String FILES = "/cluster/projects/shop/files?node=node1";
+
+	private static final String SHOP = """
+			services:
+			  web:
+			    WEB
+			    volumes: ['./site:/site:ro', './state:/state']
+			""";
 
 	@Test
 	void projectOutlastsTheUpgradeAndThenGetsSnapshotsAndSecrets(@TempDir Path checkout)
@@ -27,17 +39,26 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		install(build("922099c1"));
 		LabNode ann = new LabNode("node1", node1.uri(), Person.of(node1, checkout, "ann", "user").token());
 		DeployLab shop = new DeployLab(checkout.resolve("shop"), ann);
-		shop.write("compose.yaml", "services:\n  web:\n    WEB\n    volumes: ['./site:/site:ro', './state:/state']\n");
+		shop.write("compose.yaml", SHOP);
 		shop.write("site/page", "one");
 		shop.write("state", "");
-		shop.deploy();
+		shop.deploy("--on", "node1");
 		DeployLab.docker("exec", "shop-web-1", "sh", "-c", "echo written >/state");
+		JsonNode files = ann.send("GET", FILES).json().path("files");
+		List<String> containers = DeployLab.containers();
+		crashDuringADeploy(shop, checkout);
 		upgrade(node1);
+		await(120).untilAsserted(() -> assertThat(DeployLab.containers()).isEqualTo(containers));
+		await(60).untilAsserted(() -> assertThat(shop.run("rollback", "shop", "--list")).containsPattern("1 .* ann ")
+			.containsPattern("2 .* ann .*failed"));
+		assertThat(files.path("site/page").asString()).isEqualTo("one");
+		assertThat(ann.send("GET", FILES).json().path("files")).isEqualTo(files);
 		upgrade(node2);
 		assertThat(shop.deploy()).containsPattern("web +keep");
 		shop.write("site/page", "\0two");
 		assertThat(shop.tryDeploy().err()).contains("site cannot be sent", OLDER);
 		assertThat(ann.send("PUT", "/cluster/secrets/KEY", "{\"value\": \"a\"}").text()).contains(OLDER);
+		assertThat(node1.send("POST", "/cluster/ingress/hosts", "{\"nodes\": [\"node1\"]}").text()).contains(OLDER);
 		upgrade(node3);
 		assertThat(ann.send("PUT", "/cluster/secrets/KEY", "{\"value\": \"a\"}").status()).isEqualTo(200);
 		shop.deploy();
@@ -45,6 +66,21 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		shop.run("rollback", "shop", "--to=1");
 		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/site/page", "/state")).isEqualTo("onewritten");
 		shop.clean();
+	}
+
+	/** Leaves the journal of a deploy whose new container never gets healthy. */
+	private void crashDuringADeploy(DeployLab shop, Path output) throws IOException {
+		shop.write("compose.yaml",
+				SHOP.replace("WEB", DeployLab.WEB.replace("1ms", "10m")) + "    environment: {V: bad}\n");
+		Process client = Dockermod.start(shop.node(), output.resolve("out"), output.resolve("err"), shop.words());
+		try {
+			await(120).until(() -> lab.docker("node1", "logs", "shop-web-1").output().contains("starting bad"));
+			breaks("kill", "node1");
+		}
+		finally {
+			client.destroyForcibly();
+		}
+		shop.write("compose.yaml", SHOP);
 	}
 
 }
