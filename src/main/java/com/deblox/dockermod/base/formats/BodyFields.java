@@ -125,7 +125,7 @@ public final class BodyFields {
 			JsonNode normal = reader.read(type, NONE);
 			return (reader.changed && parser.nextToken() == null) ? JSON.writeValueAsBytes(normal) : body;
 		}
-		catch (JacksonException | NumberFormatException ex) {
+		catch (JacksonException ex) {
 			return body;
 		}
 	}

@@ -126,11 +126,11 @@ public final class JsonFile {
 			return object;
 		}
 		catch (JacksonException ex) {
+			if (ex.getCause() instanceof NumberFormatException) {
+				throw new MalformedException("holds a number that is too large or too small, in line "
+						+ parser.currentTokenLocation().getLineNr() + ": correct it");
+			}
 			throw notJson(JsonMistakes.explain(text, ex, parser.currentLocation()));
-		}
-		catch (NumberFormatException ex) {
-			throw new MalformedException("holds a number that is too large or too small, in line "
-					+ parser.currentTokenLocation().getLineNr() + ": correct it");
 		}
 	}
 

@@ -176,9 +176,10 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		catch (EngineException | DaemonError ex) {
 			if (!dumps.dumps().isEmpty()) {
 				// an error has no warnings, and the files stay replaced
-				throw DataHost.refusal("The project " + project.name()
-						+ " is not restored, because its database would be incomplete. "
-						+ aboutFiles.stream().map((note) -> note + " ").collect(Collectors.joining()) + ex.getMessage());
+				throw DataHost.refusal(
+						"The project " + project.name() + " is not restored, because its database would be incomplete. "
+								+ aboutFiles.stream().map((note) -> note + " ").collect(Collectors.joining())
+								+ ex.getMessage());
 			}
 			fail.accept(notRunning(project, ex.getMessage()));
 			return () -> false;

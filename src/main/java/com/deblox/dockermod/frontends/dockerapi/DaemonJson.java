@@ -48,8 +48,7 @@ final class DaemonJson {
 		try {
 			return (body != null) ? read(body) : JSON.missingNode();
 		}
-		catch (JacksonException | NumberFormatException ex) {
-			// Jackson lets the second one through for a number that is out of range
+		catch (JacksonException ex) {
 			return null;
 		}
 	}

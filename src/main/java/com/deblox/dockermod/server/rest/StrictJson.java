@@ -68,12 +68,12 @@ public final class StrictJson {
 		catch (JacksonException ex) {
 			throw BadRequests.badRequest(describe(ex));
 		}
-		catch (NumberFormatException ex) {
-			throw BadRequests.badRequest("The body holds a number that is too large or too small to be kept exactly");
-		}
 	}
 
 	private static String describe(JacksonException ex) {
+		if (ex.getCause() instanceof NumberFormatException) {
+			return "The body holds a number that is too large or too small to be kept exactly";
+		}
 		String message = ex.getOriginalMessage();
 		if (message.startsWith("Duplicate Object property")) {
 			String name = message.substring(message.indexOf('"') + 1, message.lastIndexOf('"'));

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * client's bytes to the engine, as they arrive. Each direction ends the other one by
  * closing what that waits for.
  */
-public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
+final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	private static final Logger logger = LoggerFactory.getLogger(Relay.class);
 
@@ -38,9 +38,9 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	private static final byte[] LAST_CHUNK = { '0', '\r', '\n', '\r', '\n' };
 
-	private @Nullable EngineResponse answer;
+	private final EngineResponse answer;
 
-	private boolean chunked;
+	private final boolean chunked;
 
 	private volatile boolean complete;
 
@@ -53,8 +53,7 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	private @Nullable SocketWrapperBase<?> client;
 
-	/** Sets the stream, before Tomcat hands the connection over. */
-	void setStream(EngineResponse answer, boolean chunked) {
+	Relay(EngineResponse answer, boolean chunked) {
 		this.answer = answer;
 		this.chunked = chunked;
 	}
@@ -64,13 +63,11 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 		this.open = open;
 		this.isStillValid = isStillValid;
 		open.add(this, endless);
-		if (this.answer != null) {
-			this.answer.whenClosed(() -> {
-				if (!this.ending) {
-					open.remove(this);
-				}
-			});
-		}
+		this.answer.whenClosed(() -> {
+			if (!this.ending) {
+				open.remove(this);
+			}
+		});
 	}
 
 	@Override
@@ -96,18 +93,17 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	@Override
 	public void init(@Nullable WebConnection unused) {
-		EngineResponse answer = this.answer;
 		SocketWrapperBase<?> client = this.client;
-		if (answer != null && client != null) {
+		if (client != null) {
 			RelayOutput output = RelayOutput.of(client);
 			// the thread that would see the end may be blocked by a client that reads
 			// nothing
-			answer.whenClosed(() -> {
+			this.answer.whenClosed(() -> {
 				if (!this.complete && !this.ending) {
 					output.cut();
 				}
 			});
-			Thread.ofVirtual().name("relay").start(() -> copyToClient(answer, output));
+			Thread.ofVirtual().name("relay").start(() -> copyToClient(this.answer, output));
 		}
 	}
 
@@ -150,21 +146,20 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	@Override
 	public SocketState upgradeDispatch(SocketEvent event) {
-		EngineResponse answer = this.answer;
 		SocketWrapperBase<?> client = this.client;
-		if (answer == null || client == null || event != SocketEvent.OPEN_READ) {
+		if (client == null || event != SocketEvent.OPEN_READ) {
 			destroy();
 			return SocketState.CLOSED;
 		}
 		try {
-			if (copyToEngine(answer.hijacked(), client)) {
+			if (copyToEngine(this.answer.hijacked(), client)) {
 				return SocketState.UPGRADED;
 			}
 			// the end of the input stays readable, so Tomcat would call this for ever
 			return SocketState.SUSPENDED;
 		}
 		catch (IOException ex) {
-			answer.close();
+			this.answer.close();
 			return SocketState.SUSPENDED;
 		}
 	}
@@ -206,10 +201,7 @@ public final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 
 	@Override
 	public void destroy() {
-		EngineResponse answer = this.answer;
-		if (answer != null) {
-			answer.close();
-		}
+		this.answer.close();
 	}
 
 	@Override

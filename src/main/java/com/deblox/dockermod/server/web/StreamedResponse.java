@@ -10,6 +10,9 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.apache.coyote.ActionCode;
+import org.apache.coyote.Request;
+import org.apache.coyote.UpgradeToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +44,10 @@ public final class StreamedResponse {
 			@Nullable String upgrade, boolean endless) throws IOException, ServletException {
 		boolean relayed = false;
 		try {
-			Relay relay = request.upgrade(Relay.class);
+			Request connection = CoyoteRequests.of(request);
+			if (connection == null) {
+				throw new ServletException("This server cannot hand over its connections");
+			}
 			boolean chunked = answer.hijacked() == null && answer.header("Content-Length") == null
 					&& request.getProtocol().equals("HTTP/1.1");
 			head(response, answer);
@@ -58,12 +64,14 @@ public final class StreamedResponse {
 			if (chunked) {
 				response.setHeader("Transfer-Encoding", "chunked");
 			}
-			relay.setStream(answer, chunked);
+			Relay relay = new Relay(answer, chunked);
 			OpenStreams open = OpenStreams.of(request);
 			if (open != null) {
 				relay.register(open, endless, OpenStreams.isStillValid(request));
 			}
 			response.flushBuffer();
+			// before the head is sent, Tomcat would refuse this for any status but 101
+			connection.action(ActionCode.UPGRADE, new UpgradeToken(relay, null, null, "relay"));
 			relayed = true;
 		}
 		finally {

@@ -1,18 +1,14 @@
 package com.deblox.dockermod.server.web;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.base.tasks.TaskClock;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
-import org.apache.catalina.connector.Request;
-import org.apache.catalina.connector.Response;
-import org.apache.catalina.valves.ValveBase;
 import org.apache.coyote.ActionCode;
+import org.apache.coyote.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class WaitingClients implements AutoCloseable {
-
-	private static final String ATTRIBUTE = WaitingClients.class.getName();
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -49,7 +43,7 @@ public final class WaitingClients implements AutoCloseable {
 	 * response
 	 */
 	public Client add(HttpServletRequest request, Runnable left) {
-		Client client = new Client(request.getAttribute(ATTRIBUTE), left);
+		Client client = new Client(CoyoteRequests.of(request), left);
 		this.clients.add(client);
 		return client;
 	}
@@ -64,7 +58,7 @@ public final class WaitingClients implements AutoCloseable {
 	 */
 	public final class Client implements AutoCloseable {
 
-		private final @Nullable Object connection;
+		private final @Nullable Request connection;
 
 		private final Runnable left;
 
@@ -72,7 +66,7 @@ public final class WaitingClients implements AutoCloseable {
 
 		private boolean closed;
 
-		private Client(@Nullable Object connection, Runnable left) {
+		private Client(@Nullable Request connection, Runnable left) {
 			this.connection = connection;
 			this.left = left;
 		}
@@ -80,7 +74,7 @@ public final class WaitingClients implements AutoCloseable {
 		/** Tomcat's buffer is not thread-safe: {@link #close} waits for this. */
 		private synchronized void check() {
 			if (!this.closed && WaitingClients.this.clock.now() - this.since > INTERVAL.toNanos()
-					&& this.connection instanceof org.apache.coyote.Request client && hasLeft(client)) {
+					&& this.connection != null && hasLeft(this.connection)) {
 				this.closed = true;
 				WaitingClients.this.clients.remove(this);
 				this.left.run();
@@ -91,7 +85,7 @@ public final class WaitingClients implements AutoCloseable {
 		 * Tomcat reports one byte if reading fails. The beginning of a next request is
 		 * longer, and stays in Tomcat's buffer.
 		 */
-		private static boolean hasLeft(org.apache.coyote.Request client) {
+		private static boolean hasLeft(Request client) {
 			client.action(ActionCode.AVAILABLE, true);
 			return client.getAvailable() == 1;
 		}
@@ -100,23 +94,6 @@ public final class WaitingClients implements AutoCloseable {
 		public synchronized void close() {
 			this.closed = true;
 			WaitingClients.this.clients.remove(this);
-		}
-
-	}
-
-	/**
-	 * Stores Tomcat's own request, which knows the connection.
-	 */
-	static final class Marker extends ValveBase {
-
-		Marker() {
-			super(true);
-		}
-
-		@Override
-		public void invoke(Request request, Response response) throws IOException, ServletException {
-			request.setAttribute(ATTRIBUTE, request.getCoyoteRequest());
-			getNext().invoke(request, response);
 		}
 
 	}

@@ -14,7 +14,7 @@ import org.springframework.core.annotation.Order;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SocketProperties.class)
-@Import({ UnhandledErrors.class, Connectors.class, PrivateSockets.class })
+@Import({ UnhandledErrors.class, Connectors.class, CoyoteRequests.class, PrivateSockets.class })
 class WebConfiguration {
 
 	/** Runs after Spring Boot's own customizer, so that this valve reports first. */
@@ -29,7 +29,7 @@ class WebConfiguration {
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	WebServerFactoryCustomizer<ConfigurableTomcatWebServerFactory> requestIds(ObjectProvider<NodeName> self) {
-		return (factory) -> factory.addEngineValves(new RequestIds(self.getIfAvailable()), new WaitingClients.Marker());
+		return (factory) -> factory.addEngineValves(new RequestIds(self.getIfAvailable()));
 	}
 
 	@Bean(initMethod = "start")

@@ -61,6 +61,7 @@ import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.security.PersonalCertificates;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.security.SecurityFixtures;
+import com.deblox.dockermod.server.web.CoyoteRequests;
 import com.deblox.dockermod.server.web.UnhandledErrors;
 import io.micrometer.observation.ObservationRegistry;
 import jakarta.servlet.Filter;
@@ -193,7 +194,7 @@ public abstract class ServedApi {
 
 	/** The API with a fake daemon. */
 	@EnableAutoConfiguration
-	@Import({ ApiConfiguration.class, UpdateBeans.class, IngressBeans.class })
+	@Import({ ApiConfiguration.class, UpdateBeans.class, IngressBeans.class, CoyoteRequests.class })
 	@ComponentScan({ "com.deblox.dockermod.core.streams", "com.deblox.dockermod.features.logs",
 			"com.deblox.dockermod.features.stats", "com.deblox.dockermod.features.terminal" })
 	@ComponentScan(basePackages = "com.deblox.dockermod.features", useDefaultFilters = false,

@@ -11,6 +11,7 @@ import com.deblox.dockermod.server.observability.RecordedRequests;
 import com.deblox.dockermod.server.observability.RequestObservation;
 import com.deblox.dockermod.server.security.CurrentCaller;
 import com.deblox.dockermod.server.security.RoleRights;
+import com.deblox.dockermod.server.web.CoyoteRequests;
 import com.deblox.dockermod.server.web.OpenStreams;
 import com.deblox.dockermod.server.web.WaitingClients;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,6 +24,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -309,6 +311,7 @@ class DockerApiServerTests {
 	/** Docker's API over a fake engine, without security. */
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
+	@Import(CoyoteRequests.class)
 	static class DockerApiApplication {
 
 		@Bean
