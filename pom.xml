@@ -38,7 +38,7 @@
 		<swagger-ui.version>5.36.0</swagger-ui.version>
 		<testcontainers.version>2.0.5</testcontainers.version>
 		<checkstyle.version>13.11.0</checkstyle.version>
-		<error-prone.version>2.54.0</error-prone.version>
+		<error-prone.version>2.52.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
 		<!-- -Dpackage.skip leaves out the Debian package -->
