@@ -164,7 +164,7 @@ class DumpLabTests extends LabTests {
 
 		Path compose = this.folder.resolve("books/compose.yaml");
 		Files.writeString(compose, Files.readString(compose).replace("100000", "200000"));
-		dockermod(0, "deploy", "--pull", "never", "--project-directory", compose.getParent().toString());
+		dockermod(0, "deploy", "--pull", "never", "--project-directory", this.folder.resolve("books").toString());
 		done(lab.docker("node1", "compose", "-p", "books", "down", "--volumes"));
 		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1",
 				"differ from the backup in compose.yaml", ".before-restore");
