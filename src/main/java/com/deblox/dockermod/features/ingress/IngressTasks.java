@@ -143,6 +143,9 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 			}
 			this.parts.supply().supplyImage();
 		}
+		else if (!this.store.isOwnHost()) {
+			this.parts.supply().retire();
+		}
 	}
 
 	private void route() {

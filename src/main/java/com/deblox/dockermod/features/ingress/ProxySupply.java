@@ -53,6 +53,13 @@ final class ProxySupply {
 		return Stream.concat(Stream.ofNullable(this.imageProblem), this.networkProblems.stream());
 	}
 
+	/** A host that becomes an ingress host again must not report its old failures. */
+	void retire() {
+		this.nextPull = Deadline.in(Duration.ZERO);
+		this.imageProblem = null;
+		this.networkProblems = List.of();
+	}
+
 	void supplyImage() {
 		try {
 			if (this.nextPull.isExpired() || this.proxy.hasImage()) {

@@ -93,7 +93,7 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 		awaitProblem("the CA could not validate it", "at port 81", "it exposes no port", "no IPv4 address of its own",
 				"web has the address");
 		Dockermod added = Dockermod.run(node1, "ingress", "add", "node3");
-		assertThat(added.status()).isEqualTo(4);
+		assertThat(added.status()).as(added.toString()).isEqualTo(4);
 		assertThat(added.err()).contains("cannot reach " + this.shop);
 		run("domains", "renew", this.shop);
 		Visitor visitor = visitor();
