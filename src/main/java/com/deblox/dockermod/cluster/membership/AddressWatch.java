@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -17,13 +18,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices that this host has lost the address at which the node listens. A member cannot
  * change its address, so a node that follows an interface must restart. Not thread-safe:
- * one thread calls it each second.
+ * one thread calls it.
  */
-final class AddressWatch implements Runnable {
+final class AddressWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(AddressWatch.class);
 
-	private static final int EVERY = 5;
+	static final Duration INTERVAL = Duration.ofSeconds(5);
 
 	private final NodeName self;
 
@@ -36,8 +37,6 @@ final class AddressWatch implements Runnable {
 	private final HostNotices notices;
 
 	private @Nullable Runnable restart;
-
-	private int calls;
 
 	/**
 	 * Creates the watch.
@@ -54,14 +53,6 @@ final class AddressWatch implements Runnable {
 		this.host = host;
 		this.notices = notices;
 		this.restart = restart;
-	}
-
-	@Override
-	public void run() {
-		this.calls = (this.calls + 1) % EVERY;
-		if (this.calls == 0) {
-			check();
-		}
 	}
 
 	void check() {

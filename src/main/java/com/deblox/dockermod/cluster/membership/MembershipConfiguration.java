@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.settings.ProgramVersion;
 import com.deblox.dockermod.base.shutdown.Restart;
 import com.deblox.dockermod.base.storage.StateFiles;
+import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.discovery.ClusterProperties;
 import com.deblox.dockermod.cluster.discovery.KnownMembers;
 import com.deblox.dockermod.cluster.discovery.MemberNetwork;
@@ -110,14 +111,14 @@ class MembershipConfiguration {
 		};
 	}
 
-	@Bean
-	AddressWatch addressWatch(NodeName self, HazelcastInstance hazelcast, MemberProperties members, HostNotices notices,
-			Membership membership) {
+	/** Without the address, the thread of {@link Membership} waits for other members. */
+	@Bean(defaultCandidate = false)
+	BackgroundTask addressChecks(NodeName self, HazelcastInstance hazelcast, MemberProperties members,
+			HostNotices notices) {
 		AddressWatch watch = new AddressWatch(self, MemberNetwork.boundAddress(hazelcast.getConfig()),
 				members.networkInterface(), HostAddress::ofThisHost, notices,
-				Restart.isSupervised() ? () -> Thread.ofPlatform().name("restart").start(() -> System.exit(1)) : null);
-		membership.onMembers((present) -> watch.run());
-		return watch;
+				Restart.isSupervised() ? () -> Thread.ofPlatform().daemon(false).name("restart").start(() -> System.exit(1)) : null);
+		return BackgroundTask.of("address-watch", watch::check).every(AddressWatch.INTERVAL).startIdle();
 	}
 
 	@Bean("clusterHealthIndicator")
