@@ -163,9 +163,11 @@ class DumpLabTests extends LabTests {
 		assertThat(MoveLab.volumes("node2")).isEmpty();
 
 		Path compose = this.folder.resolve("books/compose.yaml");
-		Files.writeString(compose, Files.readString(compose).replace("100000", "200000"));
+		String saved = Files.readString(compose);
+		Files.writeString(compose, saved.replace("100000", "200000"));
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", this.folder.resolve("books").toString());
 		done(lab.docker("node1", "compose", "-p", "books", "down", "--volumes"));
+		Files.writeString(compose, saved);
 		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1",
 				"differ from the backup in compose.yaml", ".before-restore");
 	}
