@@ -116,8 +116,8 @@ class MembershipConfiguration {
 	BackgroundTask addressChecks(NodeName self, HazelcastInstance hazelcast, MemberProperties members,
 			HostNotices notices) {
 		AddressWatch watch = new AddressWatch(self, MemberNetwork.boundAddress(hazelcast.getConfig()),
-				members.networkInterface(), HostAddress::ofThisHost, notices,
-				Restart.isSupervised() ? () -> Thread.ofPlatform().daemon(false).name("restart").start(() -> System.exit(1)) : null);
+				members.networkInterface(), HostAddress::ofThisHost, notices, Restart.isSupervised()
+						? () -> Thread.ofPlatform().daemon(false).name("restart").start(() -> System.exit(1)) : null);
 		return BackgroundTask.of("address-watch", watch::check).every(AddressWatch.INTERVAL).startIdle();
 	}
 
