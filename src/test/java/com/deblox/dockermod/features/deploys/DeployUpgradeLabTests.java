@@ -52,7 +52,9 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		await(60).untilAsserted(() -> assertThat(shop.run("rollback", "shop", "--list")).containsPattern("1 .* ann ")
 			.containsPattern("2 .* ann .*failed"));
 		assertThat(files.path("site/page").asString()).isEqualTo("one");
-		assertThat(ann.send("GET", FILES).json().path("files")).isEqualTo(files);
+		JsonNode stored = ann.send("GET", FILES).json();
+		assertThat(stored.path("previous")).isEqualTo(files);
+		assertThat(stored.path("files").path("compose.yaml").asString()).contains("V: bad");
 		upgrade(node2);
 		assertThat(shop.deploy()).containsPattern("web +keep");
 		shop.write("site/page", "\0two");
