@@ -10,19 +10,15 @@ import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.docker.HostAddress;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.shutdown.Restart;
 import com.deblox.dockermod.cluster.membership.HostNotice.Kind;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notices that this host has lost the address at which the node listens. A member cannot
- * change its address, so a node that follows an interface must restart. Not thread-safe:
- * one thread calls it.
+ * change its address, so a node that follows an interface must restart.
  */
 final class AddressWatch {
-
-	private static final Logger logger = LoggerFactory.getLogger(AddressWatch.class);
 
 	static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -36,7 +32,7 @@ final class AddressWatch {
 
 	private final HostNotices notices;
 
-	private @Nullable Runnable restart;
+	private final @Nullable Restart restart;
 
 	/**
 	 * Creates the watch.
@@ -46,7 +42,7 @@ final class AddressWatch {
 	 * @param restart exits this process, or {@code null} if nothing would restart it
 	 */
 	AddressWatch(NodeName self, String address, @Nullable String selector, Supplier<List<HostAddress>> host,
-			HostNotices notices, @Nullable Runnable restart) {
+			HostNotices notices, @Nullable Restart restart) {
 		this.self = self;
 		this.address = address;
 		this.selector = selector;
@@ -68,11 +64,8 @@ final class AddressWatch {
 						+ HostAddress.list(HostAddress.outward(host)),
 				follows ? "restart the node, which then listens at " + next
 						: "give the host that address again, or " + HostAddress.CHANGE);
-		Runnable restart = this.restart;
-		if (follows && restart != null) {
-			this.restart = null;
-			logger.warn("This node ends, to start again at {}", next);
-			restart.run();
+		if (follows && this.restart != null) {
+			this.restart.request("its host now has the address " + next);
 		}
 	}
 

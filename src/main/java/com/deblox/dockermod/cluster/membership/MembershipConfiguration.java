@@ -114,10 +114,9 @@ class MembershipConfiguration {
 	/** Without the address, the thread of {@link Membership} waits for other members. */
 	@Bean(defaultCandidate = false)
 	BackgroundTask addressChecks(NodeName self, HazelcastInstance hazelcast, MemberProperties members,
-			HostNotices notices) {
+			HostNotices notices, Restart restart) {
 		AddressWatch watch = new AddressWatch(self, MemberNetwork.boundAddress(hazelcast.getConfig()),
-				members.networkInterface(), HostAddress::ofThisHost, notices, Restart.isSupervised()
-						? () -> Thread.ofPlatform().daemon(false).name("restart").start(() -> System.exit(1)) : null);
+				members.networkInterface(), HostAddress::ofThisHost, notices, Restart.isSupervised() ? restart : null);
 		return BackgroundTask.of("address-watch", watch::check).every(AddressWatch.INTERVAL).startIdle();
 	}
 
