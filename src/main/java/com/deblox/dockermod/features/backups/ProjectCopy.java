@@ -242,8 +242,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	}
 
 	/**
-	 * Gives the unpacked data the names of the copy, and forgets an earlier copy. This is
-	 * the first change, so it comes after all refusals.
+	 * Gives the unpacked data the names of the copy, and forgets an earlier copy. No
+	 * rollback takes that back, so it comes after all refusals.
 	 */
 	void prepare(HelperContainer unpacked, Caller caller, Consumer<String> warn) {
 		this.warnings.forEach(warn);

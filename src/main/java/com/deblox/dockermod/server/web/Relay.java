@@ -103,13 +103,13 @@ final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 					output.cut();
 				}
 			});
-			Thread.ofVirtual().name("relay").start(() -> copyToClient(this.answer, output));
+			Thread.ofVirtual().name("relay").start(() -> copyToClient(output));
 		}
 	}
 
-	private void copyToClient(EngineResponse answer, RelayOutput output) {
-		try (answer) {
-			InputStream in = answer.body();
+	private void copyToClient(RelayOutput output) {
+		try (this.answer) {
+			InputStream in = this.answer.body();
 			RelayOutput.Chunk chunk = new RelayOutput.Chunk();
 			while (next(chunk, in)) {
 				output.write(chunk.out(this.chunked));
@@ -121,7 +121,7 @@ final class Relay implements InternalHttpUpgradeHandler, OpenStream {
 		}
 		catch (IOException | RuntimeException ex) {
 			// the daemon broke off, or the client left: the client sees a cut connection
-			logger.debug("A stream of {} broke off: {}", answer.node(), ex.toString());
+			logger.debug("A stream of {} broke off: {}", this.answer.node(), ex.toString());
 		}
 		finally {
 			output.close();
