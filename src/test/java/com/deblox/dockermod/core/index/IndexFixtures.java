@@ -7,6 +7,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.HostNotices;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parts of this package for the tests of others.
@@ -80,6 +82,17 @@ public final class IndexFixtures {
 	public static ResourceEntry network(String name, String node, String id) {
 		return new ResourceEntry(ResourceEntry.Kind.NETWORK, name, new NodeName(node), "", null, VolumeStorage.HOST,
 				NetworkDefinition.of(id, JsonMapper.shared().createObjectNode().put("Name", name)));
+	}
+
+	/** The default network of a project that spans hosts, at its home. */
+	public static ResourceEntry overlay(String project, String home) {
+		String id = "a".repeat(64);
+		ObjectNode network = JsonMapper.shared().createObjectNode().put("Name", project + "_default");
+		network.putObject("Labels")
+			.put(Labels.NETWORK_ID, id)
+			.put(Labels.OVERLAY, "{\"subnet\":\"10.64.0.0/16\",\"range\":\"10.64.0.0/16\"}");
+		return new ResourceEntry(ResourceEntry.Kind.NETWORK, project + "_default", new NodeName(home), project, null,
+				VolumeStorage.HOST, NetworkDefinition.of(id, network));
 	}
 
 	public static void put(ShardedMap<ResourceEntry> resources, ResourceEntry entry) {

@@ -7,20 +7,15 @@ import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.LabTests;
 import com.deblox.dockermod.lab.MoveLab;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The parts of a project that spans hosts move, while the rest answers. The test that
- * gives up a home comes last: when that host returns, the nodes remember two projects of
- * this name for some minutes.
+ * The parts of a project that spans hosts move, while the rest answers.
  */
-@TestMethodOrder(MethodOrderer.MethodName.class)
 class SpanningMoveLabTests extends LabTests {
 
 	private static final String FILE = """
