@@ -41,10 +41,11 @@ final class HeapTrimmer {
 		this.collect = collect;
 	}
 
-	/** Does nothing with another collector. */
+	/** Begins with the garbage of the start. Does nothing with another collector. */
 	static void start() {
 		for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
 			if (pool.getName().equals(SERIAL_OLD_GENERATION)) {
+				System.gc();
 				HeapTrimmer trimmer = new HeapTrimmer(() -> pool.getUsage().getUsed(),
 						() -> ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO), System::gc);
 				BackgroundTask.of("heap-trimmer", trimmer::trim).every(INTERVAL).startIdle();
