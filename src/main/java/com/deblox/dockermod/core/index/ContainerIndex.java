@@ -325,7 +325,8 @@ public final class ContainerIndex {
 				}
 			}
 		}
-		if (before != null && !before.project().isEmpty()) {
+		// a container that only gets another home leaves no copy behind
+		if (before != null && now == null && !before.project().isEmpty()) {
 			rememberHome(before.project(), before.home());
 		}
 	}

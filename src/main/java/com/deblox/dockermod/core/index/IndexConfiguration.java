@@ -30,7 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IndexProperties.class)
-@Import({ ResourceIndex.class, HomeFilter.class, ResourcePublisher.class, IndexFilter.class, ContainerMetrics.class })
+@Import({ ResourceIndex.class, ProjectHomes.class, HomeFilter.class, ResourcePublisher.class, IndexFilter.class,
+		ContainerMetrics.class })
 class IndexConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(IndexConfiguration.class);
@@ -69,8 +70,8 @@ class IndexConfiguration {
 
 	@Bean
 	ResourceTracker resourceTracker(NodeName self, DockerEngine engine, IdentityGuard identity,
-			ShardedMap<ResourceEntry> resources, JsonMapper json, SharedFolders folders) {
-		return new ResourceTracker(self, engine, identity, resources, json, folders);
+			ShardedMap<ResourceEntry> resources, JsonMapper json, SharedFolders folders, ProjectHomes homes) {
+		return new ResourceTracker(self, engine, identity, resources, json, folders, homes::withPresentHome);
 	}
 
 	@Bean
@@ -82,9 +83,9 @@ class IndexConfiguration {
 
 	@Bean
 	HostChanges hostChanges(Nodes nodes, IdentityGuard identity, HostNotices notices,
-			ShardedMap<ContainerEntry> containers, StateFiles files, ContainerIndex index, ResourceIndex resources,
+			ShardedMap<ContainerEntry> containers, StateFiles files, ProjectHomes homes,
 			@Qualifier("runsNode") Predicate<String> runsNode) {
-		return new HostChanges(nodes, new ProjectHomes(nodes, index, resources)::of,
+		return new HostChanges(nodes, homes::of,
 				new ClonedContainers(nodes, identity, notices, containers, files.inState("cloned-containers")),
 				new SnapshotCheck(nodes.self(), identity, notices, files.inState("newest-container")), runsNode);
 	}

@@ -2,13 +2,16 @@ package com.deblox.dockermod.core.index;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
 
 /**
- * Finds the present home of a container's project, since its label keeps the first one.
+ * Finds the present home of a project, since the labels of its containers and volumes
+ * keep the first one.
  */
 record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resources) {
 
@@ -19,13 +22,19 @@ record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resour
 	 */
 	NodeName of(ContainerEntry entry) {
 		NodeName home = this.nodes.presentName(entry.home(), entry.created());
+		ContainerEntry before = this.containers.on(entry.node(), entry.id());
+		if (before != null && before.labels().containsKey(Labels.HOME) && !before.isCloned()
+				&& !home.equals(entry.node())) {
+			home = keepHeir(entry.project(), home, this.nodes.presentName(before.home(), entry.created()));
+		}
 		if (!this.nodes.isGone(home)) {
 			return home;
 		}
 		// a container outside the overlays, such as a sidecar, gets the heir of the
 		// others
 		List<ContainerEntry> parts = Stream
-			.concat(Stream.of(entry), this.containers.byProject(entry.project()).stream())
+			.concat(Stream.of(entry.withLabel(Labels.HOME, home.value())),
+					this.containers.byProject(entry.project()).stream())
 			.filter((part) -> isInOverlay(part) && isKnown(part.node()))
 			.toList();
 		return parts.stream()
@@ -34,6 +43,38 @@ record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resour
 			.min(Comparator.naturalOrder())
 			.or(() -> parts.stream().map(ContainerEntry::node).min(Comparator.naturalOrder()))
 			.orElse(home);
+	}
+
+	/** A volume that has moved away from a home gets the heir of the containers. */
+	ResourceEntry withPresentHome(ResourceEntry volume) {
+		Set<NodeName> homes = this.containers.homes(volume.project());
+		if (volume.home().equals(volume.node()) || homes.contains(volume.home())) {
+			return volume;
+		}
+		ResourceEntry before = this.resources.volume(volume.name(), volume.node());
+		NodeName home = (before != null) ? keepHeir(volume.project(), volume.home(), before.home()) : volume.home();
+		boolean isInherited = this.nodes.isGone(home) && homes.size() == 1
+				&& this.containers.byProject(volume.project()).stream().anyMatch(this::isInOverlay);
+		return volume.withHome((isInherited ? homes.iterator().next() : home).value());
+	}
+
+	/**
+	 * Newer containers have the heir in their labels. So a first home that returns
+	 * without any part of the project, as after a new installation, does not get it back.
+	 * @param indexed the home that the index has so far
+	 */
+	private NodeName keepHeir(String project, NodeName first, NodeName indexed) {
+		return (indexed.equals(first) || this.nodes.isGone(first) || hasOwnPart(first, project)) ? first : indexed;
+	}
+
+	private boolean hasOwnPart(NodeName host, String project) {
+		return this.containers.byProject(project)
+			.stream()
+			.anyMatch((part) -> part.node().equals(host) && part.home().equals(host))
+				|| this.resources.volumes()
+					.stream()
+					.anyMatch((part) -> part.project().equals(project) && part.node().equals(host)
+							&& part.home().equals(host));
 	}
 
 	private boolean isInOverlay(ContainerEntry entry) {

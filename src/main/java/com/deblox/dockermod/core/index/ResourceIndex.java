@@ -183,7 +183,8 @@ public final class ResourceIndex {
 		// in this order, a reader never misses a node that stays
 		count(now, 1);
 		count(before, -1);
-		if (before != null && before.kind() == ResourceEntry.Kind.VOLUME && !before.project().isEmpty()) {
+		if (before != null && now == null && before.kind() == ResourceEntry.Kind.VOLUME
+				&& !before.project().isEmpty()) {
 			Set<NodeName> nodes = nodesOfVolumes(before.project());
 			if (!nodes.isEmpty() && !nodes.contains(before.home())) {
 				this.formerHomes.remember(before.project(), before.home());

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
@@ -49,8 +50,11 @@ final class ResourceTracker {
 
 	private final SharedFolders folders;
 
+	private final UnaryOperator<ResourceEntry> withPresentHome;
+
 	ResourceTracker(NodeName self, Engine engine, IdentityGuard identity, ShardedMap<ResourceEntry> map,
-			JsonMapper json, SharedFolders folders) {
+			JsonMapper json, SharedFolders folders, UnaryOperator<ResourceEntry> withPresentHome) {
+		this.withPresentHome = withPresentHome;
 		this.folders = folders;
 		this.self = self;
 		this.engine = engine;
@@ -96,7 +100,7 @@ final class ResourceTracker {
 					|| (storage.kind() == VolumeStorage.Kind.FOLDER && !this.folders.isShared(storage.folder()));
 			ResourceEntry entry = entry(ResourceEntry.Kind.VOLUME, name, isOfHost, volume.path("Labels"), storage, null)
 				.withHome(volume.path("Labels").path(Labels.HOME).asString(""));
-			entries.put(entry.key(), entry);
+			entries.put(entry.key(), this.withPresentHome.apply(entry));
 		}
 	}
 

@@ -84,19 +84,12 @@ final class ComposeProjects {
 					this.resources.formerNodesOfVolumes(project).stream())
 			.filter((home) -> !homes.contains(home) && this.nodes.find(home) != null)
 			.toList();
-		// a client that removed its own copy must not get another one
-		if (!homes.isEmpty() && !former.isEmpty() && !hasNoCopies(project)) {
+		// a client that removed its own copy must not get another one, unless a move took
+		// it
+		if (!homes.isEmpty() && !former.isEmpty() && !this.claims.isMoved(project)) {
 			homes.addAll(former);
 		}
 		return homes;
-	}
-
-	/**
-	 * Whether the former homes of a project have no right to a copy: a move has taken it
-	 * from them, or its overlay makes it one project on all hosts.
-	 */
-	private boolean hasNoCopies(String project) {
-		return hasOverlay(project) || this.claims.isMoved(project);
 	}
 
 	/**
@@ -105,7 +98,7 @@ final class ComposeProjects {
 	 */
 	void keepOwnCopies() {
 		for (String project : this.containers.formerProjects(this.nodes.self())) {
-			if (hasNoCopies(project)) {
+			if (this.claims.isMoved(project)) {
 				this.containers.ownCopies().remove(project);
 			}
 			else if (!this.containers.homes(project).contains(this.nodes.self())
@@ -119,7 +112,7 @@ final class ComposeProjects {
 	private Set<NodeName> homes(String project, @Nullable NodeName asked) {
 		Set<NodeName> homes = homes(project);
 		if (this.nodes.self().equals(asked) && this.containers.ownCopies().contains(project)) {
-			if (homes.isEmpty() || hasNoCopies(project)) {
+			if (homes.isEmpty() || this.claims.isMoved(project)) {
 				this.containers.ownCopies().remove(project);
 			}
 			else {
@@ -203,11 +196,7 @@ final class ComposeProjects {
 		if (project.isEmpty() || this.properties.newProjects() != PlacementProperties.NewProjects.SPREAD) {
 			return false;
 		}
-		return this.containers.homes(project).isEmpty() || hasOverlay(project);
-	}
-
-	private boolean hasOverlay(String project) {
-		return this.resources.networks()
+		return this.containers.homes(project).isEmpty() || this.resources.networks()
 			.stream()
 			.anyMatch((entry) -> entry.project().equals(project) && entry.network() != null
 					&& entry.network().overlay() != null);

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.VolumeSupply;
@@ -49,9 +50,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		provide(portable);
 		FailoverLabel label = next(old, spec, order, order.reason());
 		label.write(spec);
-		if (movesProject(old)) {
-			spec.withObjectProperty("Labels").put(Labels.HOME, this.local.self().value());
-		}
+		writeHome(old, spec.withObjectProperty("Labels"));
 		if (label.needsLease()) {
 			this.guarded.confine(spec);
 		}
@@ -205,6 +204,17 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 					.stream()
 					.filter((entry) -> entry.project().equals(project) && entry.home().equals(old.host()))
 					.allMatch((entry) -> this.local.copies().find(entry.node(), entry.id()) != null);
+	}
+
+	/** The old label can name a home that has an heir by now. */
+	private void writeHome(CopyRecord old, ObjectNode labels) {
+		ContainerEntry indexed = this.index.on(old.host(), old.id());
+		if (movesProject(old)) {
+			labels.put(Labels.HOME, this.local.self().value());
+		}
+		else if (indexed != null && labels.has(Labels.HOME)) {
+			labels.put(Labels.HOME, indexed.home().value());
+		}
 	}
 
 	/**

@@ -104,7 +104,7 @@ class IndexBurstTests {
 			this.index = IndexFixtures.index(this.containers);
 			ShardedMap<ResourceEntry> resources = this.maps.open("resources", ResourceEntry::node);
 			ResourceTracker resourceTracker = new ResourceTracker(node.nodes.self(), node.engine, node.identity,
-					resources, JsonMapper.shared(), (path) -> false);
+					resources, JsonMapper.shared(), (path) -> false, (volume) -> volume);
 			this.trigger = new TrackerTrigger(
 					new ContainerTracker(node.nodes.self(), node.engine, node.identity, this.containers,
 							JsonMapper.shared(), (id) -> null, (id) -> null, IndexFixtures.host(node, this.containers),

@@ -44,7 +44,8 @@ public final class IndexFixtures {
 	static HostChanges host(Nodes nodes, IdentityGuard identity, HostNotices notices,
 			ShardedMap<ContainerEntry> containers) {
 		return new IndexConfiguration().hostChanges(nodes, identity, notices, containers, new StateFiles(null),
-				index(containers), resourceIndex(resources(nodes.self().value())), "of-the-node"::equals);
+				new ProjectHomes(nodes, index(containers), resourceIndex(resources(nodes.self().value()))),
+				"of-the-node"::equals);
 	}
 
 	public static ShardedMap<ContainerEntry> containers(String self) {
@@ -85,7 +86,7 @@ public final class IndexFixtures {
 	}
 
 	/** The default network of a project that spans hosts, at its home. */
-	public static ResourceEntry overlay(String project, String home) {
+	static ResourceEntry overlay(String project, String home) {
 		String id = "a".repeat(64);
 		ObjectNode network = JsonMapper.shared().createObjectNode().put("Name", project + "_default");
 		network.putObject("Labels")

@@ -59,7 +59,7 @@ class ResourceTrackerTests {
 	void create() {
 		this.map = IndexFixtures.resources("node1");
 		this.tracker = new ResourceTracker(SELF, node.engine, node.identity, this.map, JsonMapper.shared(),
-				"/mnt/shared"::equals);
+				"/mnt/shared"::equals, (volume) -> volume);
 		this.index = IndexFixtures.resourceIndex(this.map);
 		answer(VOLUMES, NETWORKS);
 	}

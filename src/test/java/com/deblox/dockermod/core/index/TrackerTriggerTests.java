@@ -256,7 +256,7 @@ class TrackerTriggerTests {
 
 	private ResourceTracker resourceTracker() {
 		return new ResourceTracker(new NodeName("node1"), this.docker, node.identity, this.resources,
-				JsonMapper.shared(), (path) -> false);
+				JsonMapper.shared(), (path) -> false, (volume) -> volume);
 	}
 
 	private static DaemonEvent event(String type, String action, String id) {

@@ -161,18 +161,6 @@ class IndexedLocationsTests {
 		assertThat(volumeFrom(RoutingCluster.A)).isEqualTo(RoutingCluster.B);
 	}
 
-	@Test
-	void copyWhenTheProjectSpansHostsIsNotThatOfAFormerHome() {
-		container("1", "a");
-		container("2", "b");
-		this.locations.removedContainer(Objects.requireNonNull(this.cluster.containers.get("1")));
-		this.cluster.containers.remove("1");
-		assertThat(this.locations.copy("shop", RoutingCluster.A)).isNotNull();
-		IndexFixtures.put(this.cluster.resources, IndexFixtures.overlay("shop", "b"));
-		assertThat(this.locations.copy("shop", RoutingCluster.A)).isNull();
-		assertThat(this.locations.copy("shop", RoutingCluster.C)).isNull();
-	}
-
 	private @Nullable NodeName volumeFrom(NodeName asked) {
 		return this.locations.volume("shop_data", asked, Caller.TOKEN);
 	}

@@ -109,6 +109,14 @@ class SpanningMoveLabTests extends LabTests {
 			repair();
 			node1.send("POST", "/cluster/nodes/node3/undrain");
 		}
+
+		// the first home is back, and a restart makes the heir read the old labels again
+		breaks("stop", "node1");
+		repair();
+		first.write("compose.yaml", file.replace("V: db", "V: db3").replace("V: web", "V: web2"));
+		assertThat(first.deploy()).contains("deployed on node1");
+		assertThat(DeployLab.names()).containsExactly("shop-client-1", "shop-db-1", "shop-side-1", "shop-web-1");
+		assertThat(DeployLab.docker("exec", "shop-db-1", "cat", "/data/table")).isEqualTo("rows");
 	}
 
 }
