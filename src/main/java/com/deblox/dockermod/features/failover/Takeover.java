@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.events.Relocation;
 import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.provisioning.VolumeSupply;
