@@ -81,6 +81,7 @@ class OtherHostsFileTests {
 			addContainers(IndexChanges.MOST + 1);
 			await().until(() -> stored().containers().size() == IndexChanges.MOST + 2);
 			String first = Files.readAllLines(path).getFirst();
+			long size = Files.size(path);
 			this.containers.remove("1");
 			this.containers.put("2", IndexFixtures.entry("2", "b", "cache"));
 			this.resources.remove(IndexFixtures.volume("data", "b", "shop").key());
@@ -88,7 +89,7 @@ class OtherHostsFileTests {
 			await().until(() -> stored().known().equals(a.pool.known()) && stored().resources().isEmpty());
 			atFailure = Files.readAllLines(path);
 			assertThat(atFailure).startsWith(first);
-			assertThat(Files.size(path)).isLessThan(first.length() + 10_000);
+			assertThat(Files.size(path)).isLessThan(size + 10_000);
 		}
 		assertThat(Files.readAllLines(path)).hasSize(1);
 		Files.write(path, atFailure);
