@@ -42,7 +42,7 @@ class ProjectHomesTests {
 		given(this.nodes.presentName(any(), anyLong())).will((call) -> call.getArgument(0));
 		given(this.nodes.isGone(any())).will((call) -> this.gone.contains(call.<NodeName>getArgument(0).value()));
 		given(this.nodes.find(any(NodeName.class)))
-			.will((call) -> this.nodes.isGone(call.getArgument(0)) ? null : node);
+			.will((call) -> this.gone.contains(call.<NodeName>getArgument(0).value()) ? null : node);
 		IndexFixtures.put(this.resources, IndexFixtures.overlay("shop", "a"));
 		assertHomeAfterTracking("c");
 		this.gone.add("c");
