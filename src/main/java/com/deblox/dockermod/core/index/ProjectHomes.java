@@ -47,8 +47,11 @@ record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resour
 
 	/** A volume that has moved away from a home gets the heir of the containers. */
 	ResourceEntry withPresentHome(ResourceEntry volume) {
+		if (volume.home().equals(volume.node())) {
+			return volume;
+		}
 		Set<NodeName> homes = this.containers.homes(volume.project());
-		if (volume.home().equals(volume.node()) || homes.contains(volume.home())) {
+		if (homes.contains(volume.home())) {
 			return volume;
 		}
 		ResourceEntry before = this.resources.volume(volume.name(), volume.node());
@@ -71,10 +74,10 @@ record ProjectHomes(Nodes nodes, ContainerIndex containers, ResourceIndex resour
 		return this.containers.byProject(project)
 			.stream()
 			.anyMatch((part) -> part.node().equals(host) && part.home().equals(host))
-				|| this.resources.volumes()
+				|| (this.resources.nodesOfVolumes(project).contains(host) && this.resources.volumes()
 					.stream()
 					.anyMatch((part) -> part.project().equals(project) && part.node().equals(host)
-							&& part.home().equals(host));
+							&& part.home().equals(host)));
 	}
 
 	private boolean isInOverlay(ContainerEntry entry) {
