@@ -474,14 +474,17 @@ changed() {
   cat "$KEPT/$1/.dockermod-changed"
 }
 
-# strays ID... kills the processes in the control groups of some containers, and prints their numbers.
-strays() {
-  local process groups id
+# orphans ID... kills the processes in the control groups of some containers, and their shims, and prints their numbers.
+orphans() {
+  local process groups name words id
   for process in /proc/[0-9]*; do
-    groups=
+    groups='' words=()
     read -rd '' groups 2>/dev/null <"$process/cgroup" || true
+    # Reading the arguments of any other process could hang, as the process itself may.
+    read -r name 2>/dev/null <"$process/comm" || continue
+    [[ $name != containerd-shim ]] || mapfile -d '' words 2>/dev/null <"$process/cmdline" || true
     for id; do
-      [[ $groups != *"$id"* ]] || ! kill -KILL "${process##*/}" || echo "${process##*/}"
+      [[ $groups != *"$id"* && "${words[*]} " != *" -id $id "* ]] || ! kill -KILL "${process##*/}" || echo "${process##*/}"
     done
   done
 }

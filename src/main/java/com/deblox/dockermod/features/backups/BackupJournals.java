@@ -64,8 +64,12 @@ final class BackupJournals implements Journals {
 		return this.tools.listLeft()
 			.stream()
 			.filter(ToolContainers::isJournal)
-			.map((helper) -> new Unfinished(changeOf(helper),
-					(hold) -> settle(helper.label(Labels.HELPER), true, new ArrayList<>())))
+			.map((helper) -> new Unfinished(changeOf(helper), (hold) -> {
+				if (helper.hasLabel(Labels.STOPPED)) {
+					this.tools.killOrphans(StoppedContainers.ids(helper));
+				}
+				settle(helper.label(Labels.HELPER), true, new ArrayList<>());
+			}))
 			.toList();
 	}
 

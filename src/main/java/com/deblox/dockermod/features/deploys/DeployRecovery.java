@@ -92,7 +92,7 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 		if (stored != null && deploy.state() == Deploy.State.DONE) {
 			this.store.confirm(deploy.project(), stored.files(), stored.mountedFiles());
 		}
-		DeploySettlement.Outcome outcome = this.settlement.settle(deploy, RequestContext.ofNode(), progress);
+		DeploySettlement.Outcome outcome = this.settlement.recover(deploy, RequestContext.ofNode(), progress);
 		if (!outcome.faults().isEmpty()) {
 			throw new DeployFailure("It is not complete, because of " + outcome.faults().getFirst()
 					+ ". Fix that, or deploy the project again");

@@ -69,12 +69,16 @@ final class DeployRollback {
 	 */
 	private final Map<String, String> writers = new ConcurrentHashMap<>();
 
+	/** Kills what a crash of the daemon has left of a stopped container, by its id. */
+	private final Consumer<String> killOrphans;
+
 	private volatile boolean owesRestart;
 
 	private final Set<String> removed = ConcurrentHashMap.newKeySet();
 
 	DeployRollback(Deploy.Journal journal, List<ContainerSummary> rows, EngineClient client, Lifecycle lifecycle,
-			Supplier<ServiceHealth> health, RunOutput progress) {
+			Supplier<ServiceHealth> health, Consumer<String> killOrphans, RunOutput progress) {
+		this.killOrphans = killOrphans;
 		this.health = (one) -> health.get()
 			.await(rows.stream().filter((row) -> row.id().equals(one.id())).toList(), progress);
 		this.journal = journal;
@@ -224,6 +228,9 @@ final class DeployRollback {
 		// the daemon may still execute a stop from before a crash, so wait for it, or it
 		// would end the restarted container
 		this.lifecycle.stop(List.of(old), this.client);
+		if (old.isRunningOrRestarting()) {
+			this.killOrphans.accept(old.id());
+		}
 		this.client.start(old.id());
 		try {
 			Lifecycle.run(this.lifecycle.hooks().find(old).postStart(), old.id(), this.client);

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 	void settleEarlier(ProjectId project, RequestContext context, RunOutput progress) {
 		for (Deploy deploy : this.history.unfinished(project)) {
 			if (Objects.requireNonNull(deploy.journal()).whole() == null) {
-				settle(deploy, context, progress).faults()
+				recover(deploy, context, progress).faults()
 					.stream()
 					.limit(1)
 					.forEach((fault) -> progress
@@ -49,15 +50,28 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 
 	/** Makes one attempt, with the rights of the deploy's client. */
 	Outcome settle(Deploy deploy, RequestContext request, RunOutput progress) {
+		return settle(deploy, request, progress, (rows) -> {
+		});
+	}
+
+	/** As {@link #settle}, for a deploy during which a daemon may have crashed. */
+	Outcome recover(Deploy deploy, RequestContext request, RunOutput progress) {
+		return settle(deploy, request, progress, this.containers::killOrphans);
+	}
+
+	private Outcome settle(Deploy deploy, RequestContext request, RunOutput progress,
+			Consumer<Stream<ContainerSummary>> killOrphans) {
 		try {
-			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress);
+			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress,
+					killOrphans);
 		}
 		catch (DaemonError | EngineException ex) {
 			return new Outcome(false, List.of(deploy.project().name() + ": " + ex.getMessage()));
 		}
 	}
 
-	private Outcome attempt(Deploy deploy, RequestContext context, RunOutput progress) {
+	private Outcome attempt(Deploy deploy, RequestContext context, RunOutput progress,
+			Consumer<Stream<ContainerSummary>> killOrphans) {
 		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
 		boolean isDone = deploy.state() == Deploy.State.DONE;
 		List<NodeName> hosts = journal.replicas().stream().map((replica) -> new NodeName(replica.node())).toList();
@@ -67,13 +81,17 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		// any other host can have a new container, if it was there when the rollout began
 		missing.removeIf((host) -> !hosts.contains(host)
 				&& (isDone || hosts.isEmpty() || journal.absent().contains(host.value())));
+		killOrphans.accept(rows.stream()
+			.filter((row) -> !isDone
+					&& (journal.hasCreated(row) || journal.hasRun(row) || journal.findRetired(row).isPresent())));
 		EngineClient client = this.containers.client(context);
 		Map<Boolean, List<ContainerDetails>> staysNew = rows.stream()
 			.filter((row) -> !isDone || journal.findRetired(row).isPresent())
 			.flatMap((row) -> Stream.ofNullable(client.find(row.id())))
 			.collect(Collectors.partitioningBy((one) -> isDone || isSuperseded(deploy, one.label(Labels.SERVICE))));
 		DeployRollback containers = new DeployRollback(journal, rows, client, this.lifecycle,
-				() -> this.containers.health(deploy.project(), Map.of(), context, progress), progress);
+				() -> this.containers.health(deploy.project(), Map.of(), context, progress),
+				(id) -> killOrphans.accept(rows.stream().filter((row) -> row.id().equals(id))), progress);
 		containers.discard(staysNew.getOrDefault(true, List.of()));
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {

@@ -30,11 +30,13 @@ import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.OrphanProcesses;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -213,6 +215,20 @@ final class ProjectContainers {
 		boolean isKnown = inspected.stream().noneMatch(JsonNode::isMissingNode)
 				&& !this.places.isPartlyUnavailable(project, context);
 		return (file) -> !isKnown || paths.contains(file.subpath());
+	}
+
+	/**
+	 * Lets the nodes of some listed containers kill their {@link OrphanProcesses}. An
+	 * older node cannot, and a rollback then goes on without that.
+	 */
+	void killOrphans(Stream<ContainerSummary> rows) {
+		rows.collect(Collectors.groupingBy(ProjectContainers::nodeOf,
+				Collectors.mapping(ContainerSummary::id, Collectors.toList())))
+			.forEach((node, ids) -> this.cluster.executeOn(List.of(node),
+					EngineRequest
+						.of("POST", DockerPath.of("host", "move", OrphanProcesses.VERB), RequestContext.ofNode(),
+								Deadline.in(PATIENCE))
+						.withBody(JsonMapper.shared().writeValueAsBytes(Map.of("ids", ids)))));
 	}
 
 	static NodeName nodeOf(ContainerSummary row) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -122,9 +123,28 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 	}
 
 	public DiskSurvey survey(DiskSurvey.Question question) {
+		return use((work) -> DiskSurvey.take(this.self.get(), work, question));
+	}
+
+	/**
+	 * Kills the {@link OrphanProcesses} of some containers, and returns whether it found
+	 * any. It only logs a failure, because most crashes leave none, and a recovery must
+	 * also work on a host that cannot run helpers.
+	 */
+	public boolean killOrphans(List<String> ids) {
+		try {
+			return use((work) -> OrphanProcesses.kill(this.self.get(), work, (row) -> ids.contains(row.id())));
+		}
+		catch (EngineException | DaemonError ex) {
+			logger.info("This node cannot look for processes that its daemon has lost: {}", ex.getMessage());
+			return false;
+		}
+	}
+
+	private <T> T use(Function<String, T> operation) {
 		String work = begin();
 		try {
-			return DiskSurvey.take(this.self.get(), work, question);
+			return operation.apply(work);
 		}
 		finally {
 			end(work);

@@ -242,13 +242,13 @@ final class Move {
 			case FAILED -> {
 				if (!isTargetForgotten()) {
 					new TargetCopy(this.target, journal).halt();
-					OrphanProcesses.kill(this.target, journal);
+					SourceCopy.killOrphans(this.target, journal);
 				}
 				yield MoveJournal.Phase.REVIVING;
 			}
 			case RETURNING, REVIVING -> {
 				if (isInterrupted) {
-					OrphanProcesses.kill(this.source, journal);
+					SourceCopy.killOrphans(this.source, journal);
 				}
 				SourceCopy copy = new SourceCopy(this.source, journal);
 				if (this.mayBeStopping) {
@@ -276,7 +276,7 @@ final class Move {
 			return MoveJournal.Phase.FAILED;
 		}
 		TargetCopy copy = new TargetCopy(this.target, journal);
-		if (isInterrupted && (OrphanProcesses.kill(this.target, journal) || copy.isInUse())) {
+		if (isInterrupted && (SourceCopy.killOrphans(this.target, journal) || copy.isInUse())) {
 			// a rollback would lose what clients have written meanwhile
 			SourceCopy.startAnyway(this.target, journal, this.status::warn);
 			this.status.endDowntime();

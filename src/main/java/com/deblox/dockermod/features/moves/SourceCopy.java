@@ -26,6 +26,7 @@ import com.deblox.dockermod.core.traffic.Traffic;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.OrphanProcesses;
 
 /**
  * Stops, resumes or removes the old copy on this host. The recovery can repeat each
@@ -122,10 +123,27 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 		host.client().pause(OrphanProcesses.NOTICE);
 		// Check them one at a time, because their helpers have the same name.
 		for (MoveJournal.Member member : started) {
-			attempt(host, member, warn, () -> OrphanProcesses.restartIfLost(host, journal, reference.apply(member)));
+			attempt(host, member, warn, () -> restartIfLost(host, journal, reference.apply(member)));
 		}
 		Concurrently.forEach(List.copyOf(started),
 				(member) -> attempt(host, member, warn, () -> startup.connectAfterCrash(reference.apply(member))));
+	}
+
+	/** Starts a container again if the daemon believes that it has exited. */
+	private static void restartIfLost(DataHost host, MoveJournal journal, String reference) {
+		ContainerDetails container = host.client().inspect(reference);
+		boolean restarts = container.restartCount() > 0;
+		if (restarts || !container.isRunning()) {
+			host.client().stop(container);
+			if (killOrphans(host, journal) || restarts) {
+				host.client().start(reference);
+			}
+		}
+	}
+
+	/** Kills the members' {@link OrphanProcesses}, and returns whether it found any. */
+	static boolean killOrphans(DataHost host, MoveJournal journal) {
+		return OrphanProcesses.kill(host, journal.id(), (row) -> journal.hasMember(row.name()));
 	}
 
 	/** Retries a step, because a daemon that has just started can refuse it briefly. */

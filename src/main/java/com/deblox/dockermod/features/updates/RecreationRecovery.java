@@ -27,6 +27,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -53,7 +54,10 @@ final class RecreationRecovery implements Journals {
 
 	private final HoldScopes scopes;
 
-	RecreationRecovery(EngineClient client, Lifecycle lifecycle, HoldScopes scopes) {
+	private final ToolContainers tools;
+
+	RecreationRecovery(EngineClient client, Lifecycle lifecycle, HoldScopes scopes, ToolContainers tools) {
+		this.tools = tools;
 		this.scopes = scopes;
 		this.hooks = lifecycle.hooks();
 		this.client = client;
@@ -125,18 +129,34 @@ final class RecreationRecovery implements Journals {
 		boolean goesOn = created.name().equals(pair.name()) && (isDecided || followers.all().isEmpty());
 		logger.info("The update of {} was interrupted, and this node {} it", pair.name(),
 				goesOn ? "goes on with" : "undoes");
-		if (goesOn && (runs(pair, created, isDecided) || isDecided)) {
-			finish(pairs, followers);
-			return;
+		List<String> ids = Stream
+			.concat(followers.with(old).stream().map(DockerObject::id), pairs.stream().map(Recreation.Pair::id))
+			.toList();
+		if (goesOn) {
+			this.tools.killOrphans(ids);
+			if (runs(pair, created, isDecided) || isDecided) {
+				finish(pairs, followers);
+				return;
+			}
 		}
-		if (mayBeStopping(old, created)) {
+		// An orphan can be the cause of its restarts.
+		if (mayBeStopping(old, created) || old.restartCount() > 0) {
 			this.client.stop(old);
 		}
-		String error = this.recreation.rollBack(pairs, followers, this.startup::runAfterCrash);
+		String error = this.recreation.rollBack(pairs, followers, (id) -> start(id, ids));
 		if (error != null) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					error + ". Fix that, or give the rollback up by removing " + TemporaryName.NEW.of(pair.name()));
 		}
+	}
+
+	/**
+	 * Starts an old container. The stops of the rollback can have left orphans, too.
+	 * @param group the ids of all containers of the update
+	 */
+	private void start(String id, List<String> group) {
+		this.tools.killOrphans(group);
+		this.startup.runAfterCrash(id);
 	}
 
 	private boolean runs(Recreation.Pair pair, ContainerDetails created, boolean isDecided) {
@@ -206,7 +226,7 @@ final class RecreationRecovery implements Journals {
 		JsonNode policy = JsonNodeFactory.instance.objectNode().put("Name", "unless-stopped");
 		// Rename it last, because nothing else shows that it has to start.
 		if (new Retirement(this.client).resume(new Retirement.Retiree(id, name, true, policy), false,
-				this.startup::runAfterCrash)) {
+				(same) -> start(id, List.of(id)))) {
 			this.client.rename(id, name);
 		}
 	}

@@ -20,6 +20,7 @@ import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.tokens.IssuedTokens;
+import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.server.observability.EntryPoint;
 import com.deblox.dockermod.server.observability.Observations;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -106,8 +107,8 @@ class UpdatesConfiguration {
 
 	@Bean
 	RecreationRecovery recreationRecovery(@Qualifier("hostEngine") Engine engine, Lifecycle lifecycle,
-			HoldScopes scopes) {
-		return new RecreationRecovery(new EngineClient(engine, RequestContext.ofNode()), lifecycle, scopes);
+			HoldScopes scopes, ToolContainers tools) {
+		return new RecreationRecovery(new EngineClient(engine, RequestContext.ofNode()), lifecycle, scopes, tools);
 	}
 
 }

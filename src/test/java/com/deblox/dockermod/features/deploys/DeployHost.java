@@ -39,6 +39,7 @@ import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.helpers.OrphanProcesses;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 import org.mockito.Mockito;
@@ -128,6 +129,9 @@ final class DeployHost implements Engine {
 	public synchronized EngineResponse execute(EngineRequest request) {
 		if (!passes(!request.method().equals("GET")) || this.refuses.test(request)) {
 			return EngineResponse.error(NAME, 500, "not now");
+		}
+		if (request.path().segments().getLast().equals(OrphanProcesses.VERB)) {
+			return EngineResponse.json(NAME, Map.of("found", false));
 		}
 		if (request.operation().name().equals("GET /containers/json")) {
 			return EngineResponse.json(NAME,

@@ -159,10 +159,10 @@ class RecreationTests {
 					}))
 			.withMessageMatching(
 					".*health check fails.*The rollback has failed, too, and the node tries it again: web: port is taken");
-		this.node.recover(new RecreationRecovery(client, NoTraffic.LIFECYCLE, this.node.scopes));
+		this.node.recover(new RecreationRecovery(client, NoTraffic.LIFECYCLE, this.node.scopes, mock()));
 		assertThat(this.node.holds.troubled()).singleElement()
 			.matches((hold) -> hold.trouble().contains("port is taken"));
-		this.node.recover(new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes));
+		this.node.recover(new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes, mock()));
 		assertThat(this.node.all()).isEmpty();
 		checkOneRuns("OLD");
 	}
@@ -309,7 +309,7 @@ class RecreationTests {
 	}
 
 	private void repair() {
-		new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes).read()
+		new RecreationRecovery(containers(), NoTraffic.LIFECYCLE, this.node.scopes, mock()).read()
 			.forEach((one) -> one.end().accept(mock()));
 	}
 
