@@ -77,6 +77,11 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 		return isRunning() && !isRestarting();
 	}
 
+	/** Whether it still has a process that started before a time. */
+	public boolean runsSince(Instant time) {
+		return hasProcess() && Instant.parse(startedAt()).isBefore(time);
+	}
+
 	/** Whether it has a process, and its health check does not fail. */
 	public boolean isWell() {
 		return hasProcess() && !health().equals("unhealthy");

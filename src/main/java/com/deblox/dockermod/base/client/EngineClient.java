@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
@@ -48,6 +49,9 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 
 	/** Docker's default, in seconds. */
 	private static final int STOP_TIMEOUT = 10;
+
+	/** In seconds. containerd can hold an exit back for 30. */
+	private static final int EXIT_TIMEOUT = 60;
 
 	private static final Duration COPY_TIME = Duration.ofMinutes(30);
 
@@ -241,6 +245,20 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 	 */
 	public void stop(ContainerDetails container) {
 		stop(DockerPath.of("containers", container.id(), "stop"), container);
+		// After a crash, the daemon can answer before it has noticed the exit. A start
+		// would then do nothing.
+		for (int waited = 0; container.hasProcess() && hasSameProcess(container); waited++) {
+			if (waited == EXIT_TIMEOUT) {
+				throw new DaemonError(ErrorCode.CONFLICT.status(), "Docker shows " + container.name()
+						+ " as running although it has stopped it: restart Docker on its host");
+			}
+			pause(Duration.ofSeconds(1));
+		}
+	}
+
+	private boolean hasSameProcess(ContainerDetails before) {
+		ContainerDetails now = find(before.id());
+		return now != null && now.hasProcess() && now.startedAt().equals(before.startedAt());
 	}
 
 	private void stop(DockerPath operation, ContainerDetails container) {

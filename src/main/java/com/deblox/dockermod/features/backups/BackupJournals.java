@@ -66,6 +66,8 @@ final class BackupJournals implements Journals {
 			.filter(ToolContainers::isJournal)
 			.map((helper) -> new Unfinished(changeOf(helper), (hold) -> {
 				if (helper.hasLabel(Labels.STOPPED)) {
+					StoppedContainers.finishStops(this.hosts.self(RequestContext.ofNode()), helper,
+							this.started.getOrDefault(helper.label(Labels.HELPER), Set.of()));
 					this.tools.killOrphans(StoppedContainers.ids(helper));
 				}
 				settle(helper.label(Labels.HELPER), true, new ArrayList<>());

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,8 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stops containers for a backup, and starts them again. The backup first lists them in a
@@ -30,6 +33,8 @@ final class StoppedContainers {
 	private static final String AWAITED = ":healthy";
 
 	private static final Duration NOTICE = Duration.ofSeconds(2);
+
+	private static final Logger logger = LoggerFactory.getLogger(StoppedContainers.class);
 
 	private StoppedContainers() {
 	}
@@ -76,6 +81,31 @@ final class StoppedContainers {
 
 	static void stop(DataHost host, List<ContainerDetails> containers) {
 		new Project(containers).inStartOrder().reversed().forEach(host.client()::stop);
+	}
+
+	/**
+	 * Stops the containers that may have got their stop signal before a crash. Their
+	 * start would do nothing, and they would exit afterwards.
+	 * @param started as in {@link #start}
+	 */
+	static void finishStops(DataHost host, ContainerSummary helper, Set<String> started) {
+		// A backup stops nothing before its helper runs.
+		if (helper.status().equals("created")) {
+			return;
+		}
+		Instant began = host.client().inspect(helper.id()).created();
+		for (String id : ids(helper).reversed()) {
+			ContainerDetails container = started.contains(id) ? null : host.client().find(id);
+			if (container != null && container.runsSince(began)) {
+				try {
+					host.client().stop(container);
+				}
+				catch (DaemonError ex) {
+					// The others must start all the same.
+					logger.warn("{} may still be stopping for a backup: {}", container.name(), ex.getMessage());
+				}
+			}
+		}
 	}
 
 	static List<String> ids(ContainerSummary helper) {

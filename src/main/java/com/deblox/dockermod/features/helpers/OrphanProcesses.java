@@ -29,7 +29,8 @@ public final class OrphanProcesses {
 	}
 
 	/**
-	 * Kills the processes of the containers that the daemon shows as stopped.
+	 * Kills the processes of the containers that the daemon shows as stopped. The end of
+	 * a shim counts as an exit, so a restart policy can then start its container.
 	 * @param work as in {@link HelperContainer#start}
 	 * @param selects the containers of the interrupted change
 	 * @return whether it has found any

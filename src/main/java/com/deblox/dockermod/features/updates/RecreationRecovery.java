@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.updates;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -211,7 +210,7 @@ final class RecreationRecovery implements Journals {
 	 * then exit after the repair.
 	 */
 	private static boolean mayBeStopping(ContainerDetails old, ContainerDetails created) {
-		return old.hasProcess() && Instant.parse(old.startedAt()).isBefore(created.created());
+		return old.runsSince(created.created());
 	}
 
 	/**

@@ -107,6 +107,7 @@ final class FakeDataDaemon implements Engine {
 		ObjectNode container = JsonNodeFactory.instance.objectNode()
 			.put("Id", name)
 			.put("Name", "/" + name)
+			.put("Created", Instant.now().toString())
 			.put("Image", spec.path("Image").asString(""))
 			.set("Config", spec);
 		container.putObject("State").put("Status", "created").put("FinishedAt", "0001-01-01T00:00:00Z");
@@ -123,6 +124,9 @@ final class FakeDataDaemon implements Engine {
 	}
 
 	static ObjectNode setRunning(ObjectNode container, boolean runs) {
+		if (runs) {
+			container.withObjectProperty("State").put("StartedAt", Instant.now().toString());
+		}
 		container.withObjectProperty("State").put("Running", runs).put("Status", runs ? "running" : "exited");
 		return container.without("ExecIDs");
 	}

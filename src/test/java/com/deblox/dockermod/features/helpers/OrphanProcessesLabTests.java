@@ -3,7 +3,9 @@ package com.deblox.dockermod.features.helpers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Dockermod;
@@ -13,16 +15,17 @@ import com.deblox.dockermod.lab.LabTests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The daemon crashes while containerd deletes the task of a container that a change has
- * stopped. Docker alone cannot start that container again.
+ * The daemon crashes while a change stops a container. Docker alone would not run that
+ * container again.
  */
 @Tag("release-faults")
 class OrphanProcessesLabTests extends LabTests {
@@ -34,10 +37,10 @@ class OrphanProcessesLabTests extends LabTests {
 			services:
 			  db:
 			    image: busybox
-			    command: [sleep, '54321']
-			    stop_signal: SIGKILL
+			    command: [sh, -c, 'trap "echo bye; sleep 1000" TERM; sleep 54321 & wait']
+			    stop_grace_period: 5s
 			    restart: always
-			    healthcheck: {test: 'true', interval: 1s}
+			    healthcheck: {test: 'true', interval: 1ms}
 			    environment: [V=VERSION]
 			    volumes: ['data:/data']
 			volumes:
@@ -51,12 +54,16 @@ class OrphanProcessesLabTests extends LabTests {
 
 	private String id;
 
+	private long pid;
+
 	@BeforeEach
 	void begin() throws IOException {
-		Dockermod first = deploy("1");
+		write("1");
+		Dockermod first = Dockermod.run(node1, words("deploy"));
 		assertThat(first.status()).as(first.toString()).isZero();
 		this.id = inspect().path("Id").asString();
-		crashAtTheEndOfTheTask();
+		this.pid = inspect().at("/State/Pid").asLong();
+		write("2");
 	}
 
 	@AfterEach
@@ -67,26 +74,35 @@ class OrphanProcessesLabTests extends LabTests {
 		node1.send("DELETE", "/cluster/projects/shop/files?node=node1");
 	}
 
-	@Test
-	void deployBringsTheOldContainerBack() throws IOException {
-		checkRecovery(deploy("2"));
+	@ParameterizedTest
+	@ValueSource(strings = { "deploy", "update", "backup" })
+	void crashWhileContainerdDeletesTheTaskBringsTheContainerBack(String change) {
+		crashAtTheEndOfTheTask();
+		checkRecovery(Dockermod.run(node1, words(change)));
 	}
 
-	@Test
-	void updateBringsTheOldContainerBack() {
-		checkRecovery(Dockermod.run(node1, "update", "--keep-image", "-e", "V=2", NAME));
+	/** The crash most likely hits a health check, too, which then holds up the exit. */
+	@ParameterizedTest
+	@ValueSource(strings = { "deploy", "update", "backup" })
+	void crashWhileTheProgramShutsDownBringsTheContainerBack(String change) {
+		ProcessHandle daemon = ProcessHandle.of(lab.enginePid("node1")).orElseThrow();
+		CompletableFuture<Dockermod> command = CompletableFuture.supplyAsync(() -> Dockermod.run(node1, words(change)));
+		await(60).until(() -> this.engine.get("/containers/" + this.id + "/logs?stdout=1").text().contains("bye"));
+		daemon.destroyForcibly();
+		checkRecovery(command.join());
 	}
 
-	@Test
-	void backupStartsTheContainerAgain() {
-		checkRecovery(
-				Dockermod.run(node1, "backup", "shop", "--stop", "-o", this.folder.resolve("shop.tar").toString()));
-	}
-
-	private Dockermod deploy(String version) throws IOException {
+	private void write(String version) throws IOException {
 		Path project = Files.createDirectories(this.folder.resolve("shop"));
 		Files.writeString(project.resolve("compose.yaml"), PROJECT.replace("VERSION", version));
-		return Dockermod.run(node1, "deploy", "--project-directory", project.toString());
+	}
+
+	private String[] words(String change) {
+		return switch (change) {
+			case "deploy" -> new String[] { change, "--project-directory", this.folder + "/shop" };
+			case "update" -> new String[] { change, "--keep-image", "-e", "V=2", NAME };
+			default -> new String[] { change, "shop", "--stop", "-o", this.folder + "/shop.tar" };
+		};
 	}
 
 	/** Gives runc a hook, which lasts until containerd has lost its client. */
@@ -102,12 +118,14 @@ class OrphanProcessesLabTests extends LabTests {
 		assertThat(change.status()).as(change.toString()).isNotZero();
 		await(30).alias(change.toString()).until(() -> !node1.stateOf("node1").equals("up"));
 		breaks("start-engine", "node1");
-		await(90).ignoreExceptions().untilAsserted(() -> {
+		await(120).during(Duration.ofSeconds(5)).ignoreExceptions().untilAsserted(() -> {
 			assertThat(this.engine.ids()).containsExactly(this.id);
 			JsonNode container = inspect();
 			assertThat(container.at("/State/Health/Status").asString("")).as(container.toString()).isEqualTo("healthy");
 			assertThat(container.at("/HostConfig/RestartPolicy/Name").asString("")).isEqualTo("always");
-			assertThat(processes()).containsExactly(container.at("/State/Pid").asLong());
+			assertThat(processes()).containsExactly(container.at("/State/Pid").asLong()).doesNotContain(this.pid);
+			// The end of the old task can count as one.
+			assertThat(container.path("RestartCount").asInt()).isLessThan(2);
 		});
 	}
 
@@ -118,6 +136,7 @@ class OrphanProcessesLabTests extends LabTests {
 	private static List<Long> processes() {
 		return ProcessHandle.allProcesses()
 			.filter((one) -> one.info().arguments().stream().flatMap(Stream::of).anyMatch("54321"::equals))
+			.flatMap((sleep) -> sleep.parent().stream())
 			.map(ProcessHandle::pid)
 			.toList();
 	}
