@@ -64,15 +64,22 @@ final class BackupJournals implements Journals {
 		return this.tools.listLeft()
 			.stream()
 			.filter(ToolContainers::isJournal)
-			.map((helper) -> new Unfinished(changeOf(helper), (hold) -> {
-				if (helper.hasLabel(Labels.STOPPED)) {
-					StoppedContainers.finishStops(this.hosts.self(RequestContext.ofNode()), helper,
-							this.started.getOrDefault(helper.label(Labels.HELPER), Set.of()));
-					this.tools.killOrphans(StoppedContainers.ids(helper));
-				}
-				settle(helper.label(Labels.HELPER), true, new ArrayList<>());
-			}))
+			.map((helper) -> new Unfinished(changeOf(helper), (hold) -> recover(helper)))
 			.toList();
+	}
+
+	private void recover(ContainerSummary helper) {
+		String work = helper.label(Labels.HELPER);
+		Map<String, String> stopping = Map.of();
+		if (helper.hasLabel(Labels.STOPPED)) {
+			stopping = StoppedContainers.finishStops(this.hosts.self(RequestContext.ofNode()), helper, startedBy(work));
+			this.tools.killOrphans(StoppedContainers.ids(helper));
+		}
+		settle(work, true, stopping, new ArrayList<>());
+	}
+
+	private Set<String> startedBy(String work) {
+		return this.started.computeIfAbsent(work, (same) -> ConcurrentHashMap.newKeySet());
 	}
 
 	private ProjectChange changeOf(ContainerSummary helper) {
@@ -97,7 +104,7 @@ final class BackupJournals implements Journals {
 	List<String> end(String work, Hold hold, boolean isLate) {
 		List<String> notes = new ArrayList<>();
 		try {
-			settle(work, isLate, notes);
+			settle(work, isLate, Map.of(), notes);
 		}
 		catch (RuntimeException ex) {
 			hold.interrupt(String.valueOf(ex.getMessage()));
@@ -107,7 +114,7 @@ final class BackupJournals implements Journals {
 		return notes;
 	}
 
-	private void settle(String work, boolean isLate, List<String> notes) {
+	private void settle(String work, boolean isLate, Map<String, String> stopping, List<String> notes) {
 		DataHost self = this.hosts.self(RequestContext.ofNode());
 		try {
 			for (ContainerSummary helper : HelperContainer.list(self, Labels.HELPER + "=" + work)
@@ -118,8 +125,7 @@ final class BackupJournals implements Journals {
 					RestoreJournal.of(helper).rollBack(self, helper, isLate, notes::add);
 				}
 				else {
-					StoppedContainers.start(self, helper,
-							this.started.computeIfAbsent(work, (same) -> ConcurrentHashMap.newKeySet()), notes::add);
+					StoppedContainers.start(self, helper, startedBy(work), stopping, notes::add);
 				}
 				new HelperContainer(self, helper.name()).close();
 			}

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,8 +22,6 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.DataHost;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops containers for a backup, and starts them again. The backup first lists them in a
@@ -33,8 +33,6 @@ final class StoppedContainers {
 	private static final String AWAITED = ":healthy";
 
 	private static final Duration NOTICE = Duration.ofSeconds(2);
-
-	private static final Logger logger = LoggerFactory.getLogger(StoppedContainers.class);
 
 	private StoppedContainers() {
 	}
@@ -86,26 +84,29 @@ final class StoppedContainers {
 	/**
 	 * Stops the containers that may have got their stop signal before a crash. Their
 	 * start would do nothing, and they would exit afterwards.
-	 * @param started as in {@link #start}
+	 * @param started as in {@link #start}. It loses the containers that must start again
+	 * @return the errors of the stops that the daemon has refused, by the container's id
 	 */
-	static void finishStops(DataHost host, ContainerSummary helper, Set<String> started) {
+	static Map<String, String> finishStops(DataHost host, ContainerSummary helper, Set<String> started) {
 		// A backup stops nothing before its helper runs.
 		if (helper.status().equals("created")) {
-			return;
+			return Map.of();
 		}
+		Map<String, String> refusals = new LinkedHashMap<>();
 		Instant began = host.client().inspect(helper.id()).created();
 		for (String id : ids(helper).reversed()) {
-			ContainerDetails container = started.contains(id) ? null : host.client().find(id);
+			ContainerDetails container = host.client().find(id);
 			if (container != null && container.runsSince(began)) {
 				try {
+					started.remove(id);
 					host.client().stop(container);
 				}
 				catch (DaemonError ex) {
-					// The others must start all the same.
-					logger.warn("{} may still be stopping for a backup: {}", container.name(), ex.getMessage());
+					refusals.put(id, container.name() + " may still be stopping for the backup: " + ex.getMessage());
 				}
 			}
 		}
+		return refusals;
 	}
 
 	static List<String> ids(ContainerSummary helper) {
@@ -116,12 +117,16 @@ final class StoppedContainers {
 	 * Starts the containers that a listed helper names.
 	 * @param started those that an earlier attempt has started, and that somebody may
 	 * have stopped on purpose since. This attempt adds its own
+	 * @param stopping the result of {@link #finishStops}. These wait for the next attempt
 	 * @param errors gets the errors that no further attempt would fix
 	 * @throws EngineException if a start was refused, after it has tried the others
 	 */
-	static void start(DataHost host, ContainerSummary helper, Set<String> started, Consumer<String> errors) {
-		List<String> refusals = new ArrayList<>();
-		for (String id : ids(helper).stream().filter((one) -> !started.contains(one)).toList()) {
+	static void start(DataHost host, ContainerSummary helper, Set<String> started, Map<String, String> stopping,
+			Consumer<String> errors) {
+		List<String> refusals = new ArrayList<>(stopping.values());
+		for (String id : ids(helper).stream()
+			.filter((one) -> !started.contains(one) && !stopping.containsKey(one))
+			.toList()) {
 			ContainerDetails container = host.client().find(id);
 			String name = (container != null) ? container.name() : id;
 			try {

@@ -81,9 +81,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		// any other host can have a new container, if it was there when the rollout began
 		missing.removeIf((host) -> !hosts.contains(host)
 				&& (isDone || hosts.isEmpty() || journal.absent().contains(host.value())));
-		killOrphans.accept(rows.stream()
-			.filter((row) -> !isDone
-					&& (journal.hasCreated(row) || journal.hasRun(row) || journal.findRetired(row).isPresent())));
+		killOrphans.accept(rows.stream().filter((row) -> !isDone && isPartOf(journal, row)));
 		EngineClient client = this.containers.client(context);
 		Map<Boolean, List<ContainerDetails>> staysNew = rows.stream()
 			.filter((row) -> !isDone || journal.findRetired(row).isPresent())
@@ -109,6 +107,10 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));
 		store(deploy, isOver ? null : rest(deploy, containers, hasFiles.get(), missing));
 		return new Outcome(isOver, faults);
+	}
+
+	private static boolean isPartOf(Deploy.Journal journal, ContainerSummary row) {
+		return journal.hasCreated(row) || journal.hasRun(row) || journal.findRetired(row).isPresent();
 	}
 
 	/**

@@ -202,6 +202,26 @@ class BackupJournalsTests {
 		}
 	}
 
+	@Test
+	void recoveryWhenAStopIsRefusedStartsTheOthersAndKeepsTheJournal() {
+		try (Host host = new Host()) {
+			ObjectNode db = host.daemon.run("db", "data", SHOP);
+			db.withObjectProperty("State").put("StartedAt", Instant.EPOCH.toString());
+			FakeDataDaemon.setRunning(host.daemon.run("web", "data", SHOP), false);
+			host.daemon.run("dockermod-helper-x0123456789abcdef-backup", "data",
+					Map.of(Labels.HELPER, "x0123456789abcdef", Labels.STOPPED, "db,web"));
+			host.fault = Fault.REFUSAL;
+			host.fails = (request) -> request.path().segments().contains("stop");
+			host.node.recover(host.services.journals());
+			assertThat(host.node.holds.troubled().getFirst().trouble()).startsWith("db may still be stopping");
+			FakeDataDaemon.setRunning(db, false);
+			assertThat(host.running()).containsExactly("web");
+			host.recover();
+			host.assertSettled();
+			assertThat(host.running()).containsExactly("db", "web");
+		}
+	}
+
 	private static void atEachCall(ObjIntConsumer<Host> test) {
 		for (int call = 0;; call++) {
 			try (Host host = new Host()) {
