@@ -237,13 +237,6 @@ class BackupJournalsTests {
 		}
 	}
 
-	/** What happens to a call. After a crash, no further one reaches the daemon. */
-	enum Fault {
-
-		CRASH, REFUSAL, LOST_ANSWER
-
-	}
-
 	/** A daemon with its node. */
 	private static final class Host implements AutoCloseable {
 
