@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.OrphanProcesses;
@@ -117,9 +118,7 @@ public final class MoveFilter implements EngineFilter {
 			.verb(PortAddresses.VERB, () -> PortAddresses.findMissing(body))
 			.verb("cancel", () -> moves.cancel(body.path("id").asString(""), request.caller()))
 			.verb("tools", () -> Map.of("Id", tools.tools()))
-			.verb(OrphanProcesses.VERB,
-					() -> Map.of("found",
-							tools.killOrphans(body.path("ids").valueStream().map((id) -> id.asString("")).toList())))
+			.verb(OrphanProcesses.VERB, () -> Map.of("found", tools.killOrphans(DockerFormat.texts(body.path("ids")))))
 			.verb("survey", () -> tools.survey(JsonMapper.shared().treeToValue(body, DiskSurvey.Question.class)))
 			.answer(request);
 	}
