@@ -49,13 +49,12 @@ final class AnonymousVolumes {
 	 * anonymous one, and objects to those that are gone.
 	 * @return the volumes by service and number, as in {@code db/1}, and by their paths
 	 */
-	static Map<String, Map<String, String>> findFormer(Deploy earlier, DraftChecker.Loaded draft,
-			Predicate<String> exists) {
+	static Map<String, Map<String, String>> findFormer(Deploy earlier, DeployPlan plan, Predicate<String> exists) {
 		Map<String, Map<String, String>> found = new HashMap<>();
 		earlier.described()
 			.services()
 			.forEach((name, service) -> service.volumes().forEach((number, paths) -> paths.forEach((path, volume) -> {
-				Optional<MountPoint> now = draft.containers()
+				Optional<MountPoint> now = plan.containers()
 					.getOrDefault(name, List.of())
 					.stream()
 					.filter((row) -> row.label(Labels.NUMBER).equals(number))
@@ -64,23 +63,22 @@ final class AnonymousVolumes {
 					.findFirst();
 				if (now.filter((mount) -> DockerFormat.isId(mount.name())).isPresent()) {
 					if (!now.get().name().equals(volume) && exists.test(volume)) {
-						draft.findings()
-							.add(false, "The service " + name + " keeps its current " + path + ". Its data of deploy "
+						plan.findings()
+							.warn("The service " + name + " keeps its current " + path + ". Its data of deploy "
 									+ earlier.number() + " is in the volume " + volume + ".");
 					}
 				}
 				else if (exists.test(volume)) {
-					now.ifPresent((named) -> draft.findings()
-						.add(true, "The service " + name + " would get its anonymous volume " + volume + " at " + path
+					now.ifPresent((named) -> plan.findings()
+						.object("The service " + name + " would get its anonymous volume " + volume + " at " + path
 								+ " again, and no longer see what " + named.name() + " has."));
 					found.computeIfAbsent(name + "/" + number, (key) -> new HashMap<>()).put(path, volume);
 				}
 				else {
-					draft.findings()
-						.add(true,
-								"The service " + name + " would start with an empty " + path
-										+ ", because its anonymous volume " + volume
-										+ " is gone or out of your reach: ask an administrator for its data.");
+					plan.findings()
+						.object("The service " + name + " would start with an empty " + path
+								+ ", because its anonymous volume " + volume
+								+ " is gone or out of your reach: ask an administrator for its data.");
 				}
 			})));
 		return found;

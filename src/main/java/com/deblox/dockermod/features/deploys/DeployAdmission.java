@@ -50,7 +50,7 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 		.map((pair) -> pair.split("=", -1))
 		.collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]));
 
-	List<DeployStep> admit(DeployPlanner.Goal goal, List<DeployStep> plan, Map<String, List<ContainerSummary>> existing,
+	List<DeployStep> admit(Goal goal, List<DeployStep> plan, Map<String, List<ContainerSummary>> existing,
 			Function<String, ImageDetails> images, RequestContext context) {
 		if (context.caller().isAdmin()) {
 			return plan;
@@ -115,8 +115,8 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 	 * Describes the replicas of a service.
 	 * @param extra the most new ones that run beside old ones
 	 */
-	private static Stream<ClusterUsage.Planned> containers(DeployPlanner.Goal goal, DeployStep step,
-			List<ContainerSummary> old, int extra) {
+	private static Stream<ClusterUsage.Planned> containers(Goal goal, DeployStep step, List<ContainerSummary> old,
+			int extra) {
 		JsonNode service = goal.model().entry("services", step.service());
 		JsonNode limits = service.at("/deploy/resources/limits");
 		long count = (step.startsFirst() && extra > 0)
@@ -141,14 +141,14 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 	 * Returns the names of the volumes or the networks that compose creates for the
 	 * project's owner.
 	 */
-	private static Stream<String> created(DeployPlanner.Goal goal, String section) {
+	private static Stream<String> created(Goal goal, String section) {
 		return goal.model()
 			.all(section)
 			.filter((one) -> !one.path("external").asBoolean(false) && !one.path("labels").has(Caller.OWNER))
 			.map((one) -> ComposeModel.text(one.path("name")));
 	}
 
-	private void checkRights(DeployPlanner.Goal goal, String name, ImageDetails image, RequestContext context) {
+	private void checkRights(Goal goal, String name, ImageDetails image, RequestContext context) {
 		JsonNode service = goal.model().entry("services", name);
 		ObjectNode spec = JsonNodeFactory.instance.objectNode();
 		spec.putObject("Labels")

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Set;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +22,35 @@ import tools.jackson.databind.node.MissingNode;
  * client has opened the project
  * @param rollbackTo the number of the deploy whose files these are, or {@code null}
  */
-record DeployOrder(ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
+record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
 		@Nullable Long rollbackTo, Extras extras) {
 
-	DeployOrder(ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
+	static DeployOrder apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
+		return apply(draft, layout, pinned, null);
+	}
+
+	/** Returns the order that creates all containers of an interrupted deploy again. */
+	static DeployOrder repeat(Deploy deploy, Map<String, String> files, Map<String, String> pinned) {
+		return apply(ProjectDraft.forced(files, deploy.layout()), deploy.layout(), pinned, deploy.rollbackTo());
+	}
+
+	private static DeployOrder apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned,
 			@Nullable Long rollbackTo) {
-		this(draft, layout, images, sent, rollbackTo, Extras.of(MissingNode.getInstance()));
+		JsonNode none = MissingNode.getInstance();
+		return new DeployOrder(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
+				Images.missing(pinned, none), null, rollbackTo, Extras.of(none));
+	}
+
+	/**
+	 * Whether the files belong into the folder on the host, and not only to the cluster.
+	 */
+	boolean savesInFolder() {
+		return this.draft.onHost();
+	}
+
+	/** Returns the host's texts that a deploy or a rollback replaces. */
+	Map<String, String> replacedTexts(ComposeModel model) {
+		return (this.sent != null) ? this.sent.replaced(model) : Map.of();
 	}
 
 	/**

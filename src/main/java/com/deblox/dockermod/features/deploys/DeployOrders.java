@@ -16,6 +16,8 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -24,7 +26,6 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads the requests for an apply, a deploy and a rollback, and finds where the files
@@ -49,10 +50,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			// as in the folder, the host's texts count, and not those of the last deploy
 			texts = options.withOutside(this.files.readOutside(known, options.outside(), context)).addTo(texts);
 		}
-		return new DeployOrder(
+		return DeployOrder.apply(
 				new ProjectDraft(texts, draft.versions(), draft.onHost(), draft.recreate(), draft.accept()),
-				draft.onHost() ? known : known.withoutFiles(),
-				DeployOrder.Images.missing(images, MissingNode.getInstance()), null, null);
+				draft.onHost() ? known : known.withoutFiles(), images);
 	}
 
 	DeployOrder deploy(ProjectId project, byte @Nullable [] body, RequestContext context) {
@@ -64,7 +64,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		Map<String, String> before = (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files()
 				: Map.of();
 		DeployOptions options = DeployOptions.of(texts).keepModes(texts, before);
-		ComposeWarnings findings = new ComposeWarnings();
+		Findings findings = new Findings();
 		Place place = locate(project, texts, json, findings, context);
 		// the owners in the own folder count, because a rollback writes them
 		options = (options.snapshots().isEmpty() || place.isSame()) ? options
@@ -115,14 +115,14 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")
 							+ " of " + project.name() + ": 'dockermod rollback --list " + project.name()
 							+ "' shows those that it has"));
-		ComposeWarnings findings = new ComposeWarnings();
+		Findings findings = new Findings();
 		return order(project, earlier.files(), json, locate(project, earlier.files(), json, findings, context),
 				findings, DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier,
 				context);
 	}
 
 	private DeployOrder order(ProjectId project, Map<String, String> sent, JsonNode json, Place place,
-			ComposeWarnings findings, DeployOrder.Images images, @Nullable Deploy earlier, RequestContext context) {
+			Findings findings, DeployOrder.Images images, @Nullable Deploy earlier, RequestContext context) {
 		StoredProject stored = this.files.stored(project);
 		Map<String, String> texts = complete(project, place, sent, (earlier != null) ? null : json, findings, context);
 		DeployOptions options = DeployOptions.of(texts);
@@ -135,6 +135,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
 		Map<String, String> there = onHost ? readFolder(project, layout, texts, kept, context) : Map.of();
 		return new DeployOrder(
+				(earlier != null) ? Origin.HISTORY : place.isSame() ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER,
 				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
 						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
 				onHost ? layout : layout.withoutFiles(), images,
@@ -144,7 +145,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
-	private Place locate(ProjectId project, Map<String, String> texts, JsonNode json, ComposeWarnings findings,
+	private Place locate(ProjectId project, Map<String, String> texts, JsonNode json, Findings findings,
 			RequestContext context) {
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		ProjectLayout known = this.files.layout(project, existing);
@@ -164,7 +165,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		}
 		if (isHere && known.hasFilesOnHost()) {
 			// an older command lacks both options, so it only gets a warning
-			findings.add(json.path("options").has("moved"), "The project " + project.name()
+			findings.objectOrWarn(json.path("options").has("moved"), "The project " + project.name()
 					+ " has its folder and its data in " + known.folder() + " on " + project.node()
 					+ ", and this deploy comes from " + folder
 					+ ": add --folder-moved if the project is there now, or --from-checkout to keep its folder.");
@@ -177,7 +178,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	 * @param request that of a deploy, or {@code null} for a rollback
 	 */
 	private Map<String, String> complete(ProjectId project, Place place, Map<String, String> sent,
-			@Nullable JsonNode request, ComposeWarnings findings, RequestContext context) {
+			@Nullable JsonNode request, Findings findings, RequestContext context) {
 		if (!sent.containsKey(DeployOptions.FILE)) {
 			return sent;
 		}
@@ -198,7 +199,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		if (request == null) {
 			options.unsent().forEach((name, digest) -> {
 				if (!digest.equals(seen.unsent().get(name))) {
-					findings.add(false, "The cluster has no copy of " + name + ", so it is not rolled back.");
+					findings.warn("The cluster has no copy of " + name + ", so it is not rolled back.");
 				}
 			});
 		}

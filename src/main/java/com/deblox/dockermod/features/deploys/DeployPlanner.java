@@ -36,9 +36,9 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 	/** Finds the part of the plan that a pull cannot change. */
 	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
 			Map<String, List<ContainerSummary>> existing, WaitingServices waiting, RequestContext context) {
-		SentFiles sent = order.sent();
+
 		Map<String, String> files = new HashMap<>(order.draft().files());
-		if ((sent != null) ? sent.isSameFolder() : order.draft().onHost()) {
+		if (order.origin().isFolder()) {
 			files.keySet().removeIf(model::mayWrite);
 		}
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
@@ -49,10 +49,11 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 			UpdateConfig.of(service);
 			Map<String, String> now = model.versions(name, files);
 			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
-					: model.versions(name, (sent != null) ? sent.replaced(model) : Map.of());
+					: model.versions(name, order.replacedTexts(model));
 			// an apply can lack files of a mounted folder, so an added or a removed file
 			// counts only between two deploys
-			boolean isComplete = sent != null && last != null && last.files().containsKey(DeployOptions.FILE);
+			boolean isComplete = !order.origin().isApply() && last != null
+					&& last.files().containsKey(DeployOptions.FILE);
 			if (Stream.concat(now.keySet().stream(), before.keySet().stream())
 				.filter((file) -> (now.containsKey(file) && before.containsKey(file))
 						|| (isComplete && !model.mayWrite(file)))
@@ -154,23 +155,6 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 			.filter(Dependency::restarts)
 			.flatMap((dependency) -> Stream.ofNullable(steps.get(dependency.service())))
 			.anyMatch((step) -> step.is(Action.RECREATE));
-	}
-
-	/**
-	 * The state that a project should reach.
-	 *
-	 * @param files the files without those in which a service keeps its data
-	 * @param hashes compose's hash of each service
-	 * @param versions the versions of each service's files
-	 * @param outdated the services whose files have changed, which compose does not
-	 * notice
-	 * @param changesNetwork whether compose must stop all containers to create a network
-	 * again
-	 */
-	record Goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> files,
-			Map<String, String> hashes, Map<String, Map<String, String>> versions, Set<String> outdated,
-			boolean changesNetwork, WaitingServices waiting) {
-
 	}
 
 }

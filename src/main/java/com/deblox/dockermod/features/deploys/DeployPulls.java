@@ -53,7 +53,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 		ComposeModel model = run.model();
 		Function<String, ImageDetails> found = this.images.finder(run.context());
 		Map<Wanted, List<ContainerSummary>> wanted = new LinkedHashMap<>();
-		for (DeployStep step : run.draft()
+		for (DeployStep step : run.plan()
 			.steps()
 			.stream()
 			.filter((one) -> one.containers() > 0 && !one.is(DeployStep.Action.WAIT))
@@ -73,7 +73,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 						others.filter((name) -> !name.isEmpty() && found.apply(name).isMissing()))
 				.forEach((name) -> wanted
 					.computeIfAbsent(new Wanted(name, run.model().platformOf(service)), (key) -> new ArrayList<>())
-					.addAll(run.draft().containers().getOrDefault(step.service(), List.of())));
+					.addAll(run.plan().containers().getOrDefault(step.service(), List.of())));
 		}
 		wanted.entrySet()
 			.stream()

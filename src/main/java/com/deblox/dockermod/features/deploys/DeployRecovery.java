@@ -12,14 +12,12 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.core.holds.Journals;
 import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Ends the deploys that this node has run, and those of its projects whose node is gone.
@@ -118,11 +116,7 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 			this.history.amend(deploy.failed());
 			throw new DeployFailure("The deploy was interrupted: deploy the project again");
 		}
-		DeployOrder order = new DeployOrder(
-				new ProjectDraft(stored.files(), ProjectDraft.versionsOf(stored.files()),
-						deploy.layout().hasFilesOnHost(), true, true),
-				deploy.layout(), DeployOrder.Images.missing(whole.pinned(), MissingNode.getInstance()), null,
-				deploy.rollbackTo());
+		DeployOrder order = DeployOrder.repeat(deploy, stored.files(), whole.pinned());
 		try {
 			this.sequence.startWhole(
 					this.sequence.prepare(this.checks.load(project, order, context), context, progress), deploy, true);

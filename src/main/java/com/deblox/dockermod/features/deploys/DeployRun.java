@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What all steps of one deploy work on.
  *
- * @param draft its checked files
+ * @param plan what its check has found
  * @param context has the rights of its client
  * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
  */
-record DeployRun(ProjectId project, DeployOrder order, DraftChecker.Loaded draft, RequestContext context,
-		RunOutput progress, Map<String, Map<String, String>> formerVolumes) {
+record DeployRun(ProjectId project, DeployOrder order, DeployPlan plan, RequestContext context, RunOutput progress,
+		Map<String, Map<String, String>> formerVolumes) {
 
 	ComposeModel model() {
-		return this.draft.model();
+		return this.plan.model();
 	}
 
 	/** Selects the containers of the model's services. */
@@ -43,7 +43,7 @@ record DeployRun(ProjectId project, DeployOrder order, DraftChecker.Loaded draft
 	 * The hash of a service that shares a namespace covers the id of the other container.
 	 */
 	@Nullable String hashOf(String service, ProjectContainers containers, ComposeCalls compose) {
-		String known = draft().goal().hashes().get(service);
+		String known = plan().goal().hashes().get(service);
 		if (known != null && !new ComposePlan(model(), Map.of()).shares(service)) {
 			return known;
 		}

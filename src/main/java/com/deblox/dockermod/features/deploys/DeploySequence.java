@@ -35,18 +35,18 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		ProjectContainers containers, ProjectPlaces places, ComposeCalls compose, Lifecycle lifecycle,
 		DeploySettlement settlement, DeployPulls pulls) {
 
-	DeployRun prepare(DraftChecker.Loaded draft, RequestContext context, RunOutput progress) {
-		return new DeployRun(draft.goal().project(), draft.goal().order(), draft, context, progress,
-				findFormerVolumes(draft, context));
+	DeployRun prepare(DeployPlan plan, RequestContext context, RunOutput progress) {
+		return new DeployRun(plan.goal().project(), plan.goal().order(), plan, context, progress,
+				findFormerVolumes(plan, context));
 	}
 
 	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
-	Map<String, Map<String, String>> findFormerVolumes(DraftChecker.Loaded draft, RequestContext context) {
-		return this.history.of(draft.goal().project())
+	Map<String, Map<String, String>> findFormerVolumes(DeployPlan plan, RequestContext context) {
+		return this.history.of(plan.goal().project())
 			.stream()
-			.filter((one) -> Objects.equals(one.number(), draft.goal().order().rollbackTo()))
+			.filter((one) -> Objects.equals(one.number(), plan.goal().order().rollbackTo()))
 			.findFirst()
-			.map((earlier) -> AnonymousVolumes.findFormer(earlier, draft,
+			.map((earlier) -> AnonymousVolumes.findFormer(earlier, plan,
 					(name) -> this.containers.has("volumes", name, context)))
 			.orElse(Map.of());
 	}
@@ -54,13 +54,13 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	/** Writes the journal, and then the files. */
 	Deploy begin(DeployRun run) {
 		Caller caller = run.context().caller();
-		DeployPlanner.Goal goal = run.draft().goal();
+		Goal goal = run.plan().goal();
 		Deploy deploy = new Deploy(run.project(),
 				this.history.nextNumber(run.project(), !this.places.unavailableHosts().isEmpty()), Deploy.State.RUNNING,
-				0, this.history.now(), caller.name(), run.order().rollbackTo(), run.draft().layout(), goal.files(),
+				0, this.history.now(), caller.name(), run.order().rollbackTo(), run.plan().layout(), goal.files(),
 				Map.of(), goal.versions(), Map.of(), List.of(),
 				new Deploy.Journal(RequestId.random().value(), caller.toText(), List.of(), this.places.self().value(),
-						List.of(), this.files.describe(run), null),
+						List.of(), this.files.describe(run.plan(), run.context()), null),
 				DeployReport.of(this.history.of(run.project())
 					.stream()
 					.filter((one) -> Objects.equals(one.number(), run.order().rollbackTo()))
@@ -69,15 +69,15 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 					.orElse(run.order().extras().commit())));
 		try {
 			this.history.record(deploy);
-			run.draft().findings().objections().forEach(run.progress()::print);
-			this.files.save(run, deploy);
+			run.plan().findings().objections().forEach(run.progress()::print);
+			this.files.save(run.plan(), deploy, run.context(), run.progress()::print);
 		}
 		catch (DaemonError | EngineException ex) {
 			this.settlement.settle(deploy, run.context(), run.progress());
 			this.history.noteFailure(deploy, String.valueOf(ex.getMessage()), "");
 			throw ex;
 		}
-		run.draft().findings().warnings().forEach(run.progress()::print);
+		run.plan().findings().warnings().forEach(run.progress()::print);
 		run.progress().add(Map.of("versions", ProjectDraft.versionsOf(run.order().draft().files())));
 		return deploy;
 	}
@@ -104,12 +104,12 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 		List<ContainerDetails> before = new ArrayList<>();
 		try {
 			boolean hasPulled = this.pulls.pull(run);
-			Map<String, List<ContainerSummary>> existing = hasPulled ? list(run) : run.draft().containers();
-			plan = hasPulled ? this.planner.plan(run.draft().goal(), existing, run.context()) : run.draft().steps();
+			Map<String, List<ContainerSummary>> existing = hasPulled ? list(run) : run.plan().containers();
+			plan = hasPulled ? this.planner.plan(run.plan().goal(), existing, run.context()) : run.plan().steps();
 			deploy = begun.withReport(begun.described().planned(plan, changes(run, existing).newImages(plan)));
 			run.progress().add(Map.of("plan", plan));
 			List<ContainerSummary> rows = ProjectContainers.rowsOf(existing);
-			if (rows.isEmpty() || run.draft().goal().changesNetwork()) {
+			if (rows.isEmpty() || run.plan().goal().changesNetwork()) {
 				deploy = advance(deploy.with(journal.with(new Deploy.Whole(rows.stream().map(DockerObject::id).toList(),
 						run.order().images().pinned()))));
 			}
@@ -156,7 +156,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 	}
 
 	private ServiceChanges changes(DeployRun run, Map<String, List<ContainerSummary>> listed) {
-		return this.planner.changes(run.draft().goal(), listed, this.images.finder(run.context()));
+		return this.planner.changes(run.plan().goal(), listed, this.images.finder(run.context()));
 	}
 
 	private Deploy advance(Deploy next) {
@@ -257,7 +257,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			.filter((name) -> now.containsKey(name) && !run.order().extras().skipped().contains(name))
 			.collect(Collectors.toMap(Function.identity(), changes::describe));
 		return running.withReport(running.described().ended(services, logs))
-			.succeeded(this.images.describe(run.draft().images(), now, run.order().sent() != null, run.context()),
+			.succeeded(this.images.describe(run.plan().images(), now, !run.order().origin().isApply(), run.context()),
 					findOverlapping(run, now), waiting, versions);
 	}
 
@@ -304,7 +304,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			this.history.mergeRepeated(deploy);
 		}
 		this.images.release(this.history.trim(run.project()), this.history.all());
-		this.files.confirm(run);
+		this.files.confirm(run.plan(), run.context());
 		run.order()
 			.images()
 			.pinned()
@@ -312,7 +312,7 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 			.stream()
 			.filter((pinned) -> run.order().rollbackTo() != null
 					&& !run.order().extras().skipped().contains(pinned.getKey()))
-			.flatMap((pinned) -> Stream.ofNullable(run.draft().images().get(pinned.getKey()))
+			.flatMap((pinned) -> Stream.ofNullable(run.plan().images().get(pinned.getKey()))
 				.filter((tag) -> !tag.equals(pinned.getValue())))
 			.distinct()
 			.forEach((tag) -> run.progress()

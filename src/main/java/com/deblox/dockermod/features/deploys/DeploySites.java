@@ -33,16 +33,15 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	 * Objects to a service that would not get the requests for its domains. An unchanged
 	 * one only gets a warning.
 	 */
-	void check(DraftChecker.Loaded draft, RequestContext context) {
-		draft.model()
+	void check(DeployPlan plan, RequestContext context) {
+		plan.model()
 			.services()
 			.forEach((name, service) -> findIgnoredLabels(name, service)
-				.forEach((text) -> draft.findings().add(true, text)));
-		findObstacles(services(draft, false, context),
-				(name, text) -> draft.findings()
-					.add(draft.goal().order().rollbackTo() == null && draft.steps()
-						.stream()
-						.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
+				.forEach((text) -> plan.findings().object(text)));
+		findObstacles(services(plan, false, context), (name, text) -> plan.findings()
+			.objectOrWarn(plan.goal().order().rollbackTo() == null && plan.steps()
+				.stream()
+				.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
 	}
 
 	/** A site would lack its domain or its password without a word. */
@@ -65,7 +64,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	 * since the check, or if a site stays silent
 	 */
 	void finish(DeployRun run, ProjectContainers containers) {
-		Map<String, SitePlans.Service> services = services(run.draft(), true, run.context());
+		Map<String, SitePlans.Service> services = services(run.plan(), true, run.context());
 		Deadline deadline = Deadline.in(SitePlans.START_TIME);
 		List<ContainerSummary> rows = services.isEmpty() ? List.of()
 				: run.current(containers.list(run.project(), run.context()));
@@ -86,8 +85,8 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 			}
 		});
 		findObstacles(services, (name, text) -> {
-			if (!run.draft().findings().objections().contains(text)
-					&& !run.draft().findings().warnings().contains(text)) {
+			if (!run.plan().findings().objections().contains(text)
+					&& !run.plan().findings().warnings().contains(text)) {
 				failures.add(text);
 			}
 		});
@@ -109,14 +108,13 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 	}
 
 	/** Before its build, the image of a service can still expose other ports. */
-	private Map<String, SitePlans.Service> services(DraftChecker.Loaded draft, boolean isBuilt,
-			RequestContext context) {
+	private Map<String, SitePlans.Service> services(DeployPlan plan, boolean isBuilt, RequestContext context) {
 		Map<String, SitePlans.Service> services = new TreeMap<>();
-		ProjectId project = draft.goal().project();
-		draft.model().services().forEach((name, service) -> {
+		ProjectId project = plan.goal().project();
+		plan.model().services().forEach((name, service) -> {
 			UnaryOperator<String> label = (key) -> ComposeModel.text(service.path("labels").path(key));
 			if (!label.apply(Labels.DOMAIN).isBlank()) {
-				boolean spans = this.hosts.spans(draft.model(), service);
+				boolean spans = this.hosts.spans(plan.model(), service);
 				boolean hasAddress = !service.path("network_mode")
 					.asString("")
 					.matches("host|none|(service|container):.*");
@@ -124,7 +122,7 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 						Objects.toString(context.caller().ownerOfNew(label.apply(Caller.OWNER)), ""), project.name(),
 						label.apply(Labels.DOMAIN), label.apply(Labels.PORT), label.apply(Labels.MIDDLEWARES),
 						(isBuilt || !service.has("build"))
-								? exposed(service, this.images.find(draft.model().imageOf(name), context)) : null,
+								? exposed(service, this.images.find(plan.model().imageOf(name), context)) : null,
 						hasAddress ? (host) -> spans || host.equals(project.node()) : null));
 			}
 		});

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -49,7 +52,7 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	 * Refuses or objects, and returns the services whose mounts the deploy changes in the
 	 * folder on the host.
 	 */
-	Set<String> check(ProjectId project, DeployOrder order, ComposeModel model, ComposeWarnings findings) {
+	Set<String> check(ProjectId project, DeployOrder order, ComposeModel model, Findings findings) {
 		StoredProject stored = this.files.stored(project);
 		Map<String, String> texts = (stored != null) ? stored.files() : Map.of();
 		Map<String, String> before = DeployOptions.of(texts).snapshots();
@@ -62,24 +65,24 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 			checkLimit(project, options);
 		}
 		for (String path : changed) {
-			if (order.draft().onHost()) {
+			if (order.savesInFolder()) {
 				checkOnHost(project, order, path, findings);
 			}
 			if ((before.containsKey(path) || texts.containsKey(path))
 					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
-				findings.add(true, "The file " + path
+				findings.object("The file " + path
 						+ " has changed, so its service would start again with this copy, and lose what it has written there: "
 						+ "mount it with :ro if it holds no data.");
 			}
 		}
-		if (order.sent() != null && !order.draft().onHost()) {
+		if (!order.origin().isApply() && !order.savesInFolder()) {
 			checkDropped(project, model, findings);
 		}
 		return findOutdated(project, order, model, texts, findings);
 	}
 
 	private Set<String> findOutdated(ProjectId project, DeployOrder order, ComposeModel model,
-			Map<String, String> stored, ComposeWarnings findings) {
+			Map<String, String> stored, Findings findings) {
 		List<String> paths = new ArrayList<>(this.folder.check(project, order, model, findings));
 		// a container keeps the folder that a build has deleted
 		Map<String, String> inodes = DeployOptions.of(order.draft().files()).inodes();
@@ -99,20 +102,18 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	}
 
 	/** Checks that the folder on the host can get a snapshot that has changed. */
-	private void checkOnHost(ProjectId project, DeployOrder order, String path, ComposeWarnings findings) {
+	private void checkOnHost(ProjectId project, DeployOrder order, String path, Findings findings) {
 		String folder = order.layout().folder();
 		if (!this.files.isHome(project)) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path + ", which belongs into "
 					+ folder + " on " + project.node()
 					+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
 		}
-		SentFiles sent = order.sent();
-		if (sent != null && !sent.isSameFolder() && UnixPaths.isIn(path, List.of(".."))
-				&& DeployOptions.of(sent.files()).snapshots().containsKey(path)) {
-			findings.add(true,
-					"A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
-							+ " has it, because no deploy writes above the project's folder: copy " + path
-							+ " there yourself.");
+		if (order.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
+				&& DeployOptions.of(order.draft().files()).snapshots().containsKey(path)) {
+			findings.object("A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
+					+ " has it, because no deploy writes above the project's folder: copy " + path
+					+ " there yourself.");
 		}
 	}
 
@@ -120,7 +121,7 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	 * Objects if a path of the host would take the place of files that the last deploy
 	 * has sent.
 	 */
-	private void checkDropped(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+	private void checkDropped(ProjectId project, ComposeModel model, Findings findings) {
 		List<String> had = this.files.mounted(project)
 			.stream()
 			.filter((file) -> file.secret() == null)
@@ -134,7 +135,7 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 			.forEach((service) -> model.sourcesOf(service)
 				.filter((source) -> had.contains(source) || (source.startsWith(model.folder() + "/")
 						&& had.stream().anyMatch((path) -> path.startsWith(source + "/"))))
-				.forEach((source) -> findings.add(true, "The last deploy has sent "
+				.forEach((source) -> findings.object("The last deploy has sent "
 						+ UnixPaths.relativize(model.folder(), source) + ", and this one does not, so the service "
 						+ service + " would get " + source
 						+ " of the host, which can be empty: check that your folder has it, and that it is mounted with :ro.")));
@@ -160,12 +161,11 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	 * Gives the snapshots of a run their second copy. An apply in a folder of the host
 	 * does not use them.
 	 */
-	void secure(DeployRun run) {
+	void secure(DeployPlan plan, Consumer<String> output) {
 		List<SnapshotId> all = List
-			.copyOf(DeployOptions.of(run.order().draft().files()).snapshotsOf(run.project()).values());
-		if (!all.isEmpty() && (run.order().sent() != null || !run.order().draft().onHost())
-				&& !this.snapshots.secure(all)) {
-			run.progress().print("Only one node has the mounted files, until another one is back.");
+			.copyOf(DeployOptions.of(plan.order().draft().files()).snapshotsOf(plan.project()).values());
+		if (!all.isEmpty() && plan.order().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
+			output.accept("Only one node has the mounted files, until another one is back.");
 		}
 	}
 

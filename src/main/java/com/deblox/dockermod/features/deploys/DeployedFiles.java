@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,19 +41,19 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		.withZone(ZoneOffset.UTC);
 
 	/** Reads what {@link #save} would replace, for the journal. */
-	Deploy.FormerFiles describe(DeployRun run) {
-		SentFiles sent = run.order().sent();
-		boolean writes = run.order().draft().onHost() && this.files.isHome(run.project());
+	Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
+		SentFiles sent = plan.order().sent();
+		boolean writes = plan.order().savesInFolder() && this.files.isHome(plan.project());
 		if (sent != null) {
-			return new Deploy.FormerFiles(false, this.store.find(run.project()),
-					writes ? sent.replaced(run.model()) : Map.of());
+			return new Deploy.FormerFiles(false, this.store.find(plan.project()),
+					writes ? sent.replaced(plan.model()) : Map.of());
 		}
-		DeployPlanner.Goal goal = run.draft().goal();
-		Map<String, String> mounted = new TreeMap<>(this.files.readOnHost(run.draft().layout().folder(), goal.files()
+		Goal goal = plan.goal();
+		Map<String, String> mounted = new TreeMap<>(this.files.readOnHost(plan.layout().folder(), goal.files()
 			.keySet()
 			.stream()
 			.filter((name) -> writes && goal.versions().values().stream().anyMatch((used) -> used.containsKey(name)))
-			.toList(), run.context()));
+			.toList(), context));
 		mounted.entrySet().removeAll(goal.files().entrySet());
 		return new Deploy.FormerFiles(true, null, mounted);
 	}
@@ -63,32 +64,36 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 				+ Sha256.hex(Objects.requireNonNull(deploy.journal()).id()).substring(0, 8);
 	}
 
-	void save(DeployRun run, Deploy deploy) {
-		save(run, nameOf(deploy));
+	void save(DeployPlan plan, Deploy deploy, RequestContext context, Consumer<String> output) {
+		save(plan, nameOf(deploy), context, output);
 	}
 
 	/** Saves the files of a run that has no journal. */
-	void save(DeployRun run) {
-		save(run, TIME.format(Instant.ofEpochMilli(this.history.now())) + "-" + RequestId.random().spanId());
+	void save(DeployPlan plan, RequestContext context, Consumer<String> output) {
+		save(plan, TIME.format(Instant.ofEpochMilli(this.history.now())) + "-" + RequestId.random().spanId(), context,
+				output);
 	}
 
-	private void save(DeployRun run, String change) {
-		ComposeModel model = run.model();
-		SentFiles sent = run.order().sent();
-		this.snapshots.secure(run);
-		this.folder.save(run, change).forEach(run.progress()::print);
-		this.volumes.fill(run.project(),
-				model.files().stream().filter((file) -> file.isPortable() || this.files.isHome(run.project())).toList(),
-				run.context());
+	private void save(DeployPlan plan, String change, RequestContext context, Consumer<String> output) {
+		ComposeModel model = plan.model();
+		SentFiles sent = plan.order().sent();
+		this.snapshots.secure(plan, output);
+		this.folder.save(plan, change).forEach(output);
+		this.volumes.fill(plan.project(),
+				model.files()
+					.stream()
+					.filter((file) -> file.isPortable() || this.files.isHome(plan.project()))
+					.toList(),
+				context);
 		this.files
-			.save(run.project(), run.draft().layout(), run.order().draft(), mounted(run), model::isSecret,
-					(sent != null) ? sent.left(model) : Set.of(), change, run.context())
-			.forEach(run.progress()::print);
+			.save(plan.project(), plan.layout(), plan.order().draft(), mounted(plan, context), model::isSecret,
+					(sent != null) ? sent.left(model) : Set.of(), change, context)
+			.forEach(output);
 	}
 
 	/** Records that the containers have the new files. */
-	void confirm(DeployRun run) {
-		this.files.confirm(run.project(), run.order().draft(), mounted(run));
+	void confirm(DeployPlan plan, RequestContext context) {
+		this.files.confirm(plan.project(), plan.order().draft(), mounted(plan, context));
 	}
 
 	/**
@@ -96,14 +101,14 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 	 * earlier versions, which containers still mount after a failed run or in an inactive
 	 * profile.
 	 */
-	private List<MountedFile> mounted(DeployRun run) {
-		ComposeModel model = run.model();
-		List<MountedFile> earlier = this.files.mounted(run.project())
+	private List<MountedFile> mounted(DeployPlan plan, RequestContext context) {
+		ComposeModel model = plan.model();
+		List<MountedFile> earlier = this.files.mounted(plan.project())
 			.stream()
 			.filter((file) -> !model.files().contains(file))
 			.toList();
 		Predicate<MountedFile> isInUse = earlier.isEmpty() ? (file) -> false
-				: this.containers.mounts(run.project(), run.context());
+				: this.containers.mounts(plan.project(), context);
 		return Stream.concat(model.files().stream().filter(MountedFile::isPortable), earlier.stream().filter(isInUse))
 			.toList();
 	}

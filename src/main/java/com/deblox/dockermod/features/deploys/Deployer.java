@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -30,34 +31,33 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 
 	Checked check(ProjectId project, DeployOrder order, RequestContext context)
 			throws IOException, InterruptedException {
-		DraftChecker.Loaded loaded = this.checks.load(project, order, context);
-		this.sequence.findFormerVolumes(loaded, context);
-		this.sites.check(loaded, context);
-		SentFiles sent = order.sent();
-		if (sent != null) {
-			findMissing(loaded, context);
+		DeployPlan plan = this.checks.load(project, order, context);
+		this.sequence.findFormerVolumes(plan, context);
+		this.sites.check(plan, context);
+		if (!order.origin().isApply()) {
+			findMissing(plan, context);
 		}
-		return new Checked(project.node(), loaded.layout().folder(), order.draft().onHost(),
-				sent != null && sent.isSameFolder(), loaded.steps(), loaded.findings().warnings(),
-				loaded.findings().objections(), true, order.rollbackTo());
+		return new Checked(project.node(), plan.layout().folder(), order.savesInFolder(),
+				order.origin() == Origin.OWN_FOLDER, plan.steps(), plan.findings().warnings(),
+				plan.findings().objections(), true, order.rollbackTo());
 	}
 
 	/**
 	 * Objects to what the new containers need, and what the deploy neither creates nor
 	 * pulls.
 	 */
-	private void findMissing(DraftChecker.Loaded loaded, RequestContext context) {
-		ComposeModel model = loaded.model();
-		loaded.steps()
+	private void findMissing(DeployPlan plan, RequestContext context) {
+		ComposeModel model = plan.model();
+		plan.steps()
 			.stream()
 			.filter((step) -> step.is(DeployStep.Action.START))
-			.flatMap((step) -> loaded.containers().getOrDefault(step.service(), List.of()).stream())
+			.flatMap((step) -> plan.containers().getOrDefault(step.service(), List.of()).stream())
 			.filter((row) -> row.status().equals("paused"))
-			.forEach((row) -> loaded.findings()
-				.add(true, row.name() + " is paused, and no deploy changes that: run 'docker unpause " + row.name()
+			.forEach((row) -> plan.findings()
+				.object(row.name() + " is paused, and no deploy changes that: run 'docker unpause " + row.name()
 						+ "'."));
-		DeployOrder.Images images = loaded.goal().order().images();
-		for (DeployStep step : loaded.steps()
+		DeployOrder.Images images = plan.goal().order().images();
+		for (DeployStep step : plan.steps()
 			.stream()
 			.filter((one) -> one.is(DeployStep.Action.CREATE, DeployStep.Action.RECREATE))
 			.toList()) {
@@ -70,15 +70,15 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 					.map((one) -> ComposeModel.text(one.path("name")))
 					.filter((name) -> model.files().stream().noneMatch((file) -> file.volume().equals(name))
 							&& !this.sequence.containers().has(kind, name, context))
-					.forEach((name) -> loaded.findings()
-						.add(true, "The file declares " + name + " as external, and it is not among the " + kind
+					.forEach((name) -> plan.findings()
+						.object("The file declares " + name + " as external, and it is not among the " + kind
 								+ " of any available host: create it first.")));
 			String image = model.imageOf(step.service());
 			if (images.built().stream().map(model::imageOf).noneMatch(image::equals)
 					&& (images.pull().equals("never") || !DeployPulls.allowsPull(service))
 					&& this.sequence.images().find(image, context).isMissing()) {
-				loaded.findings()
-					.add(true, "No available host has the image " + image
+				plan.findings()
+					.object("No available host has the image " + image
 							+ ", and this deploy neither builds nor pulls it: do that first.");
 			}
 		}
@@ -95,7 +95,7 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 			this.settlement.settleEarlier(project, context, progress);
 			DeployOrder order = reader.get();
 			DeployRun run = this.sequence.prepare(this.checks.load(project, order, context), context, progress);
-			this.sites.check(run.draft(), context);
+			this.sites.check(run.plan(), context);
 			checkAccepted(run);
 			Deploy deploy = this.sequence.begin(run);
 			return () -> {
@@ -131,12 +131,12 @@ record Deployer(DeployHolds holds, ComposeRuns runs, DraftChecker checks, Projec
 	private void checkAccepted(DeployRun run) {
 		ProjectId project = run.project();
 		ProjectDraft draft = run.order().draft();
-		ProjectLayout known = this.files.layout(project, run.draft().containers());
-		if (!draft.onHost() && this.files.open(project, known, List.of(), run.context()).onHost()) {
+		ProjectLayout known = this.files.layout(project, run.plan().containers());
+		if (!run.order().savesInFolder() && this.files.open(project, known, List.of(), run.context()).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ known.folder() + ": open the project to change them, or choose another name");
 		}
-		Set<String> objections = run.draft().findings().objections();
+		Set<String> objections = run.plan().findings().objections();
 		if (!draft.accept() && !objections.isEmpty()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", objections)
 					+ " Nothing has changed. To go on all the same, tick \"Deploy anyway\", or send \"accept\": true");

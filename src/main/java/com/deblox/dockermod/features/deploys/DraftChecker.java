@@ -32,6 +32,7 @@ import com.deblox.dockermod.features.compose.Workspace;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -84,12 +85,13 @@ final class DraftChecker {
 		this.ports = ports;
 	}
 
-	Loaded load(ProjectId project, DeployOrder order, RequestContext context) throws IOException, InterruptedException {
+	DeployPlan load(ProjectId project, DeployOrder order, RequestContext context)
+			throws IOException, InterruptedException {
 		ProjectDraft draft = order.draft();
 		ProjectLayout layout = order.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
-		Loaded loaded;
+		DeployPlan plan;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = loader(workspace, project, layout, context);
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
@@ -107,55 +109,55 @@ final class DraftChecker {
 			this.places.checkAlone(project, context.caller(), model.owners());
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
-			DeployPlanner.Goal goal = this.planner.goal(project, order, model,
-					preferExisting(hashes, asNamed, existing), existing, waiting, context);
-			ComposeWarnings findings = new ComposeWarnings();
+			Goal goal = this.planner.goal(project, order, model, preferExisting(hashes, asNamed, existing), existing,
+					waiting, context);
+			Findings findings = new Findings();
 			Set<String> rewritten = this.snapshots.check(project, order, model, findings);
 			goal.outdated().addAll(rewritten);
 			Optional.ofNullable(order.sent())
 				.ifPresent((sent) -> sent.compare(loader.asRead(), layout.folder(), findings));
-			loaded = new Loaded(existing, layout, goal, images, this.planner.plan(goal, existing, context), findings);
-			loaded.findings().warnings().addAll(loader.warnings());
-			loaded.steps()
+			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
+			plan.findings().warnings().addAll(loader.warnings());
+			plan.steps()
 				.stream()
-				.filter((step) -> step.is(Action.WAIT) && rewritten.contains(step.service()) && order.sent() != null
-						&& !order.sent().isSameFolder())
-				.forEach((step) -> findings.add(true, "The service " + step.service()
+				.filter((step) -> step.is(Action.WAIT) && rewritten.contains(step.service())
+						&& order.origin().isRemote())
+				.forEach((step) -> findings.object("The service " + step.service()
 						+ " must wait, and its old container would get the new mounted files: leave them as they were, or deploy when all hosts are back."));
 		}
-		check(project, order, loaded, context);
-		return loaded;
+		check(project, order, plan, context);
+		return plan;
 	}
 
-	private void check(ProjectId project, DeployOrder order, Loaded loaded, RequestContext context)
+	private void check(ProjectId project, DeployOrder order, DeployPlan plan, RequestContext context)
 			throws IOException, InterruptedException {
 		ProjectDraft draft = order.draft();
 		ProjectLayout layout = order.layout();
-		Map<String, List<ContainerSummary>> existing = loaded.containers();
-		HostConflicts conflicts = new HostConflicts(project, loaded.model(), loaded.findings());
+		Map<String, List<ContainerSummary>> existing = plan.containers();
+		HostConflicts conflicts = new HostConflicts(project, plan.model(), plan.findings());
 		conflicts.checkPorts(this.ports.ofNode(), existing);
-		if (!loaded.model().volumes().isEmpty()) {
+		if (!plan.model().volumes().isEmpty()) {
 			conflicts.checkVolumes(this.containers.volumes(project, context));
 		}
-		new MissingFiles(loaded.model(), layout, draft.files(), existing).report(
+		new MissingFiles(plan.model(), layout, draft.files(), existing).report(
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
-				loaded.findings());
-		new MissingData(this.files, project, loaded).report(order, context);
-		checkOutside(project, order, loaded.findings(), context);
-		FolderMounts.checkMoved(project, loaded);
-		checkFolder(project, order, loaded.findings());
+				plan.findings());
+		new MissingData(this.files, project, plan).report(order, context);
+		checkOutside(project, order, plan.findings(), context);
+		FolderMounts.checkMoved(project, plan);
+		checkFolder(project, order, plan.findings());
 		EnvReferences references = new EnvReferences(draft.files());
-		checkEnvFiles(references, order, loaded.findings());
+		checkEnvFiles(references, order, plan.findings());
 		SentFiles sent = order.sent();
 		if (sent != null) {
-			sent.check(project, loaded.model(), loaded.findings());
-			checkWaitingFiles(project, loaded, sent);
+			sent.check(project, plan.model(), plan.findings());
+			checkWaitingFiles(project, plan, sent);
 		}
 		else {
-			checkVariables(project, draft, loaded, withoutSecrets(project, references.unsetVariables(layout)), context);
+			checkVariables(project, draft, plan, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
 		if (order.rollbackTo() == null && (sent != null || draft.files().containsKey(DeployOptions.FILE))) {
-			new LostValues(this.containers, this.secrets, project, loaded).report(this.files.stored(project),
+			new LostValues(this.containers, this.secrets, project, plan).report(this.files.stored(project),
 					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
 	}
@@ -194,25 +196,23 @@ final class DraftChecker {
 	 * Objects if the folder on the host and the cluster's copy can differ, because of an
 	 * outage of that host.
 	 */
-	private void checkFolder(ProjectId project, DeployOrder order, ComposeWarnings findings) {
+	private void checkFolder(ProjectId project, DeployOrder order, Findings findings) {
 		StoredProject stored = this.files.stored(project);
 		ProjectDraft draft = order.draft();
-		SentFiles sent = order.sent();
 		String folder = order.layout().folder() + " on " + project.node();
 		if (draft.onHost() && stored == null && !this.files.isHome(project)) {
-			findings.add(true, "Somebody has started the project from " + folder
-					+ ", which is unavailable, and the cluster "
-					+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
+			findings
+				.object("Somebody has started the project from " + folder + ", which is unavailable, and the cluster "
+						+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
 		}
-		if (draft.onHost() && stored != null && stored.inFolder() != null && (sent == null || sent.isSameFolder())) {
+		if (draft.onHost() && stored != null && stored.inFolder() != null && !order.origin().isRemote()) {
 			stored.files().forEach((name, text) -> {
 				String newer = Sha256.hex(text);
 				if (!draft.files().getOrDefault(name, text).equals(text)
 						&& !draft.versions().getOrDefault(name, newer).equals(newer)) {
-					findings.add(true,
-							"While " + project.node() + " was unavailable, " + stored.by() + " deployed another " + name
-									+ " than that in " + order.layout().folder()
-									+ ", and this would undo it: bring that file up to date.");
+					findings.object("While " + project.node() + " was unavailable, " + stored.by()
+							+ " deployed another " + name + " than that in " + order.layout().folder()
+							+ ", and this would undo it: bring that file up to date.");
 				}
 			});
 		}
@@ -222,19 +222,21 @@ final class DraftChecker {
 	 * Objects if the folder would get new files for a service that keeps its old
 	 * container.
 	 */
-	private void checkWaitingFiles(ProjectId project, Loaded loaded, SentFiles sent) {
-		Map<String, String> replaced = this.files.isHome(project) ? sent.replaced(loaded.model()) : Map.of();
-		loaded.steps()
+	private void checkWaitingFiles(ProjectId project, DeployPlan plan, SentFiles sent) {
+		Map<String, String> replaced = this.files.isHome(project) ? sent.replaced(plan.model()) : Map.of();
+		plan.steps()
 			.stream()
 			.filter((step) -> step.is(Action.WAIT))
-			.forEach((step) -> loaded.model()
-				.versions(step.service(), replaced)
-				.keySet()
-				.stream()
-				.filter(replaced::containsKey)
-				.forEach((name) -> loaded.findings()
-					.add(true, "The service " + step.service() + " must wait, and its old container would get the new "
-							+ name + ": leave that file as it was, or deploy when all hosts are back.")));
+			.forEach(
+					(step) -> plan.model()
+						.versions(step.service(), replaced)
+						.keySet()
+						.stream()
+						.filter(replaced::containsKey)
+						.forEach((name) -> plan.findings()
+							.object("The service " + step.service()
+									+ " must wait, and its old container would get the new " + name
+									+ ": leave that file as it was, or deploy when all hosts are back.")));
 	}
 
 	/** Loads the model of some files, without a check. */
@@ -263,14 +265,14 @@ final class DraftChecker {
 	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
 	 * other missing ones.
 	 */
-	private static void checkEnvFiles(EnvReferences references, DeployOrder order, ComposeWarnings findings) {
+	private static void checkEnvFiles(EnvReferences references, DeployOrder order, Findings findings) {
 		ProjectDraft draft = order.draft();
 		Set<String> outside = DeployOptions.of(draft.files()).outside().keySet();
 		for (String name : references.envFiles()) {
 			// do not warn of a file that the node or the command has looked for
-			if (!draft.files().containsKey(name) && !outside.contains(name) && order.sent() == null
+			if (!draft.files().containsKey(name) && !outside.contains(name) && order.origin().isApply()
 					&& !(draft.onHost() && ProjectDraft.isName(name))) {
-				findings.add(false, "The env file " + name
+				findings.warn("The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}
 		}
@@ -280,12 +282,12 @@ final class DraftChecker {
 	 * Finds the variables that a recreate would lose. Only containers that the docker CLI
 	 * created can have variables from a shell.
 	 */
-	private void checkVariables(ProjectId project, ProjectDraft draft, Loaded loaded, Set<String> unset,
+	private void checkVariables(ProjectId project, ProjectDraft draft, DeployPlan plan, Set<String> unset,
 			RequestContext context) throws IOException, InterruptedException {
 		Map<String, MissingVariables> lost = new LinkedHashMap<>();
-		for (String service : replaced(loaded.steps())) {
-			JsonNode settings = loaded.model().entry("services", service);
-			loaded.containers()
+		for (String service : plan.replaced()) {
+			JsonNode settings = plan.model().entry("services", service);
+			plan.containers()
 				.getOrDefault(service, List.of())
 				.stream()
 				.filter((row) -> Stream.ofNullable(ProjectLayout.ofLabels(row.labels()))
@@ -298,30 +300,31 @@ final class DraftChecker {
 		if (lost.isEmpty() || (unset.isEmpty() && lost.values().stream().allMatch(MissingVariables::isEmpty))) {
 			return;
 		}
-		Saved saved = loadSaved(project, draft, loaded, context);
+		Saved saved = loadSaved(project, draft, plan, context);
 		Set<String> stillUnset = new TreeSet<>(unset);
 		if (saved != null) {
 			stillUnset.retainAll(saved.unset());
 		}
 		lost.forEach((service, variables) -> variables.report(
 				(saved != null) ? saved.model().services().get(service) : null,
-				(saved == null || saved.replaced().contains(service)) ? stillUnset : Set.of(), loaded.findings()));
+				(saved == null || saved.replaced().contains(service)) ? stillUnset : Set.of(), plan.findings()));
 	}
 
 	/** Returns {@code null} if the project has no saved files that compose accepts. */
-	private @Nullable Saved loadSaved(ProjectId project, ProjectDraft draft, Loaded loaded, RequestContext context)
+	private @Nullable Saved loadSaved(ProjectId project, ProjectDraft draft, DeployPlan plan, RequestContext context)
 			throws IOException, InterruptedException {
 		Map<String, String> texts = ProjectDraft.versionsOf(draft.files()).equals(draft.versions()) ? draft.files()
-				: this.files.open(project, loaded.layout(), List.of(), context).files();
+				: this.files.open(project, plan.layout(), List.of(), context).files();
 		if (texts.isEmpty()) {
 			return null;
 		}
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = loader(workspace, project, loaded.layout(), context);
+			ModelLoader loader = loader(workspace, project, plan.layout(), context);
 			ComposeModel model = loader.load(texts, Set.of(), this.files.mounted(project));
-			ComposePlan plan = new ComposePlan(model, loaded.containers());
-			return new Saved(model, replaced(plan.steps(loader.hashes(plan.toHash()), (image) -> "", Set.of())),
-					new EnvReferences(texts).unsetVariables(loaded.layout()));
+			ComposePlan saved = new ComposePlan(model, plan.containers());
+			return new Saved(model,
+					DeployPlan.replaced(saved.steps(loader.hashes(saved.toHash()), (image) -> "", Set.of())),
+					new EnvReferences(texts).unsetVariables(plan.layout()));
 		}
 		catch (EngineException ex) {
 			if (ex.errorCode() != ErrorCode.BAD_REQUEST) {
@@ -331,43 +334,21 @@ final class DraftChecker {
 		}
 	}
 
-	static List<String> replaced(List<DeployStep> steps) {
-		return steps.stream().filter((step) -> step.is(Action.RECREATE)).map(DeployStep::service).toList();
-	}
-
 	/**
 	 * Objects if a file above the folder differs from the one that the host has there.
 	 */
-	private void checkOutside(ProjectId project, DeployOrder order, ComposeWarnings findings, RequestContext context) {
-		if (order.draft().onHost() && this.files.isHome(project)) {
+	private void checkOutside(ProjectId project, DeployOrder order, Findings findings, RequestContext context) {
+		if (order.savesInFolder() && this.files.isHome(project)) {
 			Map<String, String> sent = DeployOptions.of(order.draft().files()).outside();
 			this.files.readOutside(order.layout(), sent, context).forEach((name, text) -> {
 				String path = UnixPaths.resolve(order.layout().folder(), name);
 				if (!text.equals(sent.get(name))) {
-					findings.add(true,
-							"The file " + path + " on " + project.node()
-									+ " would not count, because this deploy has another " + name
-									+ ": deploy with the text that the host has.");
+					findings.object("The file " + path + " on " + project.node()
+							+ " would not count, because this deploy has another " + name
+							+ ": deploy with the text that the host has.");
 				}
 			});
 		}
-	}
-
-	/**
-	 * A checked draft.
-	 *
-	 * @param containers the listed containers of the project, by service
-	 * @param layout the location of the project
-	 * @param images the image of each service, as the files name it
-	 * @param steps the change of each service, unless a pull brings a newer image
-	 */
-	record Loaded(Map<String, List<ContainerSummary>> containers, ProjectLayout layout, DeployPlanner.Goal goal,
-			Map<String, String> images, List<DeployStep> steps, ComposeWarnings findings) {
-
-		ComposeModel model() {
-			return this.goal.model();
-		}
-
 	}
 
 	/**

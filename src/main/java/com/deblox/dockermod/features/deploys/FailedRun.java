@@ -41,7 +41,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 					List.of());
 		}
 		return new DeployFailure(cause.getMessage() + (!hasBegun ? ""
-				: "\nThe deploy is rolled back: all services are as they were" + (this.run.draft()
+				: "\nThe deploy is rolled back: all services are as they were" + (this.run.plan()
 					.goal()
 					.waiting()
 					.lost()

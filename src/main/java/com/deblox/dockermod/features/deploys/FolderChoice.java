@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
@@ -47,7 +48,7 @@ final class FolderChoice {
 	}
 
 	/** Returns the paths to change, and adds the objections and the warnings. */
-	List<String> choose(ProjectId project, Set<String> dropped, ComposeWarnings findings) {
+	List<String> choose(ProjectId project, Set<String> dropped, Findings findings) {
 		Map<Verdict, List<String>> paths = this.diff.paths(dropped)
 			.stream()
 			.collect(Collectors.groupingBy(
@@ -56,8 +57,9 @@ final class FolderChoice {
 		paths.put(Verdict.KEEPS_MODE, this.isOfHost ? List.of() : this.diff.keptModes());
 		paths.forEach((verdict, some) -> {
 			if (!verdict.sentence.isEmpty() && !some.isEmpty()) {
-				findings.add(verdict != Verdict.NEWER && verdict != Verdict.KEEPS_MODE, "In " + this.model.folder()
-						+ " on " + project.node() + ", " + verdict.sentence.replace("PATHS", FolderMounts.name(some)));
+				findings.objectOrWarn(verdict != Verdict.NEWER && verdict != Verdict.KEEPS_MODE,
+						"In " + this.model.folder() + " on " + project.node() + ", "
+								+ verdict.sentence.replace("PATHS", FolderMounts.name(some)));
 			}
 		});
 		return Stream.of(Verdict.CHANGE, Verdict.OVERWRITE, Verdict.REMOVE)

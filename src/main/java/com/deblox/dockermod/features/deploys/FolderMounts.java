@@ -23,6 +23,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.FolderWriter;
 import com.deblox.dockermod.features.projectfiles.HostTree;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -45,7 +46,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 	 * Objects to what {@link #save} would do, and returns the paths of the host that it
 	 * would change.
 	 */
-	List<String> check(ProjectId project, DeployOrder order, ComposeModel model, ComposeWarnings findings) {
+	List<String> check(ProjectId project, DeployOrder order, ComposeModel model, Findings findings) {
 		return compare(project, order, model,
 				(tree, diff, dropped) -> new FolderChoice(order, model, diff).choose(project, dropped, findings))
 			.stream()
@@ -57,42 +58,40 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 	 * Objects if a container with changed files has moved to another host. It mounts a
 	 * copy of the folder there, and a deploy changes only the folder of the home.
 	 */
-	static void checkMoved(ProjectId project, DraftChecker.Loaded loaded) {
-		loaded.goal()
+	static void checkMoved(ProjectId project, DeployPlan plan) {
+		plan.goal()
 			.outdated()
 			.stream()
-			.flatMap((service) -> loaded.containers().getOrDefault(service, List.of()).stream())
+			.flatMap((service) -> plan.containers().getOrDefault(service, List.of()).stream())
 			.filter((row) -> !ProjectContainers.nodeOf(row).value().equals(project.node()))
 			.forEach((row) -> row.mounts()
-				.filter((mount) -> !mount.isVolume()
-						&& UnixPaths.isIn(mount.source(), List.of(loaded.layout().folder())))
-				.forEach((mount) -> loaded.findings()
-					.add(true,
-							row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
-									+ ", and the changed files are on " + project.node()
-									+ ": copy them there, unless both hosts share the folder.")));
+				.filter((mount) -> !mount.isVolume() && UnixPaths.isIn(mount.source(), List.of(plan.layout().folder())))
+				.forEach((mount) -> plan.findings()
+					.object(row.name() + " mounts " + mount.source() + " of " + ProjectContainers.nodeOf(row)
+							+ ", and the changed files are on " + project.node()
+							+ ": copy them there, unless both hosts share the folder.")));
 	}
 
 	/** Returns the output lines for the client. */
-	List<String> save(DeployRun run, String change) {
-		return compare(run.project(), run.order(), run.model(), (tree, diff, dropped) -> {
-			ComposeWarnings findings = new ComposeWarnings();
-			List<String> paths = new FolderChoice(run.order(), run.model(), diff).choose(run.project(), dropped,
+	List<String> save(DeployPlan plan, String change) {
+		return compare(plan.project(), plan.order(), plan.model(), (tree, diff, dropped) -> {
+			Findings findings = new Findings();
+			List<String> paths = new FolderChoice(plan.order(), plan.model(), diff).choose(plan.project(), dropped,
 					findings);
-			if (!run.draft().findings().objections().containsAll(findings.objections())) {
+			if (!plan.findings().objections().containsAll(findings.objections())) {
 				throw new DeployFailure(
-						"Somebody has just changed the files in " + run.model().folder() + ": try again");
+						"Somebody has just changed the files in " + plan.model().folder() + ": try again");
 			}
 			return report(diff, paths, "Saved",
 					() -> FolderWriter.swap(tree, paths,
-							diff.files(paths, DeployOptions.of(run.order().draft().files()).cameFromOwnFolder()),
+							diff.files(paths, DeployOptions.of(plan.order().draft().files()).cameFromOwnFolder()),
 							change + COPIES));
 		});
 	}
 
 	private List<String> compare(ProjectId project, DeployOrder order, ComposeModel model, Comparison use) {
 		SentFiles sent = order.sent();
-		if (sent == null || sent.isSameFolder() || !order.draft().onHost() || !this.files.isHome(project)) {
+		if (sent == null || sent.isSameFolder() || !order.savesInFolder() || !this.files.isHome(project)) {
 			return List.of();
 		}
 		List<String> mounted = relative(model.folder(), model.services().keySet().stream().flatMap(model::sourcesOf));

@@ -17,6 +17,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import tools.jackson.databind.JsonNode;
 
@@ -29,9 +30,9 @@ final class HostConflicts {
 
 	private final ComposeModel model;
 
-	private final ComposeWarnings findings;
+	private final Findings findings;
 
-	HostConflicts(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+	HostConflicts(ProjectId project, ComposeModel model, Findings findings) {
 		this.project = project;
 		this.model = model;
 		this.findings = findings;
@@ -68,7 +69,7 @@ final class HostConflicts {
 	private void checkPort(String service, JsonNode port, int number) {
 		String conflict = "The service " + service + " publishes the port " + number;
 		if (!this.project.owner().isEmpty()) {
-			this.findings.add(false, conflict + ", which belongs to DockerMod or Docker, so it gets another port.");
+			this.findings.warn(conflict + ", which belongs to DockerMod or Docker, so it gets another port.");
 		}
 		else if (port.path("protocol").asString("tcp").equals("tcp")
 				&& isTaken(port.path("host_ip").asString(""), number)) {
@@ -107,8 +108,8 @@ final class HostConflicts {
 			for (VolumeDetails volume : existing) {
 				String change = volume.exactName().equals(name) ? changeOf(wanted, volume) : "";
 				if (!change.isEmpty()) {
-					this.findings.add(volume.hasLabel(Labels.CONFIG_HASH), "The volume " + name + " exists with "
-							+ change
+					this.findings.objectOrWarn(volume.hasLabel(Labels.CONFIG_HASH), "The volume " + name
+							+ " exists with " + change
 							+ ", and would stay as it is, because Docker cannot change a volume: give it another name "
 							+ "in the file, or remove the project and delete the volume with its data.");
 				}

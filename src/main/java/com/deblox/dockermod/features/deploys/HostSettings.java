@@ -11,6 +11,7 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param place the folder and its host, for messages
  * @param reader reads those of some files that the folder has
  */
-record HostSettings(String place, Function<Collection<String>, Map<String, String>> reader, ComposeWarnings findings) {
+record HostSettings(String place, Function<Collection<String>, Map<String, String>> reader, Findings findings) {
 
 	/** Compose reads only the first of these that exists. */
 	static final List<String> OVERRIDES = List.of("compose.override.yml", "compose.override.yaml",
@@ -58,7 +59,7 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 				&& texts.getOrDefault(".env", "")
 					.lines()
 					.anyMatch((line) -> line.matches("\\s*(export +)?COMPOSE_FILE *=.*"))) {
-			this.findings.add(true, "The file .env in " + this.place
+			this.findings.object("The file .env in " + this.place
 					+ " sets COMPOSE_FILE, which would not count: name the compose files with --file.");
 		}
 		return added;
@@ -74,12 +75,12 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 		for (String name : added.stream().filter((one) -> one.equals(".env") || OVERRIDES.contains(one)).toList()) {
 			if (name.equals(".env") ? (stored != null && !last.containsKey(name))
 					: !known.composeFiles().contains(name)) {
-				this.findings.add(true, "The file " + name + " in " + this.place
+				this.findings.object("The file " + name + " in " + this.place
 						+ " would count from now on, and the project has run without it: check it, or delete it there.");
 			}
 			else if (last.containsKey(DeployOptions.FILE) && last.containsKey(name) && !options.cameFromOwnFolder()
 					&& !options.ofHost().contains(name)) {
-				this.findings.add(true, "The last deploy has sent " + name + ", and this one lacks it, but its copy in "
+				this.findings.object("The last deploy has sent " + name + ", and this one lacks it, but its copy in "
 						+ this.place + " would still count: check it, or delete it there.");
 			}
 		}
@@ -90,13 +91,13 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 		List<String> taken = new ArrayList<>();
 		new TreeMap<>(this.reader.apply(names)).forEach((name, text) -> {
 			if (text.contains(ProjectFiles.UNREADABLE)) {
-				this.findings.add(true, "The file " + name + " in " + this.place
+				this.findings.object("The file " + name + " in " + this.place
 						+ " would not count, because it is too large, no text, or a link out of that folder: replace it with a text file.");
 			}
 			else {
 				texts.put(name, text);
 				taken.add(name);
-				this.findings.add(false, "The project also uses the file " + name + " in " + this.place + ".");
+				this.findings.warn("The project also uses the file " + name + " in " + this.place + ".");
 			}
 		});
 		return taken;

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * Objects to the variables that had a value in the last deploy or in a container, and
  * would lose it.
  */
-record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId project, DraftChecker.Loaded draft) {
+record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId project, DeployPlan plan) {
 
 	/**
 	 * Adds the objections.
@@ -27,8 +27,8 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 		Set<String> lost = new TreeSet<>(unset);
 		lost.retainAll(
 				(stored != null) ? new EnvReferences(stored.files()).assignedVariables(stored.layout()) : Set.of());
-		for (String service : DraftChecker.replaced(this.draft.steps())) {
-			this.draft.containers()
+		for (String service : this.plan.replaced()) {
+			this.plan.containers()
 				.getOrDefault(service, List.of())
 				.stream()
 				// the placeholder of a restore has no image, and no values to lose
@@ -37,8 +37,8 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 				.ifPresent((row) -> lost.addAll(compare(service, row, unset, context)));
 		}
 		if (!lost.isEmpty()) {
-			this.draft.findings()
-				.add(true, "The project would lose the value of " + MissingVariables.named(lost)
+			this.plan.findings()
+				.object("The project would lose the value of " + MissingVariables.named(lost)
 						+ ": set each value in your shell, in .env, or with 'dockermod secret set'.");
 		}
 	}
@@ -48,12 +48,12 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 	 * moved from its env file into a secret.
 	 */
 	private List<String> compare(String service, ContainerSummary row, Set<String> unset, RequestContext context) {
-		JsonNode settings = this.draft.model().entry("services", service);
+		JsonNode settings = this.plan.model().entry("services", service);
 		// a value that the file itself spells as empty is meant so
 		boolean mayBeEmptied = MissingVariables.variablesOf(settings).containsValue("")
 				&& (!unset.isEmpty() || settings.path("environment").valueStream().anyMatch(JsonNode::isNull));
 		Set<String> moved = new TreeSet<>(this.secrets.of(this.project.owner(), this.project.name()).keySet());
-		moved.removeAll(this.draft.model().secrets().versions(service).keySet());
+		moved.removeAll(this.plan.model().secrets().versions(service).keySet());
 		this.secrets.of(row).forEach((had) -> moved.remove(had.name().name()));
 		if (!mayBeEmptied && moved.isEmpty()) {
 			return List.of();
@@ -62,8 +62,8 @@ record LostValues(ProjectContainers containers, SecretStore secrets, ProjectId p
 		MissingVariables variables = new MissingVariables(service, settings, found.container(), found.image());
 		moved.retainAll(variables.missing());
 		if (!moved.isEmpty()) {
-			this.draft.findings()
-				.add(true, "The service " + service + " would lose " + MissingVariables.named(moved)
+			this.plan.findings()
+				.object("The service " + service + " would lose " + MissingVariables.named(moved)
 						+ ", because a secret reaches only the services that name it: add each name under \"environment:\".");
 		}
 		return mayBeEmptied ? variables.emptied() : List.of();

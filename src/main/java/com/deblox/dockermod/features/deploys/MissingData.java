@@ -21,20 +21,20 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  * Finds the services that would start on a new, empty folder of the home where they had
  * their data. Only administrators may look at the folders of a host.
  */
-record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded draft) {
+record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 
 	void report(DeployOrder order, RequestContext context) {
 		if (!context.caller().isAdmin() || !this.files.isHome(this.project)) {
 			return;
 		}
-		String own = this.draft.layout().folder();
+		String own = this.plan.layout().folder();
 		reportUnsent(order, context);
-		if (order.sent() != null) {
+		if (!order.origin().isApply()) {
 			reportHidden();
 		}
 		DeployOptions options = DeployOptions.of(order.draft().files());
 		List<Bind> binds = new ArrayList<>();
-		this.draft.model()
+		this.plan.model()
 			.services()
 			.forEach((service, settings) -> settings.path("volumes")
 				.valueStream()
@@ -46,7 +46,7 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 					findSource(service, UnixPaths.clean(ComposeModel.text(mount.path("target"))))
 						.or(() -> Optional.of(source).filter((same) -> isInside && hasLostFolder()))
 						.filter((former) -> isInside
-								? Stream.of(this.draft.goal().files(), options.snapshots())
+								? Stream.of(this.plan.goal().files(), options.snapshots())
 									.noneMatch((sent) -> sent.containsKey(source.substring(own.length() + 1)))
 								: !former.equals(source))
 						.ifPresent((former) -> binds.add(new Bind(service, former, isInside ? own : source,
@@ -56,8 +56,8 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 			List<String> missing = this.files.findMissing(folder, inside.stream().map(Bind::rest).toList(), context);
 			inside.stream()
 				.filter((bind) -> missing.contains(bind.rest()))
-				.forEach((bind) -> this.draft.findings()
-					.add(true, "The service " + bind.service() + " had its data in " + bind.former()
+				.forEach((bind) -> this.plan.findings()
+					.object("The service " + bind.service() + " had its data in " + bind.former()
 							+ ", and would start on an empty folder, because " + this.project.node() + " has no "
 							+ folder + bind.rest() + ": move the data there, or correct the path."));
 		});
@@ -77,12 +77,12 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 			.filter((name) -> !UnixPaths.isIn(name, List.of("..")))
 			.toList();
 		List<String> missing = names.isEmpty() ? names
-				: this.files.findMissing(this.draft.layout().folder(), names, context);
+				: this.files.findMissing(this.plan.layout().folder(), names, context);
 		if (!missing.isEmpty()) {
-			this.draft.findings()
-				.add(true, "A service would get an empty folder in the place of your " + String.join(", ", missing)
+			this.plan.findings()
+				.object("A service would get an empty folder in the place of your " + String.join(", ", missing)
 						+ ", because a folder that a service may write to is not sent: add :ro to its mounts, or copy it to "
-						+ this.draft.layout().folder() + " on " + this.project.node() + ".");
+						+ this.plan.layout().folder() + " on " + this.project.node() + ".");
 		}
 	}
 
@@ -91,9 +91,9 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 	 * could write.
 	 */
 	private void reportHidden() {
-		this.draft.model()
+		this.plan.model()
 			.services()
-			.forEach((service, settings) -> this.draft.containers()
+			.forEach((service, settings) -> this.plan.containers()
 				.getOrDefault(service, List.of())
 				.stream()
 				.flatMap(ContainerSummary::mounts)
@@ -101,14 +101,14 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 					.valueStream()
 					.anyMatch((mount) -> mount.path("source").asString("").endsWith(FileVolume.KEY)
 							&& UnixPaths.clean(ComposeModel.text(mount.path("target"))).equals(had.destination())))
-				.forEach((had) -> this.draft.findings()
-					.add(true, "The service " + service + " would see your files in the place of " + had.source()
+				.forEach((had) -> this.plan.findings()
+					.object("The service " + service + " would see your files in the place of " + had.source()
 							+ ", where it could keep data: to keep that, mount it by this absolute path.")));
 	}
 
 	/** Finds the folder of the home that a service mounts at a path now. */
 	private Optional<String> findSource(String service, String target) {
-		return this.draft.containers()
+		return this.plan.containers()
 			.getOrDefault(service, List.of())
 			.stream()
 			.filter((row) -> ProjectContainers.nodeOf(row).value().equals(this.project.node()))
@@ -123,7 +123,7 @@ record MissingData(ProjectFiles files, ProjectId project, DraftChecker.Loaded dr
 	/** Whether the compose files are gone from the folder of the last deploy. */
 	private boolean hasLostFolder() {
 		StoredProject stored = this.files.stored(this.project);
-		return stored != null && stored.layout().hasFilesOnHost() && !this.draft.layout().hasFilesOnHost();
+		return stored != null && stored.layout().hasFilesOnHost() && !this.plan.layout().hasFilesOnHost();
 	}
 
 	/** A mount whose new source is {@code folder + rest}. */

@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import tools.jackson.databind.JsonNode;
 
@@ -60,7 +61,7 @@ final class MissingFiles {
 	 * Reports the missing files.
 	 * @param onHost returns those of some names that are files in the folder on the host
 	 */
-	void report(UnaryOperator<Set<String>> onHost, ComposeWarnings findings) {
+	void report(UnaryOperator<Set<String>> onHost, Findings findings) {
 		List<Use> uses = new ArrayList<>();
 		this.model.services().forEach((name, service) -> {
 			service.path("volumes")
@@ -77,7 +78,7 @@ final class MissingFiles {
 				: onHost.apply(uses.stream().map(Use::file).collect(Collectors.toSet()));
 		uses.stream()
 			.filter((use) -> !found.contains(use.file()))
-			.forEach((use) -> findings.add(!use.isMounted(), describe(use)));
+			.forEach((use) -> findings.objectOrWarn(!use.isMounted(), describe(use)));
 	}
 
 	private void add(String service, JsonNode source, boolean isFile, List<Use> uses) {

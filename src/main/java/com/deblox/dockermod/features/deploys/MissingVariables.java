@@ -11,6 +11,7 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.CreateRequest;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -78,26 +79,24 @@ final class MissingVariables {
 	 * @param unset the variables that the files use and do not set, if the saved files
 	 * would create another container than the existing one
 	 */
-	void report(@Nullable JsonNode saved, Set<String> unset, ComposeWarnings findings) {
+	void report(@Nullable JsonNode saved, Set<String> unset, Findings findings) {
 		if (saved != null) {
 			Map<String, String> before = variablesOf(saved);
 			List.of(this.missing, this.different)
 				.forEach((names) -> names.removeIf((name) -> !Objects.equals(before.get(name), this.wanted.get(name))));
 		}
 		if (!this.missing.isEmpty()) {
-			findings.add(true,
-					"The service " + this.service + " would lose " + named(this.missing)
-							+ ", which its container got from a shell or from a file that the project does not have: "
-							+ "set each value in .env or under \"environment:\", or add that file.");
+			findings.object("The service " + this.service + " would lose " + named(this.missing)
+					+ ", which its container got from a shell or from a file that the project does not have: "
+					+ "set each value in .env or under \"environment:\", or add that file.");
 		}
 		else if (!unset.isEmpty()) {
-			findings.add(true,
-					"The docker command started " + this.service
-							+ " with other settings, which may have come from its shell. The files use " + named(unset)
-							+ " without a value: set each value in .env.");
+			findings.object("The docker command started " + this.service
+					+ " with other settings, which may have come from its shell. The files use " + named(unset)
+					+ " without a value: set each value in .env.");
 		}
 		if (saved != null && !this.different.isEmpty()) {
-			findings.add(false, "The service " + this.service + " gets another value for " + named(this.different)
+			findings.warn("The service " + this.service + " gets another value for " + named(this.different)
 					+ " than its container has. If a shell set that value, write it into the files.");
 		}
 	}

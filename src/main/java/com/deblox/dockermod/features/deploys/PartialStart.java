@@ -33,10 +33,10 @@ record PartialStart(DeploySequence sequence, DeployRun run) {
 		if (!unknown.isEmpty()) {
 			throw new DeployFailure("The compose files do not start the service " + String.join(", ", unknown));
 		}
-		if (!this.run.draft().findings().objections().isEmpty()) {
-			throw new DeployFailure(String.join(" ", this.run.draft().findings().objections()));
+		if (!this.run.plan().findings().objections().isEmpty()) {
+			throw new DeployFailure(String.join(" ", this.run.plan().findings().objections()));
 		}
-		this.sequence.files().save(this.run);
+		this.sequence.files().save(this.run.plan(), this.run.context(), this.run.progress()::print);
 		this.sequence.pulls().pull(this.run);
 		try {
 			work.accept(start(services));

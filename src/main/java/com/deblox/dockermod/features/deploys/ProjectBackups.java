@@ -225,7 +225,7 @@ public final class ProjectBackups {
 		RunOutput progress = new RunOutput(() -> {
 		});
 		progress.concealWith(deployer.checks().concealer(project));
-		DraftChecker.Loaded loaded = withCompose(
+		DeployPlan loaded = withCompose(
 				() -> deployer.checks().load(project, order(project, images, context), context));
 		new PartialStart(deployer.sequence(), deployer.sequence().prepare(loaded, context, progress)).run(services,
 				work);

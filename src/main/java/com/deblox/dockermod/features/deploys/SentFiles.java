@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -35,7 +36,7 @@ import tools.jackson.databind.JsonNode;
  * {@code null} for a rollback
  */
 record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<String, String> stored,
-		boolean isSameFolder, ComposeWarnings ofFolder, @Nullable JsonNode request) {
+		boolean isSameFolder, Findings ofFolder, @Nullable JsonNode request) {
 
 	/**
 	 * Returns the files whose new text the host does not get, because a service keeps its
@@ -93,11 +94,11 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 	 * The settings that only the host has explain that.
 	 * @param settings those of the node's model
 	 */
-	void compare(Map<String, String> settings, String folder, ComposeWarnings findings) {
+	void compare(Map<String, String> settings, String folder, Findings findings) {
 		if (this.request != null && this.request.has("model") && DeployOptions.of(this.files).ofHost().isEmpty()) {
 			List<String> names = ModelDigest.differences(settings, folder, this.request.path("model"));
 			if (!names.isEmpty()) {
-				findings.add(true, "The node's compose reads " + String.join(", ", names)
+				findings.object("The node's compose reads " + String.join(", ", names)
 						+ " otherwise than 'docker compose config' in your folder: "
 						+ "use the same version of compose on both, or write these values into the compose file.");
 			}
@@ -116,7 +117,7 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 	/**
 	 * Objects if the deploy would overwrite a text that only the host has.
 	 */
-	void check(ProjectId project, ComposeModel model, ComposeWarnings findings) {
+	void check(ProjectId project, ComposeModel model, Findings findings) {
 		findings.objections().addAll(this.ofFolder.objections());
 		findings.warnings().addAll(this.ofFolder.warnings());
 		List<String> ofHost = new ArrayList<>(DeployOptions.of(this.stored).ofHost());
@@ -130,12 +131,12 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 		ofHost.removeAll(DeployOptions.of(this.files).ofHost());
 		replaced(model).forEach((name, text) -> {
 			if (!text.equals(this.stored.get(name)) || ofHost.contains(name)) {
-				findings.add(true, "The file " + Path.of(model.folder(), name) + " on " + project.node()
+				findings.object("The file " + Path.of(model.folder(), name) + " on " + project.node()
 						+ " has a text that no deploy has put there, and would be replaced: copy it from there first.");
 			}
 		});
-		newer(model).forEach((name) -> findings.add(false, "Somebody has changed " + Path.of(model.folder(), name)
-				+ " on " + project.node() + " since the last deploy, and the rollback leaves that as it is."));
+		newer(model).forEach((name) -> findings.warn("Somebody has changed " + Path.of(model.folder(), name) + " on "
+				+ project.node() + " since the last deploy, and the rollback leaves that as it is."));
 		checkData(model, findings);
 	}
 
@@ -143,13 +144,13 @@ record SentFiles(Map<String, String> files, Map<String, String> onHost, Map<Stri
 	 * Objects to a new mode or owner of a file that a service writes to. The service
 	 * would get a fresh copy, and lose what it has written.
 	 */
-	private void checkData(ComposeModel model, ComposeWarnings findings) {
+	private void checkData(ComposeModel model, Findings findings) {
 		for (MountedFile file : model.files()) {
 			if (!file.isPortable() && file.snapshot() == null && file.text().equals(this.stored.get(file.name()))
 					&& !DeployOptions.of(this.files)
 						.modeOf(file.name(), file.text())
 						.equals(DeployOptions.of(this.stored).modeOf(file.name(), file.text()))) {
-				findings.add(true, "The file " + file.name() + " has another mode or owner, so its service would start "
+				findings.object("The file " + file.name() + " has another mode or owner, so its service would start "
 						+ "again with your copy, and lose what it has written there.");
 			}
 		}

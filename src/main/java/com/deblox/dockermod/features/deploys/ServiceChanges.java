@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param history the deploys of the project that have ended, the newest first
  * @param imageIds returns the id of an image, or an empty string
  */
-record ServiceChanges(DeployPlanner.Goal goal, List<Deploy> history, Map<String, List<ContainerSummary>> existing,
+record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<ContainerSummary>> existing,
 		UnaryOperator<String> imageIds) {
 
 	private static final String IMAGE = "image";

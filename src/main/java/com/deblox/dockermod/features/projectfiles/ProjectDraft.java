@@ -49,6 +49,14 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 				flag(json, "accept"));
 	}
 
+	/**
+	 * Returns a draft of saved files that recreates all containers, despite objections.
+	 */
+	public static ProjectDraft forced(Map<String, String> files, ProjectLayout layout) {
+		return new ProjectDraft(files, versionsOf(files), layout.hasFilesOnHost(),
+				/* recreate= */ true, /* accept= */ true);
+	}
+
 	/** Parses a body that may have only some fields. */
 	public static JsonNode parse(byte @Nullable [] body, List<String> fields) {
 		JsonNode json;

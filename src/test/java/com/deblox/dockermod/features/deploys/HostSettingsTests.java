@@ -7,6 +7,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
@@ -33,7 +34,7 @@ class HostSettingsTests {
 			String objection) {
 		ProjectLayout layout = new ProjectLayout("/srv", List.of("compose.yaml"), List.of());
 		HostSettings settings = new HostSettings("/srv",
-				(names) -> names.contains(name) ? Map.of(name, text) : Map.of(), new ComposeWarnings());
+				(names) -> names.contains(name) ? Map.of(name, text) : Map.of(), new Findings());
 		List<String> added = settings.addTo(new HashMap<>(), new ArrayList<>(layout.composeFiles()), true, true);
 		settings.checkNew(added, (options == null) ? null : new StoredProject(new ProjectId("shop", "", "a"), layout,
 				Map.of(name, text, DeployOptions.FILE, options), 0, "", null, null, null), layout);

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import com.deblox.dockermod.base.formats.ModelDigest;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class SentFilesTests {
 	void fileOnTheHostIsReplacedWithoutAnObjectionOnlyIfTheClusterHasPutItThere(String name, String sent, String onHost,
 			boolean isReplaced, boolean isObjected) {
 		SentFiles files = new SentFiles(Map.of(name, sent), Map.of(name, onHost), Map.of(name, "stored"), false,
-				new ComposeWarnings(), MissingNode.getInstance());
+				new Findings(), MissingNode.getInstance());
 		assertThat(files.replaced(this.model).containsKey(name)).isEqualTo(isReplaced);
 		assertThat(objections(files)).hasSize(isObjected ? 1 : 0);
 	}
@@ -43,8 +44,7 @@ class SentFilesTests {
 	@Test
 	void rollbackLeavesAFileThatOnlyTheHostHasChanged() {
 		Map<String, String> old = Map.of("conf/site.pem", "old");
-		SentFiles files = new SentFiles(old, Map.of("conf/site.pem", "renewed"), old, false, new ComposeWarnings(),
-				null);
+		SentFiles files = new SentFiles(old, Map.of("conf/site.pem", "renewed"), old, false, new Findings(), null);
 		assertThat(files.replaced(this.model)).isEmpty();
 		assertThat(objections(files)).isEmpty();
 	}
@@ -57,7 +57,7 @@ class SentFilesTests {
 		ObjectNode request = JsonNodeFactory.instance.objectNode();
 		read.apply(ofClient)
 			.forEach((name, text) -> request.withObjectProperty("model").put(name, ModelDigest.of(text, "/app")));
-		ComposeWarnings findings = new ComposeWarnings();
+		Findings findings = new Findings();
 		new SentFiles(Map.of(), Map.of(), Map.of(), false, findings, request).compare(read.apply(ofNode), "/srv",
 				findings);
 		assertThat(findings.objections()).hasSize(objections).allMatch((text) -> text.contains(" web.environment "));
@@ -74,7 +74,7 @@ class SentFilesTests {
 	}
 
 	private Set<String> objections(SentFiles files) {
-		ComposeWarnings findings = new ComposeWarnings();
+		Findings findings = new Findings();
 		files.check(new ProjectId("shop", "", "node1"), this.model, findings);
 		return findings.objections();
 	}

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import org.junit.jupiter.api.Test;
@@ -26,11 +27,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * A check names what a run would lose, and nothing else.
  */
-class ComposeWarningsTests {
+class FindingsTests {
 
 	private static final ProjectLayout LAYOUT = ProjectLayout.of("/srv");
 
-	private final ComposeWarnings findings = new ComposeWarnings();
+	private final Findings findings = new Findings();
 
 	@Test
 	void mentionsHaveEnvFilesAndUnsetVariablesOfComposeFilesOnly() {
