@@ -69,8 +69,6 @@ public final class BackupFilter implements EngineFilter {
 		try {
 			return new NodeEndpoint(this.self).verb("plan-backup", () -> planBackup(request))
 				.verb("backup", () -> backup(request))
-				// released nodes ask this to learn whether a node restores folders
-				.verb("plan-restore", Map::of)
 				.verb("restore", () -> restore(request))
 				.otherwise(() -> next.execute(request))
 				.answer(request);

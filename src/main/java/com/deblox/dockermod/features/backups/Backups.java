@@ -22,8 +22,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.Holds;
@@ -102,15 +100,8 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		Node first = this.cluster.node(found.getFirst().node().value());
-		boolean hasNoPlan = found.size() == 1 && mode != BackupMode.STOP && first.lacks(Capability.BACKUP_PLANS);
-		if (hasNoPlan) {
-			Moves.checkKnown(first, subject);
-		}
-		Map<NodeName, BackupPlan.Summary> summaries = hasNoPlan ? Map.of()
-				: summaries(askForPlans(found, mode, context), errors);
-		Map<NodeName, MoveOrder> orders = hasNoPlan ? Map.of(first.name(), subject)
-				: divide(subject, summaries, mayBeEmpty, errors);
+		Map<NodeName, BackupPlan.Summary> summaries = summaries(askForPlans(found, mode, context), errors);
+		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
 		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
 		TarStream blobs = openSnapshots(summaries, fields, errors);
 		MergedBackup archive = new MergedBackup(
@@ -172,10 +163,6 @@ public final class Backups {
 	JsonNode preview(MoveOrder order, BackupMode mode, boolean mayBeEmpty, RequestContext context) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
-		if (found.size() == 1) {
-			this.cluster.node(found.getFirst().node().value())
-				.require(Capability.BACKUP_PLANS, "has no preview of a backup");
-		}
 		List<String> errors = new ArrayList<>();
 		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
 		ObjectNode preview = JsonNodeFactory.instance.objectNode()
@@ -248,12 +235,6 @@ public final class Backups {
 	}
 
 	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {
-		found.stream()
-			.map((host) -> this.cluster.node(host.node().value()))
-			// the backup reports a node that is stopping as lost
-			.filter((node) -> !node.leaving())
-			.forEach((node) -> node.require(Capability.BACKUP_PLANS,
-					"cannot stop containers for a backup, or save a part of a project that spans hosts"));
 		return this.cluster.executeOn(found.stream().map(SourceFinder.Found::node).toList(),
 				request(mode.addTo(PLAN), found.getFirst().order(), context));
 	}

@@ -159,10 +159,6 @@ final class MergedBackup extends ProducedStream {
 		if (note != null) {
 			this.errors.add(note);
 		}
-		if (BackupTrailer.mayLackFiles(own)) {
-			this.errors.add(this.part.node() + " has an older version of DockerMod, which leaves small new files with "
-					+ "names such as *.gpg, *.age and *.gz out of folders: upgrade that node, and repeat the backup.");
-		}
 		rest.writeBytes(pass(parts.data()));
 		if (!this.checksums.isBetweenFiles()) {
 			throw malformed("its last file is cut off");

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 record RestoreSelection(boolean folders, List<String> leave, boolean starts, @Nullable String copy,
 		List<String> skipped) {
 
-	static final RestoreSelection VOLUMES = new RestoreSelection(false, List.of(), false, null, List.of());
-
 	RestoreSelection {
 		if (copy != null ? !ProjectId.isName(copy) : !skipped.isEmpty()) {
 			throw BadRequests

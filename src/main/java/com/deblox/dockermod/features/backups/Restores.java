@@ -9,7 +9,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.moves.Moves;
 import com.deblox.dockermod.server.security.RoleRights;
@@ -30,8 +29,9 @@ public record Restores(Cluster cluster, RoleRights rights) {
 	JsonNode restore(@Nullable String node, InputStream tar, RestoreSelection choice, RequestContext context) {
 		this.rights.checkAdministration(context, Moves.USE);
 		NodeName target = (node != null) ? this.cluster.node(node).name() : this.cluster.self();
-		if (!choice.equals(RestoreSelection.VOLUMES)) {
-			checkKnown(choice, this.cluster.node(target.value()));
+		if (choice.copy() != null) {
+			this.cluster.node(target.value())
+				.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
 		}
 		return JsonMapper.shared()
 			.readTree(
@@ -42,20 +42,6 @@ public record Restores(Cluster cluster, RoleRights rights) {
 											Deadline.untilCallerLeaves())
 									.withStreaming(StreamOptions.of(tar)))
 						.takeBody());
-	}
-
-	/** Refuses an older target, which would ignore the choice or a part of it. */
-	private static void checkKnown(RestoreSelection choice, Node target) {
-		target.require(Capability.RESTORE_CHOICES, "restores all volumes and no folders");
-		if (choice.copy() != null) {
-			target.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
-		}
-		if (choice.starts()) {
-			target.require(Capability.RESTORE_STARTS, "cannot start a restored project");
-		}
-		if (choice.folders() && choice.leave().stream().anyMatch((left) -> left.startsWith("/"))) {
-			target.require(Capability.RESTORE_SUBFOLDERS, "would restore a subfolder that --leave names");
-		}
 	}
 
 }

@@ -47,10 +47,10 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 	/**
 	 * Finds a host that cannot mount the files.
 	 * @param mayLeave whether containers can run on other hosts than this one
-	 * @param needed what each of the nodes must be able to do
+	 * @param needed what each of the nodes must be able to do, if anything
 	 * @return the reason, with the name of the node, or {@code null}
 	 */
-	@Nullable String findObstacle(boolean mayLeave, Capability needed) {
+	@Nullable String findObstacle(boolean mayLeave, @Nullable Capability needed) {
 		NodeName self = this.cluster.self();
 		List<Node> nodes = this.cluster.nodes()
 			.stream()
@@ -62,7 +62,7 @@ public record FileHosts(Cluster cluster, ResourceIndex resources, boolean spread
 			}
 		}
 		return nodes.stream()
-			.filter((node) -> node.state() == NodeState.UP && node.lacks(needed))
+			.filter((node) -> needed != null && node.state() == NodeState.UP && node.lacks(needed))
 			.map((node) -> node.name() + " has an older version of DockerMod")
 			.findFirst()
 			.orElse(null);

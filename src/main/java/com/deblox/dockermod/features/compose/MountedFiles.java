@@ -95,10 +95,8 @@ final class MountedFiles {
 		});
 		boolean spans = !uses.isEmpty() && hosts.spans(this.model);
 		boolean mountsFolder = uses.stream().anyMatch((use) -> !this.files.containsKey(use.source()));
-		String obstacle = uses.isEmpty() ? null
-				: hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
-						!this.secrets.isEmpty() ? Capability.SECRETS : !this.snapshots.isEmpty() ? Capability.SNAPSHOTS
-								: mountsFolder ? Capability.FOLDER_MOUNTS : Capability.FILE_MOUNTS);
+		String obstacle = uses.isEmpty() ? null : hosts.findObstacle(spans || uses.stream().anyMatch(this::mayLeave),
+				!this.secrets.isEmpty() ? Capability.SECRETS : !this.snapshots.isEmpty() ? Capability.SNAPSHOTS : null);
 		if (obstacle != null && mountsFolder) {
 			throw BadRequests
 				.badRequest("The project mounts a secret of the cluster, a folder or a file that is no small text, and "

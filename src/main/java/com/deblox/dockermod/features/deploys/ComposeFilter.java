@@ -91,8 +91,6 @@ public final class ComposeFilter implements EngineFilter {
 				}))
 				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
 				.verb("progress", () -> lines(context, () -> projects.progress(project)))
-				// released nodes ask this to learn whether a node can mount files
-				.verb("mounts", () -> json(this.self, Map.of()))
 				.answer(request);
 		}
 		catch (InvalidPathException ex) {

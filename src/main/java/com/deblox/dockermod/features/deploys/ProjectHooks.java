@@ -11,13 +11,11 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -59,12 +57,6 @@ record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) i
 		if (!hasHooks && (!owner.isEmpty() || (stored != null && !stored.layout().hasFilesOnHost()))) {
 			return Hooks.NONE;
 		}
-		if (isOlder(home)) {
-			if (hasHooks) {
-				throw NodeCalls.older(home, "cannot read the hooks of " + name);
-			}
-			return Hooks.NONE;
-		}
 		return ask(home, container, context, hasHooks);
 	}
 
@@ -86,12 +78,6 @@ record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) i
 		}
 		throw new EngineException(ErrorCode.CONFLICT, home,
 				"The compose file of " + name + " has hooks, and cannot be read: " + response.errorMessage());
-	}
-
-	private boolean isOlder(NodeName home) {
-		return this.cluster.nodes()
-			.stream()
-			.anyMatch((node) -> node.name().equals(home) && node.lacks(Capability.HOOKS));
 	}
 
 	private static boolean isUnreadable(NodeResponse response) {

@@ -221,10 +221,6 @@ public final class Projects implements Secrets.Deployments {
 			throw ProjectDraft.tooLarge();
 		}
 		StoredProject stored = this.store.find(project);
-		if (stored != null && stored.files().containsKey(DeployOptions.FILE) && List.of("check", "up").contains(verb)) {
-			// an older home would ignore the options
-			this.cluster.node(project.node()).require(Capability.DEPLOYS, DeployDispatch.NO_DEPLOYS);
-		}
 		if (stored != null && verb.matches("check|up|.*rollback")
 				&& this.cluster.node(project.node()).lacks(Capability.HOLDS)
 				&& !DeployOptions.of(stored.files()).outside().isEmpty()) {

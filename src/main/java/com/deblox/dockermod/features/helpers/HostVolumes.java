@@ -117,7 +117,7 @@ public record HostVolumes(DataHost host, String work) {
 	}
 
 	/** Whether the copy of a volume on a host must name the home of its project. */
-	public static boolean isAway(VolumeDetails volume, String home, NodeName host) {
+	private static boolean isAway(VolumeDetails volume, String home, NodeName host) {
 		return !home.isEmpty() && !home.equals(host.value()) && volume.hasLabel(Labels.PROJECT) && !isShared(volume);
 	}
 

@@ -147,7 +147,6 @@ public record MoveOrder(String kind, String name, @Nullable String owner, @Nulla
 	public ObjectNode toJson() {
 		ObjectNode json = JsonNodeFactory.instance.objectNode().put(this.kind, this.name).put("to", this.to);
 		this.leave.forEach(json.putArray("leave")::add);
-		// Omit the unused fields, because an older node refuses them.
 		if (this.owner != null) {
 			json.put(OWNER, this.owner);
 		}

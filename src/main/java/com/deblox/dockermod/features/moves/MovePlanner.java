@@ -20,6 +20,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.MountFeature;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.FileVolume;
@@ -42,6 +43,7 @@ import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.helpers.RemapCheck;
+
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -75,7 +77,6 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		DataHost target = this.hosts.open(node, context);
 		String home = keptHome(selection, source);
 		String project = home.isEmpty() ? selection.project() : "";
-		checkKnowsHomes(selection, home, node);
 		List<ContainerSummary> residents = target.listContainers();
 		checkNames(selection, project, target, residents);
 		checkProjectFiles(selection, node);
@@ -83,7 +84,7 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 		List<String> warnings = new ArrayList<>(choice.check(node));
 		warnings.addAll(choice.checkSites(node));
 		checkPorts(selection, residents, node);
-		PortAddresses.check(selection.containers(), target, this.hosts.nodes().get(source.name().value()).address());
+		PortAddresses.check(selection.containers(), target);
 		selection.containers().forEach((container) -> WrittenFiles.check(source, container, warnings::add));
 
 		FolderSelector folders = new FolderSelector(selection, this.projects.appliedLayout(order.name(), source.name()),
@@ -143,16 +144,6 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 					.flatMap((project) -> this.index.byProject(project).stream())
 					.anyMatch((entry) -> !entry.node().equals(source.name()) && entry.home().value().equals(home)));
 		return spans ? home : "";
-	}
-
-	/**
-	 * Refuses an older target, which would take itself for a second home of the project.
-	 */
-	private void checkKnowsHomes(MoveSelection selection, String home, NodeName target) {
-		if (selection.volumes().stream().anyMatch((volume) -> HostVolumes.isAway(volume, home, target))) {
-			Moves.require(this.hosts.nodes().get(target), Capability.VOLUME_HOMES,
-					"cannot take a volume of a project that spans hosts");
-		}
 	}
 
 	/** Checks what {@link TrialCreate} cannot, because it leaves out the mounts. */
@@ -217,13 +208,15 @@ record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, P
 	 * Refuses an older target, which would leave the volume of the project's files empty.
 	 */
 	private void checkProjectFiles(MoveSelection selection, NodeName target) {
-		if (selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)) {
-			Moves.require(this.hosts.nodes().get(target), selection.containers()
-				.stream()
-				.flatMap((one) -> one.settings().mounts().stream())
-				.anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(FileVolume.SNAPSHOTS, FileVolume.SECRETS)))
-						? Capability.SNAPSHOTS : Capability.FILE_MOUNTS,
-					"cannot mount the files of " + selection.order().name());
+		boolean mountsSnapshots = selection.containers()
+			.stream()
+			.flatMap((one) -> one.settings().mounts().stream())
+			.anyMatch((mount) -> UnixPaths.isIn(mount.subpath(), List.of(FileVolume.SNAPSHOTS, FileVolume.SECRETS)));
+		if (mountsSnapshots && selection.volumes().stream().anyMatch(HostVolumes::hasProjectFiles)
+				&& this.hosts.nodes().get(target).lacks(Capability.SNAPSHOTS)) {
+			// unlike Node.require, this refuses only one move, and not a whole drain
+			throw DataHost
+				.refusal(NodeCalls.older(target, "cannot mount the files of " + selection.order().name()).getMessage());
 		}
 	}
 

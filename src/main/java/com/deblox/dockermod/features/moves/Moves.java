@@ -24,7 +24,6 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFilters;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -81,10 +80,7 @@ public final class Moves {
 
 	private JsonNode send(String verb, MoveOrder order, RequestContext context) {
 		this.rights.checkAdministration(context, USE);
-		// an older node would take the old and the new host for two copies of a project
-		this.cluster.nodes().forEach((node) -> node.require(Capability.MOVES, LACK));
 		SourceFinder.Found found = this.sources.find(order, context);
-		checkKnown(this.cluster.node(found.node().value()), found.order());
 		return read(execute(found.node(), request(verb, context, PLAN_TIME).withBody(bytes(found.order().toJson()))));
 	}
 
@@ -96,8 +92,7 @@ public final class Moves {
 	public JsonNode list(@Nullable String node, RequestContext context) {
 		this.rights.checkAdministration(context, USE);
 		List<Node> nodes = (node != null) ? List.of(this.cluster.node(node)) : this.cluster.nodes();
-		List<NodeResponse> responses = this.cluster.executeOn(
-				nodes.stream().filter((each) -> !each.lacks(Capability.MOVES)).map(Node::name).toList(),
+		List<NodeResponse> responses = this.cluster.executeOn(nodes.stream().map(Node::name).toList(),
 				request("list", context, LIST_TIME));
 		ObjectNode list = JsonNodeFactory.instance.objectNode();
 		responses.stream()
@@ -208,24 +203,6 @@ public final class Moves {
 
 	public static EngineResponse execute(Cluster cluster, NodeName node, EngineRequest request) {
 		return NodeCalls.send(cluster, node, request, LACK);
-	}
-
-	/**
-	 * Refuses an order that the node with the data is too old for. If that node only
-	 * cannot tell owners apart, a drain goes on with the other projects.
-	 */
-	public static void checkKnown(Node source, MoveOrder order) {
-		source.require(Capability.MOVES, LACK);
-		if (order.owner() != null) {
-			require(source, Capability.PROJECT_OWNERS, "cannot tell projects of one name apart by their owners");
-		}
-	}
-
-	/** Like {@link Node#require}, but refuses only this move, and not a whole drain. */
-	static void require(Node node, Capability capability, String lack) {
-		if (node.lacks(capability)) {
-			throw DataHost.refusal(NodeCalls.older(node.name(), lack).getMessage());
-		}
 	}
 
 	private static ObjectNode withErrors(ObjectNode json, List<NodeResponse> responses) {

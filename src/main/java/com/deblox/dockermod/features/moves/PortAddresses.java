@@ -6,7 +6,6 @@ import java.net.ServerSocket;
 import java.util.List;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.HostConfig;
 import com.deblox.dockermod.features.helpers.DataHost;
 import tools.jackson.databind.JsonNode;
@@ -25,30 +24,20 @@ final class PortAddresses {
 
 	/**
 	 * Asks the target whether it has the address of each published port.
-	 * @param ofSource the address of the source. If an older target cannot answer, the
-	 * check refuses only this address
 	 */
-	static void check(List<ContainerDetails> containers, DataHost target, String ofSource) {
+	static void check(List<ContainerDetails> containers, DataHost target) {
 		for (ContainerDetails container : containers) {
 			List<String> addresses = container.settings()
 				.bindings()
 				.map(HostConfig.PortBinding::hostIp)
 				.filter((address) -> !List.of("", "0.0.0.0", "::").contains(address))
 				.toList();
-			List<String> missing = addresses.isEmpty() ? addresses : ask(target, addresses, ofSource);
+			List<String> missing = addresses.isEmpty() ? addresses
+					: target.ask(VERB, addresses).valueStream().map(JsonNode::asString).toList();
 			if (!missing.isEmpty()) {
 				throw DataHost.refusal(container.name() + " publishes a port at " + missing.getFirst() + ", and "
 						+ target.name() + " does not have this address: publish the port without an address first");
 			}
-		}
-	}
-
-	private static List<String> ask(DataHost target, List<String> addresses, String ofSource) {
-		try {
-			return target.ask(VERB, addresses).valueStream().map(JsonNode::asString).toList();
-		}
-		catch (DaemonError ex) {
-			return addresses.stream().filter((address) -> (ofSource + ":").startsWith(address + ":")).toList();
 		}
 	}
 

@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.problems;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -46,19 +45,6 @@ record ProblemClassifier(ContainerEntry container, ContainerDetails inspected, E
 			case "exited" -> container.exitCode() != null && container.exitCode() != 0;
 			default -> "unhealthy".equals(container.health());
 		};
-	}
-
-	/** Finds a problem by the index alone, for a node that is too old to report it. */
-	static @Nullable Problem inIndex(ContainerEntry container, long now) {
-		int code = Objects.requireNonNullElse(container.exitCode(), 0);
-		if (container.state().equals("restarting")) {
-			return Problem.of(Kind.RESTART_LOOP, container, container.since(), 0, exit(code), "");
-		}
-		if (container.isRunning() && "unhealthy".equals(container.health())) {
-			return Problem.of(Kind.UNHEALTHY, container, container.since(), 0, "", "");
-		}
-		return (!STOPPED.contains(code) && now - container.since() < RECENT)
-				? Problem.of(Kind.FAILED, container, container.since(), 0, exit(code), "") : null;
 	}
 
 	@Nullable Problem problem() {

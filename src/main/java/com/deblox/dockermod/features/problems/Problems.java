@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -16,7 +15,6 @@ import java.util.stream.Collectors;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -81,25 +79,14 @@ public final class Problems {
 	List<Problem> all() {
 		List<Problem> all = new ArrayList<>();
 		Set<NodeName> reporting = new HashSet<>();
-		Set<NodeName> older = new HashSet<>();
 		for (Node node : this.nodes.all().stream().filter(Node::registered).toList()) {
 			addOwn(node, all);
 			if (node.state() == NodeState.UP) {
-				(node.lacks(Capability.PROBLEM_REPORTS) ? older : reporting).add(node.name());
+				reporting.add(node.name());
 			}
 		}
 		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);
 		all.addAll(this.others.get());
-		if (!older.isEmpty()) {
-			long now = this.clock.instant().getEpochSecond();
-			this.index.all()
-				.stream()
-				.filter((container) -> older.contains(container.node()))
-				.map((container) -> ProblemClassifier.inIndex(container, now))
-				.filter(Objects::nonNull)
-				.limit((long) ContainerWatch.MOST * older.size())
-				.forEach(all::add);
-		}
 		return all;
 	}
 

@@ -11,12 +11,10 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
-import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.storage.FullDisk;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.placement.CreateOrder;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -190,11 +188,9 @@ public final class ContainerUpdater {
 			.of("POST", DockerPath.of("containers", old.id(), "recreate"), context, this.images.deadlines().waiting())
 			.withBody(JsonMapper.shared().writeValueAsBytes(change));
 		if (change.has("keepImage")) {
-			// an older node would ignore the field
-			return sendIfKnown(recreate, old.node(), Capability.KEPT_IMAGES, "keep the image in an update");
+			return send(recreate, old.node());
 		}
-		return withImage(old, change, registryAuth, isPrepared, context,
-				() -> sendIfKnown(recreate, old.node(), Capability.UPDATES, "update containers"));
+		return withImage(old, change, registryAuth, isPrepared, context, () -> send(recreate, old.node()));
 	}
 
 	private NodeResponse withImage(UpdateTarget old, ObjectNode change, @Nullable String registryAuth,
@@ -243,11 +239,6 @@ public final class ContainerUpdater {
 		String tag = old.tag();
 		return (caller.isAdmin() || (tag != null && tag.equals(UpdateTarget.tagOf(image))))
 				? this.registries.logins().find(image) : this.registries.logins().findSent(image);
-	}
-
-	private NodeResponse sendIfKnown(EngineRequest request, NodeName node, Capability needed, String purpose) {
-		return this.cluster.node(node.value()).lacks(needed)
-				? new NodeResponse.Failed(node, NodeCalls.older(node, "cannot " + purpose)) : send(request, node);
 	}
 
 	private NodeResponse send(EngineRequest request, NodeName node) {

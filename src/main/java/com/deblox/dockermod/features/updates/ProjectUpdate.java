@@ -220,7 +220,6 @@ final class ProjectUpdate {
 		if (response instanceof NodeResponse.Answered answered && answered.createdId() != null) {
 			this.hasChanged = true;
 			this.restarts.putAll(started);
-			// An older node lists no followers, so each gets an update of its own.
 			JsonMapper.shared()
 				.readTree(answered.body())
 				.path(SpecChange.FOLLOWERS)

@@ -66,11 +66,13 @@ class BackupsApiTests extends AuditedApi {
 
 	@Test
 	void restoreTakesMoreThanEveryLimitOfBodies() {
-		given(this.restores.restore(eq("node2"), any(), eq(RestoreSelection.VOLUMES), any())).willAnswer((call) -> {
-			long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
-			return JsonMapper.shared()
-				.readTree("{\"dockerInstance\": \"node2\", \"volumes\": [\"a\", \"b\"], \"size\": " + size + "}");
-		});
+		given(this.restores.restore(eq("node2"), any(),
+				eq(new RestoreSelection(false, List.of(), false, null, List.of())), any()))
+			.willAnswer((call) -> {
+				long size = call.<InputStream>getArgument(1).transferTo(OutputStream.nullOutputStream());
+				return JsonMapper.shared()
+					.readTree("{\"dockerInstance\": \"node2\", \"volumes\": [\"a\", \"b\"], \"size\": " + size + "}");
+			});
 		HttpResponse<String> response = send(
 				request("POST", "/cluster/backups/restore?node=node2").header("Content-Type", FORM)
 					.POST(HttpRequest.BodyPublishers.ofByteArrays(Collections.nCopies(128, new byte[1 << 20])))

@@ -143,14 +143,6 @@ class BackupsTests {
 	}
 
 	@Test
-	void mergedArchiveNamesAnOlderNodeThatLeavesFilesOutOfFolders() throws IOException {
-		assertThat(mergedManifest("{'complete': true, 'folders': ['/srv']}")).contains("a has an older version");
-		assertThat(List.of(mergedManifest("{'complete': true, 'folders': []}"), mergedManifest("{'folders': ['/srv']}"),
-				mergedManifest("{'complete': true, 'allFiles': true, 'folders': ['/srv']}")))
-			.allMatch((manifest) -> manifest.contains("\"complete\" : true"));
-	}
-
-	@Test
 	void mergedArchiveNamesAMountThatItsHostHasNotPacked() throws IOException {
 		ArrayNode mounts = this.accounts.putArray("mounts");
 		mounts.addObject().put("container", "db").put("source", "/srv/db").put("copy", "folders/srv/db");

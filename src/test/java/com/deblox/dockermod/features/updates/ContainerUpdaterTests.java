@@ -15,8 +15,6 @@ import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.engine.Requests;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.core.images.ImageFixtures;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.placement.CreateOrder;
@@ -24,7 +22,6 @@ import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.core.provisioning.ContainerCreator;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
-import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.RoutingCluster;
 import com.deblox.dockermod.core.routing.SharedCluster;
 import com.deblox.dockermod.core.traffic.NoTraffic;
@@ -39,9 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.AdditionalAnswers.delegatesTo;
-import static org.mockito.BDDMockito.willReturn;
-import static org.mockito.Mockito.mock;
 
 @ExtendWith(SharedCluster.class)
 class ContainerUpdaterTests {
@@ -51,8 +45,6 @@ class ContainerUpdaterTests {
 	private final RoutingCluster cluster;
 
 	private final ContainerCreator creator;
-
-	private @Nullable Capability lacking;
 
 	@TempDir
 	Path folder;
@@ -77,26 +69,6 @@ class ContainerUpdaterTests {
 		assertThat(update().status()).isEqualTo(201);
 		assertThat(this.cluster.dockerB.asked()).contains("POST /images/load?quiet=0")
 			.noneMatch((asked) -> asked.startsWith("POST /images/create"));
-	}
-
-	@Test
-	void updateWhenTheNodeIsOlderNamesIt() {
-		this.lacking = Capability.UPDATES;
-		this.cluster.dockerB.engine().answers(this::recreate);
-		NodeResponse response = update();
-		assertThat(response.status()).isEqualTo(501);
-		assertThat(response.errorMessage()).contains("b has an older version of DockerMod");
-	}
-
-	@Test
-	void updateThatKeepsTheImageIsRefusedForAnOlderNode() {
-		this.lacking = Capability.KEPT_IMAGES;
-		this.cluster.dockerB.engine().answers(this::recreate);
-		NodeResponse response = updater(Map.of(), null).update(DockerPath.of("containers", "b/web"),
-				JsonNodeFactory.instance.objectNode().put("keepImage", true), null, Requests.ORIGIN);
-		assertThat(response.errorMessage())
-			.contains("b has an older version of DockerMod, which cannot keep the image");
-		assertThat(this.cluster.dockerB.engine().asked).noneMatch(ContainerUpdaterTests::isRecreation);
 	}
 
 	@ParameterizedTest
@@ -134,11 +106,7 @@ class ContainerUpdaterTests {
 
 	private ContainerUpdater updater(Map<String, NodeName> built, @Nullable Path credentials) {
 		ImageIndex index = ImageFixtures.index(built);
-		Cluster seen = mock(Cluster.class, delegatesTo(this.cluster.engine));
-		if (this.lacking != null) {
-			willReturn(NodeFixtures.lacking("b", this.lacking)).given(seen).node("b");
-		}
-		return new ContainerUpdater(seen,
+		return new ContainerUpdater(this.cluster.engine,
 				new ImageSupply.Sources(index, this.cluster.nodeA.nodes, this.cluster.fanOut, this.cluster.deadlines,
 						this.cluster.copies),
 				new Registries(this.cluster.engine, index, new RegistryLogins(credentials, RoutingCluster.A)),
