@@ -474,7 +474,7 @@ changed() {
   cat "$KEPT/$1/.dockermod-changed"
 }
 
-# orphans ID... kills the processes in the control groups of some containers, and their shims, and prints their numbers.
+# orphans ID... kills the processes in the control groups of some containers, and their shims. It prints the kind of each.
 orphans() {
   local process groups name words id
   for process in /proc/[0-9]*; do
@@ -484,7 +484,11 @@ orphans() {
     read -r name 2>/dev/null <"$process/comm" || continue
     [[ $name != containerd-shim ]] || mapfile -d '' words 2>/dev/null <"$process/cmdline" || true
     for id; do
-      [[ $groups != *"$id"* && "${words[*]} " != *" -id $id "* ]] || ! kill -KILL "${process##*/}" || echo "${process##*/}"
+      if [[ $groups == *"$id"* ]]; then
+        ! kill -KILL "${process##*/}" || echo program
+      elif [[ "${words[*]} " == *" -id $id "* ]]; then
+        ! kill -KILL "${process##*/}" || echo shim
+      fi
     done
   done
 }

@@ -7,6 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
@@ -18,12 +22,11 @@ import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.holds.Journals;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.ToolContainers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends the backups and restores of this host by their journals, which are labels of their
@@ -70,12 +73,14 @@ final class BackupJournals implements Journals {
 
 	private void recover(ContainerSummary helper) {
 		String work = helper.label(Labels.HELPER);
-		Map<String, String> stopping = Map.of();
-		if (helper.hasLabel(Labels.STOPPED)) {
-			stopping = StoppedContainers.finishStops(this.hosts.self(RequestContext.ofNode()), helper, startedBy(work));
-			this.tools.killOrphans(StoppedContainers.ids(helper));
+		DataHost self = this.hosts.self(RequestContext.ofNode());
+		Retirement retirement = new Retirement(self.client(),
+				new Retirement.Crash(StoppedContainers.ids(helper), this.tools::killOrphans));
+		for (ContainerDetails container : StoppedContainers.findStopping(self, helper)) {
+			startedBy(work).remove(container.id());
+			retirement.finishStop(container);
 		}
-		settle(work, true, stopping, new ArrayList<>());
+		settle(work, true, retirement, new ArrayList<>());
 	}
 
 	private Set<String> startedBy(String work) {
@@ -104,7 +109,7 @@ final class BackupJournals implements Journals {
 	List<String> end(String work, Hold hold, boolean isLate) {
 		List<String> notes = new ArrayList<>();
 		try {
-			settle(work, isLate, Map.of(), notes);
+			settle(work, isLate, new Retirement(this.hosts.self(RequestContext.ofNode()).client()), notes);
 		}
 		catch (RuntimeException ex) {
 			hold.interrupt(String.valueOf(ex.getMessage()));
@@ -114,7 +119,7 @@ final class BackupJournals implements Journals {
 		return notes;
 	}
 
-	private void settle(String work, boolean isLate, Map<String, String> stopping, List<String> notes) {
+	private void settle(String work, boolean isLate, Retirement retirement, List<String> notes) {
 		DataHost self = this.hosts.self(RequestContext.ofNode());
 		try {
 			for (ContainerSummary helper : HelperContainer.list(self, Labels.HELPER + "=" + work)
@@ -125,7 +130,7 @@ final class BackupJournals implements Journals {
 					RestoreJournal.of(helper).rollBack(self, helper, isLate, notes::add);
 				}
 				else {
-					StoppedContainers.start(self, helper, startedBy(work), stopping, notes::add);
+					StoppedContainers.start(self, helper, startedBy(work), retirement, notes::add);
 				}
 				new HelperContainer(self, helper.name()).close();
 			}

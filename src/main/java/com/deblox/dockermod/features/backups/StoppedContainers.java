@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EndpointSettings;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
@@ -82,56 +82,43 @@ final class StoppedContainers {
 	}
 
 	/**
-	 * Stops the containers that may have got their stop signal before a crash. Their
-	 * start would do nothing, and they would exit afterwards.
-	 * @param started as in {@link #start}. It loses the containers that must start again
-	 * @return the errors of the stops that the daemon has refused, by the container's id
+	 * Returns the containers that may have got their stop signal before a crash,
+	 * dependents first.
 	 */
-	static Map<String, String> finishStops(DataHost host, ContainerSummary helper, Set<String> started) {
+	static List<ContainerDetails> findStopping(DataHost host, ContainerSummary helper) {
 		// A backup stops nothing before its helper runs.
-		if (helper.status().equals("created")) {
-			return Map.of();
+		if (ids(helper).isEmpty() || helper.status().equals("created")) {
+			return List.of();
 		}
-		Map<String, String> refusals = new LinkedHashMap<>();
 		Instant began = host.client().inspect(helper.id()).created();
-		for (String id : ids(helper).reversed()) {
-			ContainerDetails container = host.client().find(id);
-			if (container != null && container.runsSince(began)) {
-				try {
-					started.remove(id);
-					host.client().stop(container);
-				}
-				catch (DaemonError ex) {
-					refusals.put(id, container.name() + " may still be stopping for the backup: " + ex.getMessage());
-				}
-			}
-		}
-		return refusals;
+		return ids(helper).reversed()
+			.stream()
+			.flatMap((id) -> Stream.ofNullable(host.client().find(id)))
+			.filter((container) -> container.runsSince(began))
+			.toList();
 	}
 
 	static List<String> ids(ContainerSummary helper) {
-		return List.of(helper.label(Labels.STOPPED).replace(AWAITED, "").split(",", -1));
+		return helper.hasLabel(Labels.STOPPED)
+				? List.of(helper.label(Labels.STOPPED).replace(AWAITED, "").split(",", -1)) : List.of();
 	}
 
 	/**
 	 * Starts the containers that a listed helper names.
 	 * @param started those that an earlier attempt has started, and that somebody may
 	 * have stopped on purpose since. This attempt adds its own
-	 * @param stopping the result of {@link #finishStops}. These wait for the next attempt
 	 * @param errors gets the errors that no further attempt would fix
 	 * @throws EngineException if a start was refused, after it has tried the others
 	 */
-	static void start(DataHost host, ContainerSummary helper, Set<String> started, Map<String, String> stopping,
+	static void start(DataHost host, ContainerSummary helper, Set<String> started, Retirement retirement,
 			Consumer<String> errors) {
-		List<String> refusals = new ArrayList<>(stopping.values());
-		for (String id : ids(helper).stream()
-			.filter((one) -> !started.contains(one) && !stopping.containsKey(one))
-			.toList()) {
+		List<String> refusals = new ArrayList<>();
+		for (String id : ids(helper).stream().filter((one) -> !started.contains(one)).toList()) {
 			ContainerDetails container = host.client().find(id);
 			String name = (container != null) ? container.name() : id;
 			try {
-				boolean exists = new Retirement(host.client()).resume(new Retirement.Retiree(id, name, true, null),
-						false, host.client()::start);
+				boolean exists = retirement.resume(new Retirement.Retiree(id, name, true, null), false,
+						host.client()::start);
 				started.add(id);
 				if (!exists) {
 					errors.accept("Somebody removed or replaced a container on " + host.name()
@@ -143,7 +130,8 @@ final class StoppedContainers {
 			}
 			catch (DaemonError ex) {
 				Consumer<String> report = started.contains(id) ? errors : refusals::add;
-				report.accept(name + " does not run again after the backup: " + ex.getMessage());
+				report.accept(name + (retirement.mayBeStopping(id) ? " may still be stopping for the backup: "
+						: " does not run again after the backup: ") + ex.getMessage());
 			}
 		}
 		if (!refusals.isEmpty()) {

@@ -69,23 +69,19 @@ final class DeployRollback {
 	 */
 	private final Map<String, String> writers = new ConcurrentHashMap<>();
 
-	/** Kills what a crash of the daemon has left of a stopped container, by its id. */
-	private final Consumer<String> killOrphans;
-
 	private volatile boolean owesRestart;
 
 	private final Set<String> removed = ConcurrentHashMap.newKeySet();
 
 	DeployRollback(Deploy.Journal journal, List<ContainerSummary> rows, EngineClient client, Lifecycle lifecycle,
-			Supplier<ServiceHealth> health, Consumer<String> killOrphans, RunOutput progress) {
-		this.killOrphans = killOrphans;
+			Supplier<ServiceHealth> health, Retirement.Crash crash, RunOutput progress) {
 		this.health = (one) -> health.get()
 			.await(rows.stream().filter((row) -> row.id().equals(one.id())).toList(), progress);
 		this.journal = journal;
 		this.client = client;
 		this.lifecycle = lifecycle;
 		this.retirement = new Retirement(client,
-				() -> rows.stream().filter((row) -> !this.removed.contains(row.id())).toList());
+				() -> rows.stream().filter((row) -> !this.removed.contains(row.id())).toList(), crash);
 		this.progress = progress;
 	}
 
@@ -104,6 +100,15 @@ final class DeployRollback {
 
 	List<String> faults() {
 		return Stream.concat(this.refused.stream(), this.unwell.stream()).toList();
+	}
+
+	/**
+	 * Inspects containers. It kills the orphans first, because that can change their
+	 * states, and because the removal of a new container would miss them.
+	 */
+	Stream<ContainerDetails> inspect(Stream<ContainerSummary> rows) {
+		this.retirement.killOrphans();
+		return rows.flatMap((row) -> Stream.ofNullable(this.client.find(row.id())));
 	}
 
 	/** Removes what the deploy has left of services that keep a newer version. */
@@ -225,13 +230,7 @@ final class DeployRollback {
 
 	private void start(ContainerDetails old, String name, boolean mustBeWell) {
 		this.progress.print(name, "Starting the old one");
-		// the daemon may still execute a stop from before a crash, so wait for it, or it
-		// would end the restarted container
-		this.lifecycle.stop(List.of(old), this.client);
-		if (old.isRunningOrRestarting()) {
-			this.killOrphans.accept(old.id());
-		}
-		this.client.start(old.id());
+		this.retirement.restart(old, this.lifecycle.traffic());
 		try {
 			Lifecycle.run(this.lifecycle.hooks().find(old).postStart(), old.id(), this.client);
 			if (mustBeWell) {

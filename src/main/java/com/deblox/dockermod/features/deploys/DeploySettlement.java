@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -22,8 +22,8 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a deploy from its journal: discards the old containers if it has succeeded, and
@@ -50,28 +50,24 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 
 	/** Makes one attempt, with the rights of the deploy's client. */
 	Outcome settle(Deploy deploy, RequestContext request, RunOutput progress) {
-		return settle(deploy, request, progress, (rows) -> {
-		});
+		return settle(deploy, request, progress, Occasion.END_OF_RUN);
 	}
 
 	/** As {@link #settle}, for a deploy during which a daemon may have crashed. */
 	Outcome recover(Deploy deploy, RequestContext request, RunOutput progress) {
-		return settle(deploy, request, progress, this.containers::killOrphans);
+		return settle(deploy, request, progress, Occasion.RECOVERY);
 	}
 
-	private Outcome settle(Deploy deploy, RequestContext request, RunOutput progress,
-			Consumer<Stream<ContainerSummary>> killOrphans) {
+	private Outcome settle(Deploy deploy, RequestContext request, RunOutput progress, Occasion occasion) {
 		try {
-			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress,
-					killOrphans);
+			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress, occasion);
 		}
 		catch (DaemonError | EngineException ex) {
 			return new Outcome(false, List.of(deploy.project().name() + ": " + ex.getMessage()));
 		}
 	}
 
-	private Outcome attempt(Deploy deploy, RequestContext context, RunOutput progress,
-			Consumer<Stream<ContainerSummary>> killOrphans) {
+	private Outcome attempt(Deploy deploy, RequestContext context, RunOutput progress, Occasion occasion) {
 		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
 		boolean isDone = deploy.state() == Deploy.State.DONE;
 		List<NodeName> hosts = journal.replicas().stream().map((replica) -> new NodeName(replica.node())).toList();
@@ -81,15 +77,13 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		// any other host can have a new container, if it was there when the rollout began
 		missing.removeIf((host) -> !hosts.contains(host)
 				&& (isDone || hosts.isEmpty() || journal.absent().contains(host.value())));
-		killOrphans.accept(rows.stream().filter((row) -> !isDone && isPartOf(journal, row)));
 		EngineClient client = this.containers.client(context);
-		Map<Boolean, List<ContainerDetails>> staysNew = rows.stream()
-			.filter((row) -> !isDone || journal.findRetired(row).isPresent())
-			.flatMap((row) -> Stream.ofNullable(client.find(row.id())))
-			.collect(Collectors.partitioningBy((one) -> isDone || isSuperseded(deploy, one.label(Labels.SERVICE))));
 		DeployRollback containers = new DeployRollback(journal, rows, client, this.lifecycle,
 				() -> this.containers.health(deploy.project(), Map.of(), context, progress),
-				(id) -> killOrphans.accept(rows.stream().filter((row) -> row.id().equals(id))), progress);
+				(occasion == Occasion.RECOVERY && !isDone) ? crashOf(journal, rows) : Retirement.Crash.NONE, progress);
+		Map<Boolean, List<ContainerDetails>> staysNew = containers
+			.inspect(rows.stream().filter((row) -> !isDone || journal.findRetired(row).isPresent()))
+			.collect(Collectors.partitioningBy((one) -> isDone || isSuperseded(deploy, one.label(Labels.SERVICE))));
 		containers.discard(staysNew.getOrDefault(true, List.of()));
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
 		if (!isDone) {
@@ -107,6 +101,12 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));
 		store(deploy, isOver ? null : rest(deploy, containers, hasFiles.get(), missing));
 		return new Outcome(isOver, faults);
+	}
+
+	private Retirement.Crash crashOf(Deploy.Journal journal, List<ContainerSummary> rows) {
+		return new Retirement.Crash(
+				rows.stream().filter((row) -> isPartOf(journal, row)).map(ContainerSummary::id).toList(),
+				(ids) -> this.containers.killOrphans(rows.stream().filter((row) -> ids.contains(row.id()))));
 	}
 
 	private static boolean isPartOf(Deploy.Journal journal, ContainerSummary row) {
@@ -163,6 +163,12 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 		return this.history.of(deploy.project())
 			.stream()
 			.anyMatch((later) -> later.number() > deploy.number() && !later.waiting().contains(service));
+	}
+
+	private enum Occasion {
+
+		END_OF_RUN, RECOVERY
+
 	}
 
 	/**

@@ -33,23 +33,22 @@ public final class OrphanProcesses {
 	 * a shim counts as an exit, so a restart policy can then start its container.
 	 * @param work as in {@link HelperContainer#start}
 	 * @param selects the containers of the interrupted change
-	 * @return whether it has found any
 	 */
-	public static boolean kill(DataHost host, String work, Predicate<ContainerSummary> selects) {
+	public static Found kill(DataHost host, String work, Predicate<ContainerSummary> selects) {
 		if (listStopped(host, selects).isEmpty()) {
-			return false;
+			return Found.NOTHING;
 		}
 		try (HelperContainer helper = HelperContainer.startAmongProcesses(host, work, "orphans")) {
 			// Ask again, because a restart policy may have started one meanwhile.
-			boolean isFound = !helper.open(listStopped(host, selects), "orphans").text().isEmpty();
-			if (isFound) {
+			Found found = Found.of(helper.open(listStopped(host, selects), "orphans").text());
+			if (found != Found.NOTHING) {
 				host.client().pause(NOTICE);
 			}
-			return isFound;
+			return found;
 		}
 		catch (DaemonError ex) {
 			// Go on if the daemon forbids this helper, or the project would stay down.
-			return false;
+			return Found.NOTHING;
 		}
 	}
 
@@ -60,6 +59,22 @@ public final class OrphanProcesses {
 			.filter((row) -> selects.test(row) && List.of("created", "exited", "restarting").contains(row.status()))
 			.map(DockerObject::id)
 			.toList();
+	}
+
+	/**
+	 * What a search has killed. A shim alone does not show that its container has run.
+	 */
+	public enum Found {
+
+		NOTHING, ONLY_SHIMS, PROGRAMS;
+
+		static Found of(String output) {
+			if (output.isEmpty()) {
+				return NOTHING;
+			}
+			return output.lines().allMatch("shim"::equals) ? ONLY_SHIMS : PROGRAMS;
+		}
+
 	}
 
 }

@@ -7,6 +7,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -17,8 +20,6 @@ import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.base.tasks.Concurrently;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Manages the helper containers of this host that belong to no move, and the image of all
@@ -127,21 +128,21 @@ public final class ToolContainers implements DaemonListener, AutoCloseable {
 	}
 
 	/**
-	 * Kills the {@link OrphanProcesses} of some containers, and returns whether it found
-	 * any. It only logs a failure, because most crashes leave none, and a recovery must
-	 * also work on a host that cannot run helpers.
+	 * Kills the {@link OrphanProcesses} of some containers. It only logs a failure,
+	 * because most crashes leave none, and a recovery must also work on a host that
+	 * cannot run helpers.
 	 */
-	public boolean killOrphans(List<String> ids) {
+	public void killOrphans(List<String> ids) {
 		try {
-			return use((work) -> OrphanProcesses.kill(this.self.get(), work, (row) -> ids.contains(row.id())));
+			use((work) -> OrphanProcesses.kill(this.self.get(), work, (row) -> ids.contains(row.id())));
 		}
 		catch (EngineException | DaemonError ex) {
 			logger.info("This node cannot look for processes that its daemon has lost: {}", ex.getMessage());
-			return false;
 		}
 	}
 
-	private <T> T use(Function<String, T> operation) {
+	/** Runs an operation, which gets the id for its helpers. */
+	public <T> T use(Function<String, T> operation) {
 		String work = begin();
 		try {
 			return operation.apply(work);

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Caller;
@@ -14,6 +16,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.NetworkSupply;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -23,7 +26,6 @@ import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One move from this host. {@link #copy} copies the data and creates the containers at
@@ -178,10 +180,10 @@ final class Move {
 	void settle(boolean isRepair) {
 		this.status.refuseCancelQuietly();
 		MoveJournal.Entry entry = read();
-		for (boolean isInterrupted = isRepair; entry != null; isInterrupted = false) {
+		while (entry != null) {
 			enter(entry);
 			MoveJournal journal = entry.journal();
-			MoveJournal.Phase next = step(journal, entry.phase(), isInterrupted);
+			MoveJournal.Phase next = step(journal, entry.phase(), isRepair);
 			if (next == null) {
 				journal.remove(this.source, MoveJournal.Phase.COPYING);
 				journal.remove(this.source, entry.phase());
@@ -247,15 +249,12 @@ final class Move {
 				yield MoveJournal.Phase.REVIVING;
 			}
 			case RETURNING, REVIVING -> {
-				if (isInterrupted) {
-					SourceCopy.killOrphans(this.source, journal);
-				}
 				SourceCopy copy = new SourceCopy(this.source, journal);
 				if (this.mayBeStopping) {
-					copy.finishStops();
+					copy.retire();
 					this.mayBeStopping = false;
 				}
-				copy.bringBack(this.status::warn);
+				copy.bringBack(isInterrupted ? copy.crash() : Retirement.Crash.NONE, this.status::warn);
 				this.status.endDowntime();
 				yield (phase == MoveJournal.Phase.RETURNING) ? MoveJournal.Phase.UNDOING : MoveJournal.Phase.RETIRING;
 			}
@@ -276,7 +275,7 @@ final class Move {
 			return MoveJournal.Phase.FAILED;
 		}
 		TargetCopy copy = new TargetCopy(this.target, journal);
-		if (isInterrupted && (SourceCopy.killOrphans(this.target, journal) || copy.isInUse())) {
+		if (isInterrupted && copy.recover()) {
 			// a rollback would lose what clients have written meanwhile
 			SourceCopy.startAnyway(this.target, journal, this.status::warn);
 			this.status.endDowntime();

@@ -6,6 +6,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Caller;
@@ -23,9 +27,6 @@ import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.OrphanProcesses;
 import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.server.security.RoleRights;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers the requests for the moves of this host, which only nodes send. It also keeps
@@ -118,7 +119,10 @@ public final class MoveFilter implements EngineFilter {
 			.verb(PortAddresses.VERB, () -> PortAddresses.findMissing(body))
 			.verb("cancel", () -> moves.cancel(body.path("id").asString(""), request.caller()))
 			.verb("tools", () -> Map.of("Id", tools.tools()))
-			.verb(OrphanProcesses.VERB, () -> Map.of("found", tools.killOrphans(DockerFormat.texts(body.path("ids")))))
+			.verb(OrphanProcesses.VERB, () -> {
+				tools.killOrphans(DockerFormat.texts(body.path("ids")));
+				return Map.of();
+			})
 			.verb("survey", () -> tools.survey(JsonMapper.shared().treeToValue(body, DiskSurvey.Question.class)))
 			.answer(request);
 	}

@@ -62,8 +62,13 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 		traffic.without(running, () -> running.forEach((one) -> new Retirement(this.host.client()).retire(one.id())));
 	}
 
-	/** Finishes the stops from before a crash, which could end a restarted process. */
-	void finishStops() {
+	Retirement.Crash crash() {
+		return new Retirement.Crash(this.journal.members().stream().map(MoveJournal.Member::id).toList(),
+				(ids) -> OrphanProcesses.kill(this.host, this.journal.id(), (row) -> ids.contains(row.id())));
+	}
+
+	/** Retires all containers at once, also those that may be stopping already. */
+	void retire() {
 		Concurrently.forEach(this.journal.members(),
 				(member) -> new Retirement(this.host.client()).retire(member.id()));
 	}
@@ -72,12 +77,13 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 	 * Gives the containers their names and policies back, and starts those that ran.
 	 * @throws DaemonError if the daemon refuses one, after the others have started
 	 */
-	void bringBack(Consumer<String> warn) {
+	void bringBack(Retirement.Crash crash, Consumer<String> warn) {
 		EngineClient client = this.host.client();
+		Retirement retirement = new Retirement(client, crash);
 		List<String> errors = new CopyOnWriteArrayList<>();
 		start(this.host, this.journal, MoveJournal.Member::id, (member) -> {
 			try {
-				if (new Retirement(client).bringBack(
+				if (retirement.bringBack(
 						new Retirement.Retiree(member.id(), member.name(), member.runs(), member.policy()),
 						client::start)) {
 					return member.runs();
@@ -135,14 +141,13 @@ record SourceCopy(DataHost host, MoveJournal journal) {
 		boolean restarts = container.restartCount() > 0;
 		if (restarts || !container.isRunning()) {
 			host.client().stop(container);
-			if (killOrphans(host, journal) || restarts) {
+			if (killOrphans(host, journal) != OrphanProcesses.Found.NOTHING || restarts) {
 				host.client().start(reference);
 			}
 		}
 	}
 
-	/** Kills the members' {@link OrphanProcesses}, and returns whether it found any. */
-	static boolean killOrphans(DataHost host, MoveJournal journal) {
+	static OrphanProcesses.Found killOrphans(DataHost host, MoveJournal journal) {
 		return OrphanProcesses.kill(host, journal.id(), (row) -> journal.hasMember(row.name()));
 	}
 

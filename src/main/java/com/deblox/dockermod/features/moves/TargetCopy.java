@@ -21,6 +21,7 @@ import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.helpers.OrphanProcesses;
 
 /**
  * The containers and volumes that a move has created at the target so far. The move can
@@ -52,11 +53,16 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 	}
 
 	/**
-	 * Whether clients may have written to this copy. This method finds the containers by
-	 * their names, because users can have created them again.
+	 * Kills the orphans of a crash, and returns whether clients may have written to this
+	 * copy. It finds the containers by their names, because users can have created them
+	 * again.
 	 */
-	boolean isInUse() {
-		return this.host.listContainers().stream().anyMatch((row) -> hasRun(row) && this.journal.hasMember(row.name()));
+	boolean recover() {
+		// ask first, because the daemon takes the end of a shim for the end of a run
+		boolean hasRun = this.host.listContainers()
+			.stream()
+			.anyMatch((row) -> hasRun(row) && this.journal.hasMember(row.name()));
+		return SourceCopy.killOrphans(this.host, this.journal) == OrphanProcesses.Found.PROGRAMS || hasRun;
 	}
 
 	/** Returns the containers and volumes that this copy lacks, as after a prune. */

@@ -40,16 +40,13 @@ public record HostTree(HelperContainer helper) {
 
 	/** Runs some work with a helper. */
 	public static <T> T use(DataHosts hosts, ToolContainers tools, String folder, Function<HostTree, T> work) {
-		String id = tools.begin();
 		try {
-			return work.apply(new HostTree(HelperContainer.startAsHostRoot(hosts.self(RequestContext.ofNode()), id,
-					"folder", List.of(new HelperContainer.Mount(folder, "", true)))));
+			return tools.use(
+					(id) -> work.apply(new HostTree(HelperContainer.startAsHostRoot(hosts.self(RequestContext.ofNode()),
+							id, "folder", List.of(new HelperContainer.Mount(folder, "", true))))));
 		}
 		catch (DaemonError ex) {
 			throw DataHost.refusedStep(hosts.nodes().self(), ex);
-		}
-		finally {
-			tools.end(id);
 		}
 	}
 

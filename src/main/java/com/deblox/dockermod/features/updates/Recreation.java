@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -24,7 +26,6 @@ import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces one container and its {@link Followers}: creates the new one, stops the old
@@ -44,10 +45,14 @@ final class Recreation {
 	private final Retirement retirement;
 
 	Recreation(EngineClient client, Lifecycle lifecycle) {
+		this(client, lifecycle, Retirement.Crash.NONE);
+	}
+
+	Recreation(EngineClient client, Lifecycle lifecycle, Retirement.Crash crash) {
 		// The owner's limits also hold if an administrator orders the update.
 		this.client = client.context().caller().isAdmin() ? client.asNode() : client;
 		this.lifecycle = lifecycle;
-		this.retirement = new Retirement(this.client);
+		this.retirement = new Retirement(this.client, crash);
 	}
 
 	/**
@@ -174,6 +179,13 @@ final class Recreation {
 		List<String> errors = new ArrayList<>();
 		// Halt the first pair first, because its names tell the recovery to roll back.
 		List<Pair> halted = pairs.stream().filter((pair) -> attempt(pair.name(), errors, () -> halt(pair))).toList();
+		// Restart these: after a crash, they may have joined a namespace that is gone.
+		List<ContainerDetails> tied = followers.all()
+			.stream()
+			.filter((one) -> pairs.getFirst().record().followers().contains(one.id())
+					&& pairs.stream().noneMatch((pair) -> pair.oldId().equals(one.id())))
+			.filter((one) -> attempt(one.name(), errors, () -> this.client.asNode().stop(one)))
+			.toList();
 		for (Pair pair : halted) {
 			attempt(pair.name(), errors, () -> {
 				if (!this.retirement.bringBack(pair.retiree(), starter)) {
@@ -181,21 +193,17 @@ final class Recreation {
 				}
 			});
 		}
-		followers.all()
-			.stream()
-			.filter((one) -> pairs.getFirst().record().followers().contains(one.id())
-					&& pairs.stream().noneMatch((pair) -> pair.oldId().equals(one.id())))
-			.forEach((one) -> attempt(one.name(), errors, () -> {
-				// Restart it: after a crash, it may have joined a namespace that is gone.
-				this.client.asNode().stop(one);
-				starter.accept(one.id());
-			}));
+		tied.forEach((one) -> attempt(one.name(), errors, () -> this.retirement.start(one.id(), starter)));
 		for (Pair pair : pairs.reversed()) {
 			if (errors.isEmpty()) {
 				attempt(pair.name(), errors, () -> this.client.remove(pair.id(), true));
 			}
 		}
 		return errors.isEmpty() ? null : errors.getFirst();
+	}
+
+	void finishStop(ContainerDetails old) {
+		this.retirement.finishStop(old);
 	}
 
 	private void halt(Pair pair) {

@@ -9,6 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
@@ -27,10 +32,6 @@ import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.features.helpers.ToolContainers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finishes or rolls back the recreations that a crash of the node or of the daemon
@@ -49,7 +50,7 @@ final class RecreationRecovery implements Journals {
 
 	private final StartupCheck startup;
 
-	private final Hooks.Source hooks;
+	private final Lifecycle lifecycle;
 
 	private final HoldScopes scopes;
 
@@ -58,7 +59,7 @@ final class RecreationRecovery implements Journals {
 	RecreationRecovery(EngineClient client, Lifecycle lifecycle, HoldScopes scopes, ToolContainers tools) {
 		this.tools = tools;
 		this.scopes = scopes;
-		this.hooks = lifecycle.hooks();
+		this.lifecycle = lifecycle;
 		this.client = client;
 		this.recreation = new Recreation(client, lifecycle);
 		this.startup = new StartupCheck(client);
@@ -138,24 +139,20 @@ final class RecreationRecovery implements Journals {
 				return;
 			}
 		}
+		Recreation interrupted = new Recreation(this.client, this.lifecycle, crashOf(ids));
 		// An orphan can be the cause of its restarts.
 		if (mayBeStopping(old, created) || old.restartCount() > 0) {
-			this.client.stop(old);
+			interrupted.finishStop(old);
 		}
-		String error = this.recreation.rollBack(pairs, followers, (id) -> start(id, ids));
+		String error = interrupted.rollBack(pairs, followers, this.startup::runAfterCrash);
 		if (error != null) {
 			throw new DaemonError(ErrorCode.CONFLICT.status(),
 					error + ". Fix that, or give the rollback up by removing " + TemporaryName.NEW.of(pair.name()));
 		}
 	}
 
-	/**
-	 * Starts an old container. The stops of the rollback can have left orphans, too.
-	 * @param group the ids of all containers of the update
-	 */
-	private void start(String id, List<String> group) {
-		this.tools.killOrphans(group);
-		this.startup.runAfterCrash(id);
+	private Retirement.Crash crashOf(List<String> ids) {
+		return new Retirement.Crash(ids, this.tools::killOrphans);
 	}
 
 	private boolean runs(Recreation.Pair pair, ContainerDetails created, boolean isDecided) {
@@ -163,7 +160,7 @@ final class RecreationRecovery implements Journals {
 			if (pair.record().runs()) {
 				this.startup.runAfterCrash(pair.id());
 				if (!isDecided) {
-					Lifecycle.run(this.hooks.find(created).postStart(), pair.id(), this.client);
+					Lifecycle.run(this.lifecycle.hooks().find(created).postStart(), pair.id(), this.client);
 					this.startup.await(pair.id());
 				}
 			}
@@ -224,8 +221,8 @@ final class RecreationRecovery implements Journals {
 		logger.info("{} lost its name in an update that was interrupted, and gets it back", name);
 		JsonNode policy = JsonNodeFactory.instance.objectNode().put("Name", "unless-stopped");
 		// Rename it last, because nothing else shows that it has to start.
-		if (new Retirement(this.client).resume(new Retirement.Retiree(id, name, true, policy), false,
-				(same) -> start(id, List.of(id)))) {
+		if (new Retirement(this.client, crashOf(List.of(id))).resume(new Retirement.Retiree(id, name, true, policy),
+				false, this.startup::runAfterCrash)) {
 			this.client.rename(id, name);
 		}
 	}

@@ -2,9 +2,6 @@ package com.deblox.dockermod.features.moves;
 
 import java.util.Objects;
 
-import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.labels.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,12 +10,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.labels.Labels;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 class MoveJournalTests {
 
 	/** Daemons keep such labels, so every later version must read them. */
-	private static final String STORED = """
+	static final String STORED = """
 			{"request":"0123456789abcdef0123456789abcdef-0000aaaabbbbcccc",\
 			"subject":{"kind":"project","name":"shop","project":"shop","by":"local","began":"2026-12-26T03:00:00Z"},\
 			"target":"node2","members":[{"id":"1234567890abcdef","name":"shop-db-1","level":0,"runs":true,"well":true,\
