@@ -32,7 +32,7 @@
 
 <Dialog title="Remove the project {project.name}?" {onclose}>
   <p>Compose stops and deletes its containers and networks. Its volumes, and its folder on the host, stay.</p>
-  {#if hasFiles}<label><input type="checkbox" bind:checked={deletesFiles} /> Also delete the files and the history that the cluster keeps</label>{/if}
+  {#if hasFiles}<label><input type="checkbox" bind:checked={deletesFiles} /> Also delete the files and the history that the cluster keeps, with earlier built images</label>{/if}
   {#snippet buttons()}<button class="danger" onclick={() => remove(project, onstarted, deletesFiles).catch((failure: Error) => notices.fail(failure.message))}>Remove</button>{/snippet}
 </Dialog>
 

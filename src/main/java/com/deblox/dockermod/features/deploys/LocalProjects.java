@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose, DeployHolds holds,
 		ProjectContainers containers, ProjectPlaces places, ProjectFiles files, FileVolumes volumes,
-		DeployImages images, DeployHistory history) {
+		DeployHistory history) {
 
 	OpenedProject open(ProjectId project, List<String> moreFiles, RequestContext context) {
 		return this.files.open(project, this.files.layout(project, this.containers.list(project, context)), moreFiles,
@@ -53,8 +53,9 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	}
 
 	/**
-	 * Removes containers and networks. The files stay, and so do the volumes with data.
-	 * No recovery repeats a removal, because somebody may have started the project again.
+	 * Removes containers and networks. The files, the volumes with data and the built
+	 * images stay, which a restore needs. No recovery repeats a removal, because somebody
+	 * may have started the project again.
 	 */
 	RunOutput down(ProjectId project, RequestContext context) throws IOException, InterruptedException {
 		this.places.checkAlone(project, context.caller(), Set.of());
@@ -70,8 +71,6 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 					this.history.unfinished(project)
 						.forEach((left) -> this.history
 							.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
-					this.images.release(this.history.of(project),
-							this.history.all().filter((other) -> !other.project().equals(project)));
 				});
 	}
 

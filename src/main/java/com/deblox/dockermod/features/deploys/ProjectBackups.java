@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -15,6 +18,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.core.routing.PlaceClaims;
+import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -48,8 +53,11 @@ public final class ProjectBackups {
 
 	private final ProjectStore store;
 
+	private final DeployHistory history;
+
 	ProjectBackups(NodeName self, Projects projects, ComposeFilter.Services local, ProjectContainers containers,
-			ProjectPlaces places, ProjectFiles files, ProjectStore store) {
+			ProjectPlaces places, ProjectFiles files, ProjectStore store, DeployHistory history) {
+		this.history = history;
 		this.self = self;
 		this.projects = projects;
 		this.local = local;
@@ -74,6 +82,25 @@ public final class ProjectBackups {
 		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
 				: null;
 		return (onHost != null) ? onHost : saved(this.store.find(project));
+	}
+
+	/** Returns the cluster's copy of the files at a home, which can be gone. */
+	public @Nullable SavedProject stored(ProjectId project) {
+		return saved(this.store.find(project));
+	}
+
+	/**
+	 * Returns the services that the last deploy has left, each with the number of its
+	 * replicas that had anonymous volumes.
+	 */
+	public Map<String, Integer> lastDeployed(ProjectId project) {
+		Map<String, Integer> services = new TreeMap<>();
+		this.history.of(project).stream().findFirst().ifPresent((last) -> {
+			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
+				.forEach((name) -> services.put(name, 0));
+			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
+		});
+		return services;
 	}
 
 	/**
@@ -133,7 +160,13 @@ public final class ProjectBackups {
 			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
 					+ ": remove them, unregister a host that is gone for good, or restore without --start");
 		}
-		Map<String, String> files = merge(saved, find(project, this.places.otherHomes(project)));
+		Set<String> others = this.places.otherHomes(project);
+		if (!others.isEmpty()) {
+			throw refusal(saved.name() + " still has volumes on " + String.join(", ", new TreeSet<>(others))
+					+ ", and would start without them on " + this.self
+					+ ": to restore it beside them, name that node after the file");
+		}
+		Map<String, String> files = merge(saved, find(project, others));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
 		this.local.projects().checkInstalled();
@@ -227,8 +260,17 @@ public final class ProjectBackups {
 		progress.concealWith(deployer.checks().concealer(project));
 		DeployPlan loaded = withCompose(
 				() -> deployer.checks().load(project, order(project, images, context), context));
-		new PartialStart(deployer.sequence(), deployer.sequence().prepare(loaded, context, progress)).run(services,
-				work);
+		// as in a deploy, or a setting that places projects by load would choose another
+		// home
+		this.places.claims().claim(PlaceClaims.Kind.PROJECT, project.name(), this.self, context);
+		try {
+			this.places.claims().extend(PlaceClaims.Kind.PROJECT, project.name(), ComposeCalls.LIMIT);
+			new PartialStart(deployer.sequence(), deployer.sequence().prepare(loaded, context, progress)).run(services,
+					work);
+		}
+		finally {
+			this.places.claims().release(PlaceClaims.Kind.PROJECT, project.name());
+		}
 	}
 
 	private DeployOrder order(ProjectId project, Map<String, String> images, RequestContext context) {

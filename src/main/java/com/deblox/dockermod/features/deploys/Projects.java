@@ -67,8 +67,11 @@ public final class Projects implements Secrets.Deployments {
 
 	private final DeployDispatch dispatch;
 
+	private final DeployImages images;
+
 	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectPlaces places, ProjectStore store,
-			DeployHistory history, DeployDispatch dispatch) {
+			DeployHistory history, DeployDispatch dispatch, DeployImages images) {
+		this.images = images;
 		this.dispatch = dispatch;
 		this.history = history;
 		this.cluster = cluster;
@@ -271,7 +274,8 @@ public final class Projects implements Secrets.Deployments {
 	}
 
 	/**
-	 * Deletes the files that the cluster keeps. Changes nothing on any host.
+	 * Deletes the files that the cluster keeps, and the history with the tags of its
+	 * built images.
 	 */
 	void deleteFiles(Target target) {
 		ProjectId project = find(target);
@@ -287,7 +291,9 @@ public final class Projects implements Secrets.Deployments {
 			}
 			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
 		}
+		List<Deploy> deploys = this.history.of(project);
 		this.history.forget(project);
+		this.images.release(deploys, this.history.all());
 	}
 
 	/**
