@@ -70,27 +70,31 @@ public final class ComposeFilter implements EngineFilter {
 					request.body(), context);
 		try {
 			return new NodeEndpoint(this.self).onIoError("could not run compose")
-				.verb("open", () -> json(this.self, projects.open(project, request.path().values("file"), context)))
-				.verb("check", () -> json(this.self, deployer.check(project, apply.get(), context)))
-				.verb("up",
+				.verb(ComposeVerb.OPEN.word(),
+						() -> json(this.self, projects.open(project, request.path().values("file"), context)))
+				.verb(ComposeVerb.PREVIEW_APPLY.word(),
+						() -> json(this.self, deployer.check(project, apply.get(), context)))
+				.verb(ComposeVerb.APPLY.word(),
 						() -> lines(context,
 								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, apply, context)))
-				.verb("preview-deploy", () -> json(this.self, deployer.check(project, deploy.get(), context)))
-				.verb("deploy",
+				.verb(ComposeVerb.PREVIEW_DEPLOY.word(),
+						() -> json(this.self, deployer.check(project, deploy.get(), context)))
+				.verb(ComposeVerb.DEPLOY.word(),
 						() -> lines(context,
 								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, deploy, context)))
-				.verb("preview-rollback", () -> json(this.self, deployer.check(project, rollback.get(), context)))
-				.verb("rollback",
+				.verb(ComposeVerb.PREVIEW_ROLLBACK.word(),
+						() -> json(this.self, deployer.check(project, rollback.get(), context)))
+				.verb(ComposeVerb.ROLLBACK.word(),
 						() -> lines(context,
 								() -> deployer.start(project, ProjectChange.Kind.ROLLBACK, turn, rollback, context)))
-				.verb(ProjectHooks.VERB, () -> json(this.self, projects.hooks(project, context)))
-				.verb("down", () -> lines(context, () -> {
+				.verb(ComposeVerb.HOOKS.word(), () -> json(this.self, projects.hooks(project, context)))
+				.verb(ComposeVerb.DOWN.word(), () -> lines(context, () -> {
 					RunOutput removal = projects.down(project, context);
 					deployer.closeFailures(project);
 					return removal;
 				}))
-				.verb("preview-down", () -> json(this.self, projects.previewDown(project, context)))
-				.verb("progress", () -> lines(context, () -> projects.progress(project)))
+				.verb(ComposeVerb.PREVIEW_DOWN.word(), () -> json(this.self, projects.previewDown(project, context)))
+				.verb(ComposeVerb.PROGRESS.word(), () -> lines(context, () -> projects.progress(project)))
 				.answer(request);
 		}
 		catch (InvalidPathException ex) {

@@ -1,7 +1,6 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.time.Duration;
-import java.util.Set;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -36,8 +35,6 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 
 	private static final Duration SILENCE = Duration.ofMinutes(3);
 
-	private static final Set<String> CHANGES = Set.of("up", "deploy", "rollback", "down");
-
 	boolean isHomeGone(ProjectId project) {
 		return this.nodes.isGone(new NodeName(project.node()));
 	}
@@ -55,29 +52,29 @@ record DeployDispatch(Cluster cluster, Nodes nodes, ProjectPlaces places, Deploy
 	 * Sends a verb of the {@link ComposeFilter}.
 	 * @param turn the id of the client's turn, or {@code null}
 	 */
-	EngineResponse send(ProjectId project, String verb, @Nullable Long to, @Nullable String turn,
+	EngineResponse send(ProjectId project, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			byte @Nullable [] body, RequestContext context) {
 		Node home = this.cluster.node(project.node());
-		NodeName runner = verb.equals("down") ? home.name() : this.places.runnerOf(project);
+		NodeName runner = (verb == ComposeVerb.DOWN) ? home.name() : this.places.runnerOf(project);
 		if (!runner.equals(home.name()) && this.nodes.lackedLast(home.name(), Capability.HOLDS)) {
 			throw new EngineException(ErrorCode.NODE_LOST, home.name(), home.name()
 					+ " is unavailable, and has an older version of DockerMod, which "
 					+ "would undo the deploy of another node: bring it back, or use 'docker compose up -d' through a node");
 		}
-		if (!verb.matches("down|progress") && !this.secrets.of(project.owner(), project.name()).isEmpty()) {
+		if (verb.needsSecrets() && !this.secrets.of(project.owner(), project.name()).isEmpty()) {
 			home.require(Capability.SECRETS, Secrets.LACK);
 		}
 		boolean takesHold = !home.lacks(Capability.HOLDS);
-		if (!takesHold && CHANGES.contains(verb)) {
+		if (!takesHold && verb.changesProject()) {
 			this.holds.checkFree(project, ProjectChange.Kind.DEPLOY, turn, context);
 		}
-		DockerPath path = DockerPath.of("host", "compose", verb)
+		DockerPath path = verb.path()
 			.with("to", to)
 			.with("turn", turn)
 			.with("home", runner.equals(home.name()) ? null : project.node());
 		try {
 			return NodeCalls.send(this.cluster, runner, request(project, path, context).withBody(body),
-					verb.matches(".*(deploy|rollback)") ? NO_DEPLOYS : NO_COMPOSE);
+					(verb.concernsDeploy() || verb.concernsRollback()) ? NO_DEPLOYS : NO_COMPOSE);
 		}
 		finally {
 			if (turn != null && takesHold) {

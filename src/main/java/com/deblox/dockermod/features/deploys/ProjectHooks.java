@@ -7,7 +7,6 @@ import java.util.Map;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -32,8 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
  * project's files. A container gets only the hooks in its owner's files.
  */
 record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) implements Hooks.Source {
-
-	static final String VERB = "hooks";
 
 	static final String PRE_START = "pre_start";
 
@@ -62,10 +59,10 @@ record ProjectHooks(Cluster cluster, ProjectPlaces places, ProjectStore store) i
 
 	private Hooks ask(NodeName home, ContainerDetails container, RequestContext context, boolean hasHooks) {
 		String name = container.label(Labels.PROJECT);
-		NodeResponse response = this.cluster.executeOn(List.of(this.places.runnerOf(this.places.projectOf(container))),
-				EngineRequest.of("POST",
-						DockerPath.of("host", "compose", VERB).with("project", name).with("home", home.value()),
-						context, Deadline.in(TIME)))
+		NodeResponse response = this.cluster
+			.executeOn(List.of(this.places.runnerOf(this.places.projectOf(container))),
+					EngineRequest.of("POST", ComposeVerb.HOOKS.path().with("project", name).with("home", home.value()),
+							context, Deadline.in(TIME)))
 			.getFirst();
 		JsonNode services = response.json();
 		if (services != null) {

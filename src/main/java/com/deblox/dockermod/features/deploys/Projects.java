@@ -191,7 +191,7 @@ public final class Projects implements Secrets.Deployments {
 	 */
 	EngineResponse open(Target target, List<String> moreFiles) {
 		ProjectId project = find(target);
-		DockerPath path = DockerPath.of("host", "compose", "open");
+		DockerPath path = ComposeVerb.OPEN.path();
 		for (String file : moreFiles) {
 			path = path.with("file", file);
 		}
@@ -212,24 +212,22 @@ public final class Projects implements Secrets.Deployments {
 
 	/**
 	 * Sends an operation to the node that deploys a project.
-	 * @param verb a verb of the {@link ComposeFilter}
 	 * @param to the number of the deploy for a rollback, or {@code null}
 	 * @throws IOException if the client has disconnected
 	 */
-	EngineResponse send(Target target, String verb, @Nullable Long to, @Nullable String turn, InputStream body)
+	EngineResponse send(Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn, InputStream body)
 			throws IOException {
-		ProjectId project = verb.endsWith("deploy") ? findForDeploy(target) : find(target);
+		ProjectId project = verb.concernsDeploy() ? findForDeploy(target) : find(target);
 		byte[] draft = BodyReader.read(body, LONGEST_BODY + 1, target.context().caller());
 		if (draft.length > LONGEST_BODY) {
 			throw ProjectDraft.tooLarge();
 		}
 		StoredProject stored = this.store.find(project);
-		if (stored != null && verb.matches("check|up|.*rollback")
-				&& this.cluster.node(project.node()).lacks(Capability.HOLDS)
+		if (stored != null && verb.usesStoredFiles() && this.cluster.node(project.node()).lacks(Capability.HOLDS)
 				&& !DeployOptions.of(stored.files()).outside().isEmpty()) {
 			throw NodeCalls.older(new NodeName(project.node()), "would ignore the files above the project's folder");
 		}
-		if (stored != null && verb.matches("check|up|.*rollback")
+		if (stored != null && verb.usesStoredFiles()
 				&& Stream.concat(Stream.of(stored.files()), this.history.of(project).stream().map(Deploy::files))
 					.anyMatch((files) -> !DeployOptions.of(files).snapshots().isEmpty())) {
 			this.cluster.node(project.node()).require(Capability.SNAPSHOTS, Snapshots.LACK);
@@ -269,7 +267,7 @@ public final class Projects implements Secrets.Deployments {
 	 * @return a {@link LocalProjects.Removal}
 	 */
 	EngineResponse previewDown(Target target) {
-		return this.dispatch.toHome(locate(target), DockerPath.of("host", "compose", "preview-down"), target.context(),
+		return this.dispatch.toHome(locate(target), ComposeVerb.PREVIEW_DOWN.path(), target.context(),
 				"has no preview of a removal");
 	}
 

@@ -62,14 +62,15 @@ class ProjectsController {
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "check", null, null, request.getInputStream()), response);
+		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_APPLY, null, null,
+				request.getInputStream()), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
 	void up(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "up", null, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.APPLY, null, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/turn")
@@ -87,22 +88,22 @@ class ProjectsController {
 	void deploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable String turn, HttpServletRequest request,
 			HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "deploy", null, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.DEPLOY, null, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "preview-deploy", null, null, request.getInputStream()),
-				response);
+		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_DEPLOY, null, null,
+				request.getInputStream()), response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback")
 	void rollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable String turn, @RequestParam(required = false) @Nullable Long to,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "rollback", to, turn, request, response);
+		follow(target(name, node, request), ComposeVerb.ROLLBACK, to, turn, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback/preview")
@@ -110,8 +111,8 @@ class ProjectsController {
 			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
 		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), "preview-rollback", to, null, request.getInputStream()),
-				response);
+		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_ROLLBACK, to, null,
+				request.getInputStream()), response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")
@@ -128,7 +129,7 @@ class ProjectsController {
 	@PostMapping("/cluster/projects/{name}/down")
 	void down(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "down", null, null, request, response);
+		follow(target(name, node, request), ComposeVerb.DOWN, null, null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/down/preview")
@@ -141,10 +142,10 @@ class ProjectsController {
 	@GetMapping("/cluster/projects/{name}/progress")
 	void progress(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		follow(target(name, node, request), "progress", null, null, request, response);
+		follow(target(name, node, request), ComposeVerb.PROGRESS, null, null, request, response);
 	}
 
-	private void follow(Projects.Target target, String verb, @Nullable Long to, @Nullable String turn,
+	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()),
 				null, false);
