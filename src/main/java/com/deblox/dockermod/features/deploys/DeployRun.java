@@ -1,19 +1,14 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
-import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What all steps of one deploy work on.
@@ -29,6 +24,18 @@ record DeployRun(ProjectId project, DeployOrder order, DeployPlan plan, RequestC
 		return this.plan.model();
 	}
 
+	/** Whether another service waits for the successful end of a service. */
+	boolean isJob(String service) {
+		return model().isNeeded(service, Dependency.COMPLETED);
+	}
+
+	/** Whether each service that waits for a job has {@code required: false} for it. */
+	boolean isOptionalJob(String service) {
+		return isJob(service) && model().all("services")
+			.map((other) -> other.path("depends_on").path(service))
+			.noneMatch((needed) -> needed.isObject() && needed.path("required").asBoolean(true));
+	}
+
 	/** Selects the containers of the model's services. */
 	List<ContainerSummary> current(Map<String, List<ContainerSummary>> listed) {
 		return model().services()
@@ -37,26 +44,6 @@ record DeployRun(ProjectId project, DeployOrder order, DeployPlan plan, RequestC
 			.flatMap((service) -> listed.getOrDefault(service, List.of()).stream())
 			.filter((row) -> !TemporaryName.isRetired(row.name()))
 			.toList();
-	}
-
-	/**
-	 * The hash of a service that shares a namespace covers the id of the other container.
-	 */
-	@Nullable String hashOf(String service, ProjectContainers containers, ComposeCalls compose) {
-		String known = plan().goal().hashes().get(service);
-		if (known != null && !new ComposePlan(model(), Map.of()).shares(service)) {
-			return known;
-		}
-		Map<String, List<ContainerSummary>> now = current(containers.list(project(), context())).stream()
-			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE)));
-		List<String> lines = new ArrayList<>();
-		compose.call(new ComposePlan(model(), now).toHash().command("config", "--hash=*"), context().caller(),
-				UnaryOperator.identity(), lines::add);
-		return lines.stream()
-			.filter((line) -> line.startsWith(service + " "))
-			.map((line) -> line.substring(service.length() + 1))
-			.findFirst()
-			.orElse(null);
 	}
 
 }

@@ -122,9 +122,10 @@ record DeploySequence(DeployHistory history, DeployedFiles files, DeployImages i
 
 				journal = journal.with(describe(run, plan, rows, before), this.places.unavailableHosts());
 				deploy = advance(deploy.with(journal));
-				Rollout rollout = new Rollout(run, new Project(before), journal, this.compose, this.containers,
-						this.images, this.lifecycle);
-				rollout.run(plan, () -> checkOwn(begun));
+				RolloutState rollout = new RolloutState(run, new Project(before), this.containers,
+						() -> checkOwn(begun));
+				NewReplicas fresh = new NewReplicas(run, journal, rollout, this.compose, this.containers, this.images);
+				new Rollout(run, journal, rollout, fresh, this.lifecycle).run(plan);
 				deploy = advance(succeeded(run, deploy, plan, ReplacedLogs.read(run,
 						before.stream().filter((one) -> rollout.retired().contains(one.id())), rollout.client())));
 			}

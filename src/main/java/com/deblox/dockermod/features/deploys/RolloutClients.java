@@ -8,19 +8,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
 
 /**
  * Leads the containers that look an address up only once to the new replicas of a
- * {@link Rollout}. Thread-safe.
+ * rollout. Thread-safe.
  */
 final class RolloutClients {
 
-	private final Rollout rollout;
+	private final DeployRun run;
 
-	private final Project before;
+	private final RolloutState state;
+
+	private final Lifecycle lifecycle;
 
 	private final StaticProxies proxies;
 
@@ -30,10 +34,11 @@ final class RolloutClients {
 	/** The ids of the containers that may use an address which is gone. */
 	private final Set<String> stale = ConcurrentHashMap.newKeySet();
 
-	RolloutClients(Rollout rollout, Project before) {
-		this.rollout = rollout;
-		this.before = before;
-		this.proxies = new StaticProxies(rollout.client());
+	RolloutClients(DeployRun run, RolloutState state, Lifecycle lifecycle) {
+		this.run = run;
+		this.state = state;
+		this.lifecycle = lifecycle;
+		this.proxies = new StaticProxies(state.client());
 	}
 
 	void created(String id, String service) {
@@ -47,7 +52,7 @@ final class RolloutClients {
 	void reload(String service) {
 		this.proxies.reload(old(service).toList());
 		// a new container may not have started its nginx at the last look
-		new StaticProxies(this.rollout.client()).reload(fresh(Predicate.not(service::equals)).toList());
+		new StaticProxies(this.state.client()).reload(fresh(Predicate.not(service::equals)).toList());
 	}
 
 	/**
@@ -57,11 +62,11 @@ final class RolloutClients {
 	void replaced(DeployStep step) {
 		String service = step.service();
 		boolean wasMeantToKeep = String.valueOf(step.reason()).contains(ReplacementOrder.ONCE);
-		StaticProxies ofFresh = new StaticProxies(this.rollout.client());
+		StaticProxies ofFresh = new StaticProxies(this.state.client());
 		List<String> clients = Stream.concat(old(service).filter((one) -> switch (this.proxies.kindOf(one)) {
 			case STATIC -> true;
 			case RELOADED -> false;
-			case UNKNOWN -> wasMeantToKeep && this.rollout.model()
+			case UNKNOWN -> wasMeantToKeep && this.run.model()
 				.dependencies(one.label(Labels.SERVICE))
 				.stream()
 				.anyMatch((needed) -> needed.service().equals(service));
@@ -69,23 +74,30 @@ final class RolloutClients {
 			.map(DockerObject::id)
 			.toList();
 		if (!clients.isEmpty()
-				&& !addresses(fresh(service::equals)).containsAll(addresses(this.rollout.replicas(service).stream()))) {
+				&& !addresses(fresh(service::equals)).containsAll(addresses(this.state.replicas(service).stream()))) {
 			this.stale.addAll(clients);
 		}
 	}
 
-	void restarted(String id) {
-		this.stale.remove(id);
+	void restart(ContainerDetails replica) {
+		Hooks hooks = ProjectHooks.of(this.run.model().entry("services", replica.label(Labels.SERVICE)));
+		this.run.progress().print(replica.name(), "Restarting");
+		this.stale.remove(replica.id());
+		try {
+			this.lifecycle.restart(replica, hooks, this.state.client());
+		}
+		catch (DaemonError ex) {
+			throw new DeployFailure(replica.name() + " does not run after its restart: " + ex.getMessage());
+		}
 	}
 
 	void restartStale() {
-		this.stale.removeAll(this.rollout.retired());
+		this.stale.removeAll(this.state.retired());
 		List.copyOf(this.stale)
 			.stream()
-			.map(this.rollout.client()::inspect)
+			.map(this.state.client()::inspect)
 			.filter(ContainerDetails::isRunning)
-			.forEach((one) -> this.rollout.restart(one,
-					ProjectHooks.of(this.rollout.model().entry("services", one.label(Labels.SERVICE)))));
+			.forEach(this::restart);
 	}
 
 	private static List<String> addresses(Stream<ContainerDetails> containers) {
@@ -95,8 +107,8 @@ final class RolloutClients {
 	}
 
 	private Stream<ContainerDetails> old(String except) {
-		Set<String> retired = this.rollout.retired();
-		return this.before.containers()
+		Set<String> retired = this.state.retired();
+		return this.state.before()
 			.stream()
 			.filter((one) -> one.isRunning() && !retired.contains(one.id())
 					&& !one.label(Labels.SERVICE).equals(except));
@@ -106,7 +118,7 @@ final class RolloutClients {
 		return this.created.entrySet()
 			.stream()
 			.filter((one) -> services.test(one.getValue()))
-			.flatMap((one) -> Stream.ofNullable(this.rollout.client().find(one.getKey())))
+			.flatMap((one) -> Stream.ofNullable(this.state.client().find(one.getKey())))
 			.filter(ContainerDetails::isRunning);
 	}
 

@@ -17,29 +17,38 @@ import com.deblox.dockermod.features.ingress.SitePlans;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Keeps the sites of a {@link Rollout} up: an old replica stops only after the ingress
- * hosts have reached the new ones before it. Thread-safe.
+ * Keeps the sites of a rollout up: an old replica stops only after the ingress hosts have
+ * reached the new ones before it. Thread-safe.
  */
 final class RolloutSites {
 
-	private final Rollout rollout;
+	private final ComposeModel model;
+
+	private final RolloutState state;
+
+	private final NewReplicas fresh;
+
+	private final OldReplicas old;
 
 	private final SiteRoutes routes;
 
 	private final List<Renamed> renamed = new CopyOnWriteArrayList<>();
 
-	RolloutSites(Rollout rollout, SiteRoutes routes) {
-		this.rollout = rollout;
+	RolloutSites(ComposeModel model, RolloutState state, NewReplicas fresh, OldReplicas old, SiteRoutes routes) {
+		this.model = model;
+		this.state = state;
+		this.fresh = fresh;
+		this.old = old;
 		this.routes = routes;
 	}
 
 	SiteRoutes.Arrival expectSuccessors(String service) {
-		return this.routes.expectSuccessors(this.rollout.replicas(service));
+		return this.routes.expectSuccessors(this.state.replicas(service));
 	}
 
 	void awaitRequests(SiteRoutes.Arrival arrival, String service, List<String> ids) {
 		try {
-			arrival.await(ids, this.rollout.client());
+			arrival.await(ids, this.state.client());
 		}
 		catch (DaemonError ex) {
 			throw new DeployFailure(
@@ -55,16 +64,16 @@ final class RolloutSites {
 
 	/** Finds a successor that would also start first if it had the old name. */
 	private Optional<Renamed> findSuccessor(String dropped) {
-		List<ContainerDetails> replicas = this.rollout.replicas(dropped);
+		List<ContainerDetails> replicas = this.state.replicas(dropped);
 		if (replicas.isEmpty() || replicas.stream().anyMatch(RolloutSites::holdsAnything)) {
 			return Optional.empty();
 		}
 		String domains = replicas.getFirst().label(Labels.DOMAIN);
-		return this.rollout.model().services().keySet().stream().filter((name) -> {
-			JsonNode service = this.rollout.model().entry("services", name);
+		return this.model.services().keySet().stream().filter((name) -> {
+			JsonNode service = this.model.entry("services", name);
 			return SitePlans.findShared(domains, ComposeModel.text(service.path("labels").path(Labels.DOMAIN)))
 				.isPresent() && !service.has("container_name")
-					&& Obstacle.find(service, this.rollout.plannedImage(name), List.of(), false).isEmpty();
+					&& Obstacle.find(service, this.fresh.plannedImage(name), List.of(), false).isEmpty();
 		}).findFirst().map((name) -> new Renamed(replicas, name, expectSuccessors(dropped)));
 	}
 
@@ -75,7 +84,7 @@ final class RolloutSites {
 
 	/** Returns the ids of the old containers that are retired, or will be at the end. */
 	Set<String> outgoing() {
-		Set<String> ids = new HashSet<>(this.rollout.retired());
+		Set<String> ids = new HashSet<>(this.state.retired());
 		this.renamed.forEach((site) -> site.replicas().forEach((one) -> ids.add(one.id())));
 		return ids;
 	}
@@ -86,10 +95,11 @@ final class RolloutSites {
 	 */
 	void handOver(Collection<String> created) {
 		for (Renamed site : this.renamed) {
-			awaitRequests(site.arrival(), site.successor(), created.stream()
-				.filter((id) -> this.rollout.client().inspect(id).label(Labels.SERVICE).equals(site.successor()))
-				.toList());
-			this.rollout.retire(site.replicas(), List.of(), true);
+			awaitRequests(site.arrival(), site.successor(),
+					created.stream()
+						.filter((id) -> this.state.client().inspect(id).label(Labels.SERVICE).equals(site.successor()))
+						.toList());
+			this.old.handOver(site.replicas(), List.of());
 		}
 	}
 

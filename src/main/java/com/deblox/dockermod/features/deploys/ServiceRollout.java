@@ -14,19 +14,31 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.DeployStep.Action;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Executes the step of one service in a {@link Rollout}.
+ * Executes the step of one service in a rollout.
  */
 final class ServiceRollout {
 
-	private final Rollout rollout;
+	private final DeployRun run;
+
+	private final RolloutState state;
+
+	private final NewReplicas fresh;
+
+	private final OldReplicas old;
+
+	private final RolloutClients clients;
+
+	private final RolloutSites sites;
 
 	private final DeployStep step;
 
@@ -54,14 +66,20 @@ final class ServiceRollout {
 
 	private SiteRoutes.Arrival arrival = SiteRoutes.Arrival.NONE;
 
-	ServiceRollout(Rollout rollout, DeployStep step) {
-		this.rollout = rollout;
+	ServiceRollout(DeployStep step, DeployRun run, RolloutState state, NewReplicas fresh, OldReplicas old,
+			RolloutClients clients, RolloutSites sites) {
+		this.run = run;
+		this.state = state;
+		this.fresh = fresh;
+		this.old = old;
+		this.clients = clients;
+		this.sites = sites;
 		this.step = step;
 		this.name = step.service();
-		this.model = rollout.model();
+		this.model = run.model();
 		this.service = this.model.entry("services", this.name);
-		this.client = rollout.client();
-		this.isJob = this.model.isNeeded(this.name, Dependency.COMPLETED);
+		this.client = state.client();
+		this.isJob = run.isJob(this.name);
 	}
 
 	/**
@@ -70,7 +88,7 @@ final class ServiceRollout {
 	 * @param restarts whether the replicas that stay must restart
 	 */
 	void run(boolean restarts) {
-		List<ContainerDetails> all = this.rollout.replicas(this.name);
+		List<ContainerDetails> all = this.state.replicas(this.name);
 		all.forEach((one) -> this.known.add(one.id()));
 		if (this.isJob && !this.step.is(Action.WAIT)) {
 			all.forEach((one) -> Lifecycle.awaitEnd(one, this.client));
@@ -78,16 +96,16 @@ final class ServiceRollout {
 		if (this.step.is(Action.KEEP, Action.WAIT)) {
 			return;
 		}
-		this.arrival = this.rollout.sites().expectSuccessors(this.name);
+		this.arrival = this.sites.expectSuccessors(this.name);
 		Set<Integer> numbers = new HashSet<>();
 		List<ContainerDetails> staying = all.stream()
-			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(Rollout.numberOf(one)))
+			.filter((one) -> numbers.size() < this.step.containers() && numbers.add(RolloutState.numberOf(one)))
 			.toList();
 		List<ContainerDetails> surplus = all.stream().filter((one) -> !staying.contains(one)).toList();
 		boolean startsFirst = this.step.startsFirst();
 		this.hasStarted = !this.step.is(Action.RECREATE) && staying.stream().anyMatch(ContainerDetails::isRunning);
 		if (!startsFirst) {
-			this.rollout.retire(surplus, List.of(), false);
+			this.old.retire(surplus, List.of());
 		}
 		if (this.step.is(Action.RECREATE)) {
 			replace(staying, startsFirst);
@@ -101,44 +119,44 @@ final class ServiceRollout {
 			.mapToObj((number) -> new ReplicaGate.Slot(number, null))
 			.toList());
 		if (startsFirst) {
-			this.rollout.retire(surplus, List.of(), false);
+			this.old.retire(surplus, List.of());
 		}
 	}
 
 	private void replace(List<ContainerDetails> replicas, boolean startsFirst) {
 		UpdateConfig config = UpdateConfig.of(this.service);
 		boolean isFirst = true;
-		for (List<ContainerDetails> old : replicas.stream()
+		for (List<ContainerDetails> group : replicas.stream()
 			.gather(Gatherers.windowFixed(Math.min(replicas.size() + 1,
 					this.step.limited() ? 1 : config.groupSize(startsFirst || this.step.order() == null))))
 			.toList()) {
 			this.client.pause(isFirst ? Duration.ZERO : config.delay());
 			isFirst = false;
-			List<ReplicaGate.Created> created = create(
-					old.stream().map((one) -> new ReplicaGate.Slot(Math.max(1, Rollout.numberOf(one)), one)).toList(),
-					(successors) -> {
-						if (!startsFirst) {
-							this.rollout.retire(old, successors, false);
-						}
-					});
+			List<ReplicaGate.Created> created = create(group.stream()
+				.map((one) -> new ReplicaGate.Slot(Math.max(1, RolloutState.numberOf(one)), one))
+				.toList(), (successors) -> {
+					if (!startsFirst) {
+						this.old.retire(group, successors);
+					}
+				});
 			List<String> ids = created.stream().map(ReplicaGate.Created::id).toList();
 			await(ids);
 			if (lendsNetwork()) {
 				this.unreached.addAll(ids);
 			}
 			else {
-				this.rollout.sites().awaitRequests(this.arrival, this.name, ids);
+				this.sites.awaitRequests(this.arrival, this.name, ids);
 			}
 			monitor(created, config.monitor());
 			if (startsFirst) {
-				this.rollout.retire(old, created, true);
+				this.old.handOver(group, created);
 			}
 			if (!this.isJob) {
-				this.rollout.clients().reload(this.name);
+				this.clients.reload(this.name);
 			}
 		}
 		if (!this.isJob && config.order() == null) {
-			this.rollout.clients().replaced(this.step);
+			this.clients.replaced(this.step);
 		}
 	}
 
@@ -165,12 +183,12 @@ final class ServiceRollout {
 	 * missed a service that was being replaced.
 	 */
 	void checkAgain() {
-		this.rollout.sites().awaitRequests(this.arrival, this.name, this.unreached);
+		this.sites.awaitRequests(this.arrival, this.name, this.unreached);
 		List<ContainerDetails> restarted = this.proved.stream()
 			.flatMap((first) -> Stream.of(this.client.inspect(first.id()))
 				.filter((now) -> now.restartCount() > first.restartCount()))
 			.toList();
-		restarted.forEach((one) -> this.rollout.progress().print(one.name(), "Waiting, because it has restarted"));
+		restarted.forEach((one) -> this.run.progress().print(one.name(), "Waiting, because it has restarted"));
 		watch(restarted, restarted.isEmpty() ? Duration.ZERO : ServiceHealth.RESTARTS);
 	}
 
@@ -181,7 +199,7 @@ final class ServiceRollout {
 			for (ContainerDetails first : watched) {
 				ContainerDetails now = this.client.inspect(first.id());
 				if (!now.isWell() || now.restartCount() > first.restartCount()) {
-					throw new DeployFailure(this.rollout.health(List.of()).describe(now.id()));
+					throw new DeployFailure(this.state.health(List.of()).describe(now.id()));
 				}
 			}
 		}
@@ -198,11 +216,11 @@ final class ServiceRollout {
 	private List<ReplicaGate.Created> create(List<ReplicaGate.Slot> slots,
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
 		ReplicaGate gate = gate(this.known, slots, beforeStart);
-		this.rollout.up(this.name, slots.size(), gate, !this.hasStarted);
+		this.fresh.up(this.name, slots.size(), gate, !this.hasStarted);
 		this.hasStarted = true;
 		for (ReplicaGate.Created created : gate.created()) {
 			this.known.add(created.id());
-			this.rollout.started(created.id(), created.host(), created.name(), this.name);
+			noteStarted(created.id(), created.host(), created.name());
 		}
 		if (gate.created().size() != slots.size()) {
 			throw new DeployFailure(
@@ -215,8 +233,13 @@ final class ServiceRollout {
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
 
 		Set<String> all = new HashSet<>(hidden);
-		all.addAll(this.rollout.sites().outgoing());
-		return new ReplicaGate(this.rollout.template(this.name), all, slots, beforeStart);
+		all.addAll(this.sites.outgoing());
+		return new ReplicaGate(this.fresh.template(this.name), all, slots, beforeStart);
+	}
+
+	private void noteStarted(String id, @Nullable NodeName host, String container) {
+		this.clients.created(id, this.name);
+		this.state.noteStarted(id, host, container, this.name);
 	}
 
 	/**
@@ -227,14 +250,14 @@ final class ServiceRollout {
 		List<ContainerDetails> stopped = replicas.stream().filter((one) -> this.isJob || !one.isRunning()).toList();
 		for (ContainerDetails replica : replicas) {
 			if (restarts && !stopped.contains(replica)) {
-				this.rollout.restart(replica, ProjectHooks.of(this.service));
+				this.clients.restart(replica);
 			}
 		}
 		if (!stopped.isEmpty()) {
-			this.rollout.up(this.name, replicas.size(), gate(Set.of(), List.of(), (created) -> {
+			this.fresh.up(this.name, replicas.size(), gate(Set.of(), List.of(), (created) -> {
 			}), !this.hasStarted);
 			this.hasStarted = true;
-			stopped.forEach((one) -> this.rollout.started(one.id(), null, one.name(), this.name));
+			stopped.forEach((one) -> noteStarted(one.id(), null, one.name()));
 			awaitIfNeeded(stopped.stream().map(DockerObject::id).toList());
 		}
 	}
@@ -249,24 +272,17 @@ final class ServiceRollout {
 		}
 	}
 
-	/** Whether each service that waits for a job has {@code required: false} for it. */
-	static boolean isOptionalJob(ComposeModel model, String name) {
-		return model.isNeeded(name, Dependency.COMPLETED) && model.all("services")
-			.map((other) -> other.path("depends_on").path(name))
-			.noneMatch((needed) -> needed.isObject() && needed.path("required").asBoolean(true));
-	}
-
 	private void await(List<String> ids) {
 		if (this.isJob) {
 			for (String id : ids) {
 				ContainerDetails job = Lifecycle.awaitEnd(this.client.inspect(id), this.client);
-				if (isOptionalJob(this.model, this.name)) {
-					this.rollout.progress()
+				if (this.run.isOptionalJob(this.name)) {
+					this.run.progress()
 						.print(job.name(), "Exited with code " + job.exitCode(0) + ", and is not required");
 				}
 			}
 		}
-		this.rollout.await(ids);
+		this.state.await(ids);
 	}
 
 }

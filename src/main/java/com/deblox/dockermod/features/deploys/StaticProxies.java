@@ -79,7 +79,7 @@ final class StaticProxies {
 			catch (DaemonError | EngineException ex) {
 				faults.add(one.name() + ", which may still use old addresses ("
 						+ String.valueOf(ex.getMessage()).replace("its hook", "the reload of")
-						+ "): mend what 'nginx -t' in it reports, and deploy again");
+						+ "): fix what 'nginx -t' in it reports, and deploy again");
 			}
 		});
 		return faults;

@@ -96,7 +96,7 @@ final class WholeStart {
 					}
 				}).stream().filter(this.journal::hasCreated))
 			.forEach((row) -> all.putIfAbsent(row.id(), row));
-		all.values().removeIf((row) -> ServiceRollout.isOptionalJob(this.run.model(), row.label(Labels.SERVICE)));
+		all.values().removeIf((row) -> this.run.isOptionalJob(row.label(Labels.SERVICE)));
 		health.await(List.copyOf(all.values()), this.run.progress());
 	}
 
