@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -15,8 +14,6 @@ import com.deblox.dockermod.base.engine.NodeEndpoint;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.security.RoleRights;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -54,48 +51,12 @@ public final class ComposeFilter implements EngineFilter {
 		this.rights.checkUse(context, Projects.USE);
 		ProjectId project = ProjectId.of(String.valueOf(request.path().parameter("project")), request.caller(),
 				Objects.requireNonNullElse(request.path().parameter("home"), this.self.value()));
-		String turn = request.path().parameter("turn");
-		Services services = this.services.get();
-		LocalProjects projects = services.projects();
-		Deployer deployer = services.deployer();
-		Supplier<DeployOrder> apply = () -> services.orders()
-			.apply(project, ProjectDraft.read(request.body()), Map.of(), context);
-		Supplier<DeployOrder> deploy = () -> services.orders().deploy(project, request.body(), context);
-		// choose it now, as the preview did, because a run first ends an interrupted
-		// deploy
-		String named = request.path().parameter("to");
-		String to = (named != null) ? named : services.orders().findPrevious(project);
-		Supplier<DeployOrder> rollback = () -> services.orders()
-			.rollback(project, (named != null) ? named : deployer.findUpdated(project, context).orElse(to),
-					request.body(), context);
+		NodeEndpoint endpoint = new NodeEndpoint(this.self).onIoError("could not run compose");
+		for (ComposeVerb verb : ComposeVerb.values()) {
+			endpoint.verb(verb.word(), () -> answer(verb, project, request));
+		}
 		try {
-			return new NodeEndpoint(this.self).onIoError("could not run compose")
-				.verb(ComposeVerb.OPEN.word(),
-						() -> json(this.self, projects.open(project, request.path().values("file"), context)))
-				.verb(ComposeVerb.PREVIEW_APPLY.word(),
-						() -> json(this.self, deployer.check(project, apply.get(), context)))
-				.verb(ComposeVerb.APPLY.word(),
-						() -> lines(context,
-								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, apply, context)))
-				.verb(ComposeVerb.PREVIEW_DEPLOY.word(),
-						() -> json(this.self, deployer.check(project, deploy.get(), context)))
-				.verb(ComposeVerb.DEPLOY.word(),
-						() -> lines(context,
-								() -> deployer.start(project, ProjectChange.Kind.DEPLOY, turn, deploy, context)))
-				.verb(ComposeVerb.PREVIEW_ROLLBACK.word(),
-						() -> json(this.self, deployer.check(project, rollback.get(), context)))
-				.verb(ComposeVerb.ROLLBACK.word(),
-						() -> lines(context,
-								() -> deployer.start(project, ProjectChange.Kind.ROLLBACK, turn, rollback, context)))
-				.verb(ComposeVerb.HOOKS.word(), () -> json(this.self, projects.hooks(project, context)))
-				.verb(ComposeVerb.DOWN.word(), () -> lines(context, () -> {
-					RunOutput removal = projects.down(project, context);
-					deployer.closeFailures(project);
-					return removal;
-				}))
-				.verb(ComposeVerb.PREVIEW_DOWN.word(), () -> json(this.self, projects.previewDown(project, context)))
-				.verb(ComposeVerb.PROGRESS.word(), () -> lines(context, () -> projects.progress(project)))
-				.answer(request);
+			return endpoint.answer(request);
 		}
 		catch (InvalidPathException ex) {
 			throw BadRequests.badRequest(this.self + " cannot use the path " + BadRequests.shown(ex.getInput())
@@ -103,18 +64,47 @@ public final class ComposeFilter implements EngineFilter {
 		}
 	}
 
-	static EngineResponse json(NodeName node, Object body) {
-		return EngineResponse.json(node, body).withHeader("Cache-Control", "no-store");
+	private EngineResponse answer(ComposeVerb verb, ProjectId project, EngineRequest request)
+			throws IOException, InterruptedException {
+		RequestContext context = request.context();
+		Services services = this.services.get();
+		LocalProjects projects = services.projects();
+		return switch (verb) {
+			case OPEN -> json(projects.open(project, request.path().values("file"), context));
+			case PREVIEW_APPLY, PREVIEW_DEPLOY, PREVIEW_ROLLBACK ->
+				json(services.checks().preview(callOf(verb, project, request)));
+			case APPLY, DEPLOY, ROLLBACK ->
+				lines(context, () -> services.sequence().start(callOf(verb, project, request)));
+			case PREVIEW_DOWN -> json(projects.previewDown(project, context));
+			case DOWN -> lines(context, () -> projects.down(project, context));
+			case PROGRESS -> lines(context, () -> projects.progress(project));
+			case HOOKS -> json(projects.hooks(project, context));
+		};
+	}
+
+	private DeployCall callOf(ComposeVerb verb, ProjectId project, EngineRequest request) {
+		DeployCall.Source source = switch (verb) {
+			case APPLY, PREVIEW_APPLY -> new DeployCall.Edited();
+			case ROLLBACK, PREVIEW_ROLLBACK ->
+				this.services.get().reader().chooseRollback(project, request.path().parameter("to"));
+			default -> new DeployCall.Uploaded();
+		};
+		return new DeployCall(project, source, request.body(), request.path().parameter("turn"), request.context());
+	}
+
+	private EngineResponse json(Object body) {
+		return Projects.uncached(this.self, body);
 	}
 
 	/**
 	 * Streams the output of a run. Takes the permit before the run starts, because a
 	 * client that was refused afterwards would not know that its run goes on.
 	 */
-	private EngineResponse lines(RequestContext context, Run run) throws IOException, InterruptedException {
+	private EngineResponse lines(RequestContext context, ComposeRuns.ComposeWork<RunOutput> output)
+			throws IOException, InterruptedException {
 		PermitPool.Permit permit = this.followers.acquire(context.caller());
 		try {
-			return EngineResponse.ndjson(this.self, run.open().follow(), permit::close)
+			return EngineResponse.ndjson(this.self, output.run().follow(), permit::close)
 				.withHeader("X-Accel-Buffering", "no");
 		}
 		catch (IOException | InterruptedException | RuntimeException ex) {
@@ -124,15 +114,7 @@ public final class ComposeFilter implements EngineFilter {
 	}
 
 	/** The beans that the filter resolves lazily. */
-	record Services(LocalProjects projects, DeployOrders orders, Deployer deployer) {
-
-	}
-
-	/** Starts a run, or finds one. */
-	@FunctionalInterface
-	private interface Run {
-
-		RunOutput open() throws IOException, InterruptedException;
+	record Services(LocalProjects projects, CallReader reader, DeployChecks checks, DeploySequence sequence) {
 
 	}
 

@@ -81,6 +81,28 @@ final class ComposeRuns {
 		}
 	}
 
+	/** Calls compose outside of a client's request. */
+	static <T> T unchecked(ComposeWork<T> work) {
+		try {
+			return work.run();
+		}
+		catch (IOException ex) {
+			throw new DeployFailure("Compose could not run: " + ex.getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+	}
+
+	/** Work that starts the program compose. */
+	@FunctionalInterface
+	interface ComposeWork<T> {
+
+		T run() throws IOException, InterruptedException;
+
+	}
+
 	/** The part of a run for which its client waits. An exception refuses the run. */
 	@FunctionalInterface
 	interface Preparation {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.TemporaryName;
@@ -52,6 +53,18 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 		waiting = Objects.requireNonNullElse(waiting, List.of());
 	}
 
+	/** Returns a deploy that has just started. */
+	static Deploy running(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
+			ProjectLayout layout) {
+		return new Deploy(project, number, State.RUNNING, 0, began, by, rollbackTo, layout, Map.of(), Map.of(),
+				Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	Deploy withFiles(Map<String, String> files, Map<String, Map<String, String>> versions) {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, files, this.images, versions, this.overlapping, this.waiting, this.journal, this.report);
+	}
+
 	@Override
 	public String key() {
 		return this.project.key() + "/" + this.number;
@@ -86,21 +99,21 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	}
 
 	Deploy forgotten() {
-		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, "", null, this.layout,
-				Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+		return withoutContent("", null);
+	}
+
+	private Deploy withoutContent(String by, @Nullable Long rollbackTo) {
+		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, by, rollbackTo,
+				this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, null);
 	}
 
 	/** Keeps only the report. To an older node, such a deploy is forgotten. */
 	Deploy failed() {
-		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, this.by,
-				this.rollbackTo, this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null,
-				(failure() != null) ? this.report
-						: described().with(
-								new DeployReport.Failure(
-										"The deploy was interrupted, and "
-												+ ((this.journal != null && this.journal.whole() == null)
-														? "is rolled back." : "what it has created stays."),
-										"", true)));
+		boolean isRolledBack = this.journal != null && this.journal.whole() == null;
+		String interrupted = "The deploy was interrupted, and "
+				+ (isRolledBack ? "is rolled back." : "what it has created stays.");
+		return withoutContent(this.by, this.rollbackTo)
+			.withReport((failure() != null) ? described() : described().with(DeployReport.Failure.of(interrupted, "")));
 	}
 
 	DeployReport described() {
@@ -169,6 +182,11 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 			absent = Objects.requireNonNullElse(absent, List.of());
 		}
 
+		static Journal open(Caller caller, NodeName runner, FormerFiles files) {
+			return new Journal(RequestId.random().value(), caller.toText(), List.of(), runner.value(), List.of(), files,
+					null);
+		}
+
 		Journal with(List<Replica> replicas, List<String> absent) {
 			return new Journal(this.id, this.caller, replicas, this.node, absent, this.files, this.whole);
 		}
@@ -229,7 +247,7 @@ record Deploy(ProjectId project, long number, State state, long changed, long be
 	}
 
 	/**
-	 * What it takes to repeat a {@link WholeStart}.
+	 * What it takes to repeat the start of a whole project.
 	 *
 	 * @param before the ids of the containers that the project had
 	 * @param pinned the images that some services get, whatever the files say

@@ -5,10 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the last deploys of all projects on all nodes. Thread-safe.
@@ -54,6 +57,11 @@ final class DeployHistory {
 			.toList();
 	}
 
+	/** Finds a successful deploy. */
+	Optional<Deploy> find(ProjectId project, @Nullable Long number) {
+		return of(project).stream().filter((deploy) -> Objects.equals(deploy.number(), number)).findFirst();
+	}
+
 	Stream<Deploy> withFailed() {
 		return this.map.copy()
 			.all()
@@ -81,7 +89,7 @@ final class DeployHistory {
 		}
 		Deploy noted = (stored.report() != null || stored.state() != Deploy.State.FORGOTTEN) ? stored : begun.failed();
 		amend(noted.withReport(noted.described()
-			.with(new DeployReport.Failure(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), log, true))));
+			.with(DeployReport.Failure.of(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), log))));
 		List<Deploy> failed = withFailed().filter(
 				(one) -> one.state() == Deploy.State.FORGOTTEN && one.project().owner().equals(begun.project().owner()))
 			.sorted(Comparator.comparingLong(Deploy::began).reversed())
@@ -97,8 +105,7 @@ final class DeployHistory {
 		for (Deploy deploy : ended(project)) {
 			DeployReport.Failure failure = deploy.failure();
 			if (failure != null && failure.open()) {
-				amend(deploy.withReport(
-						deploy.described().with(new DeployReport.Failure(failure.error(), failure.log(), false))));
+				amend(deploy.withReport(deploy.described().with(failure.closed())));
 			}
 		}
 	}

@@ -2,8 +2,11 @@ package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -34,6 +37,49 @@ record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containers, Map
 
 	ComposeModel model() {
 		return this.goal.model();
+	}
+
+	List<ContainerSummary> rows() {
+		return ProjectContainers.rowsOf(this.containers);
+	}
+
+	/** Whether another service waits for the successful end of a service. */
+	boolean isJob(String service) {
+		return model().isNeeded(service, Dependency.COMPLETED);
+	}
+
+	/**
+	 * Whether no old container can stay for a rollback, so that compose starts all at
+	 * once.
+	 */
+	boolean startsWholeProject() {
+		return rows().isEmpty() || this.goal.changesNetwork();
+	}
+
+	/** Whether all services stay as they are, and there is no job to wait for. */
+	boolean changesNothing() {
+		return this.steps.stream().allMatch((step) -> step.is(DeployStep.Action.KEEP)) && rows().stream()
+			.filter((row) -> isJob(row.label(Labels.SERVICE)))
+			.allMatch((job) -> job.status().equals("exited"));
+	}
+
+	/** Returns the steps of the services that need an unavailable host. */
+	List<DeployStep> waiting() {
+		return this.steps.stream().filter((step) -> step.is(DeployStep.Action.WAIT)).toList();
+	}
+
+	List<String> services(DeployStep.Action... actions) {
+		return this.steps.stream().filter((step) -> step.is(actions)).map(DeployStep::service).toList();
+	}
+
+	/** Tells for each service that changes why or how, without any value. */
+	Map<String, String> describeChanges() {
+		Map<String, String> changes = new TreeMap<>();
+		this.steps.stream()
+			.filter((step) -> !step.is(DeployStep.Action.KEEP))
+			.forEach((step) -> changes.put(step.service(),
+					step.changes().isEmpty() ? step.action().word() : String.join(", ", step.changes())));
+		return changes;
 	}
 
 	/** Returns the services whose containers are replaced. */

@@ -104,6 +104,18 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 		}).map(changes::explain).toList(), existing, image, context);
 	}
 
+	/** Plans the same goal after a pull, which can have brought newer images. */
+	DeployPlan planAgain(DeployPlan checked, RequestContext context) {
+		Map<String, List<ContainerSummary>> existing = this.containers.list(checked.project(), context);
+		return new DeployPlan(checked.goal(), existing, checked.images(), plan(checked.goal(), existing, context),
+				checked.findings());
+	}
+
+	/** Returns the ids of the images that a plan gives to existing services. */
+	List<String> findNewImages(DeployPlan plan, RequestContext context) {
+		return changes(plan.goal(), plan.containers(), this.images.finder(context)).newImages(plan.steps());
+	}
+
 	ServiceChanges changes(Goal goal, Map<String, List<ContainerSummary>> existing,
 			Function<String, ImageDetails> image) {
 		return new ServiceChanges(goal, this.history.ended(goal.project()), existing, (name) -> image.apply(name).id());

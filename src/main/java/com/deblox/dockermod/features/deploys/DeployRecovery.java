@@ -1,13 +1,11 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.core.holds.Journals;
@@ -23,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Ends the deploys that this node has run, and those of its projects whose node is gone.
  */
 record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs, DeploySettlement settlement,
-		DeploySequence sequence, DraftChecker checks, ProjectStore store,
+		WholeDeploys wholeDeploys, DeployChecks checks, ProjectStore store,
 		ProjectContainers containers) implements Journals {
 
 	private static final Logger logger = LoggerFactory.getLogger(DeployRecovery.class);
@@ -117,17 +115,8 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 			throw new DeployFailure("The deploy was interrupted: deploy the project again");
 		}
 		DeployOrder order = DeployOrder.repeat(deploy, stored.files(), whole.pinned());
-		try {
-			this.sequence.startWhole(
-					this.sequence.prepare(this.checks.load(project, order, context), context, progress), deploy, true);
-		}
-		catch (IOException ex) {
-			throw new DeployFailure("Compose could not run: " + ex.getMessage());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw EngineException.stopping();
-		}
+		this.wholeDeploys.repeat(ComposeRuns.unchecked(() -> this.checks.prepare(project, order, context, progress)),
+				deploy);
 	}
 
 }

@@ -2,13 +2,11 @@ package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Deploy} has changed, and how it has ended. Other versions read these
- * names.
+ * What a deploy has changed, and how it has ended. Other versions read these names.
  *
  * @param commit the git commit of the client's folder, or an empty string
  * @param changes what has happened to each service that has changed, without any value
@@ -25,12 +23,7 @@ record DeployReport(String commit, Map<String, String> changes, List<String> new
 		return new DeployReport(commit, Map.of(), List.of(), Map.of(), Map.of(), null);
 	}
 
-	DeployReport planned(List<DeployStep> plan, List<String> newImages) {
-		Map<String, String> changes = new TreeMap<>();
-		plan.stream()
-			.filter((step) -> !step.is(DeployStep.Action.KEEP))
-			.forEach((step) -> changes.put(step.service(),
-					step.changes().isEmpty() ? step.action().word() : String.join(", ", step.changes())));
+	DeployReport planned(Map<String, String> changes, List<String> newImages) {
 		return new DeployReport(this.commit, changes, newImages, this.services, this.logs, this.failure);
 	}
 
@@ -46,7 +39,7 @@ record DeployReport(String commit, Map<String, String> changes, List<String> new
 	 * A service as a deploy has left it.
 	 *
 	 * @param hash the hash in the label of its containers
-	 * @param settings a digest of each setting, as {@link ServiceChanges} names them
+	 * @param settings a digest of each setting, as the plan names them
 	 * @param volumes the anonymous volumes, by the number of the replica and by their
 	 * paths
 	 */
@@ -60,6 +53,15 @@ record DeployReport(String commit, Map<String, String> changes, List<String> new
 	 * @param open whether it is still a problem
 	 */
 	record Failure(String error, String log, boolean open) {
+
+		static Failure of(String error, String log) {
+			return new Failure(error, log, true);
+		}
+
+		Failure closed() {
+			return new Failure(this.error, this.log, false);
+		}
+
 	}
 
 }

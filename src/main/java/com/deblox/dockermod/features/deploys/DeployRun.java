@@ -6,27 +6,38 @@ import java.util.Map;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.TemporaryName;
-import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
- * What all steps of one deploy work on.
+ * One execution of a plan on this node, with its client and its output.
  *
  * @param plan what its check has found
  * @param context has the rights of its client
  * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
  */
-record DeployRun(ProjectId project, DeployOrder order, DeployPlan plan, RequestContext context, RunOutput progress,
+record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
 		Map<String, Map<String, String>> formerVolumes) {
+
+	ProjectId project() {
+		return this.plan.project();
+	}
+
+	DeployOrder order() {
+		return this.plan.order();
+	}
 
 	ComposeModel model() {
 		return this.plan.model();
 	}
 
-	/** Whether another service waits for the successful end of a service. */
+	boolean skips(String job) {
+		return order().extras().skipped().contains(job);
+	}
+
 	boolean isJob(String service) {
-		return model().isNeeded(service, Dependency.COMPLETED);
+		return this.plan.isJob(service);
 	}
 
 	/** Whether each service that waits for a job has {@code required: false} for it. */
@@ -44,6 +55,16 @@ record DeployRun(ProjectId project, DeployOrder order, DeployPlan plan, RequestC
 			.flatMap((service) -> listed.getOrDefault(service, List.of()).stream())
 			.filter((row) -> !TemporaryName.isRetired(row.name()))
 			.toList();
+	}
+
+	void printAcceptedObjections() {
+		this.plan.findings().objections().forEach(this.progress::print);
+	}
+
+	/** An editor needs the versions of the saved files for its next apply. */
+	void printWarningsAndVersions() {
+		this.plan.findings().warnings().forEach(this.progress::print);
+		this.progress.add(Map.of("versions", ProjectDraft.versionsOf(order().draft().files())));
 	}
 
 }

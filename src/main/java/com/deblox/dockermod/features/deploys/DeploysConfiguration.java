@@ -14,10 +14,11 @@ import org.springframework.context.annotation.Import;
 @Import({ ProjectsController.class, BlobsController.class, DeploySites.class, DeploySnapshots.class, FolderMounts.class,
 		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
 		ProjectBackups.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
-		DeployImages.class, DeployPlanner.class, Deployer.class, DeployHolds.class, DeployTurns.class,
-		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,
-		LastDeploys.class, FailedDeploys.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
-		ComposeFilter.Services.class })
+		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,
+		Rollouts.class, WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class,
+		DeployTurns.class, DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class,
+		DeployRecovery.class, LastDeploys.class, FailedDeploys.class, DeployPulls.class, DeployAdmission.class,
+		NetworkChanges.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

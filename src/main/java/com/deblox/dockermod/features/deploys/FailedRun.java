@@ -12,7 +12,6 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.core.projects.Dependency;
 
 /**
  * Rolls a deploy back while its client still waits, and checks whether all is as it was.
@@ -55,7 +54,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 				.changes()
 				.keySet()
 				.stream()
-				.filter(this::isJob)
+				.filter(this.run::isJob)
 				.forEach((job) -> this.run.progress()
 					.print("If the job " + job + " refuses the newer data, add --skip " + job + "."));
 		}
@@ -65,10 +64,6 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 		}
 	}
 
-	private boolean isJob(String service) {
-		return this.run.model().isNeeded(service, Dependency.COMPLETED);
-	}
-
 	/**
 	 * Stops the old containers that the deploy has started, and names one that was well,
 	 * and does not recover.
@@ -76,7 +71,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 	private Optional<String> compare() {
 		Deadline deadline = Deadline.in(RECOVERY);
 		for (ContainerDetails one : this.before.stream()
-			.filter((each) -> !isJob(each.label(Labels.SERVICE)))
+			.filter((each) -> !this.run.isJob(each.label(Labels.SERVICE)))
 			.toList()) {
 			try {
 				if (!one.isRunningOrRestarting()

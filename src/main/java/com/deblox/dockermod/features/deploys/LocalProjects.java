@@ -59,8 +59,8 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 	 */
 	RunOutput down(ProjectId project, RequestContext context) throws IOException, InterruptedException {
 		this.places.checkAlone(project, context.caller(), Set.of());
-		return this.runs.start(project, context, this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context),
-				(progress) -> () -> {
+		RunOutput removal = this.runs.start(project, context,
+				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context), (progress) -> () -> {
 					this.compose.call(new ComposeProgram.Command(
 							List.of("--project-name=" + project.name(), "down", "--remove-orphans"), Map.of(), ""),
 							context.caller(), UnaryOperator.identity(), progress::print);
@@ -72,6 +72,8 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 						.forEach((left) -> this.history
 							.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
 				});
+		this.history.closeFailures(project);
+		return removal;
 	}
 
 	/** Refuses as {@link #down} does, or names the containers that it would remove. */

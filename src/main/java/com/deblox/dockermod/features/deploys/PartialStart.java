@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.deploys;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -13,6 +12,7 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeProgram;
 
 /**
@@ -20,7 +20,7 @@ import com.deblox.dockermod.features.compose.ComposeProgram;
  * depend on. It is no deploy, because the node would finish a deploy after a crash, and
  * so start the other services too early.
  */
-record PartialStart(DeploySequence sequence, DeployRun run) {
+record PartialStart(DeployRun run, ComposeCalls compose, ProjectContainers containers) {
 
 	/**
 	 * Starts the services, and removes the project's containers again if that or the work
@@ -28,22 +28,12 @@ record PartialStart(DeploySequence sequence, DeployRun run) {
 	 * @param work gets the containers once they run
 	 */
 	void run(Set<String> services, Consumer<List<ContainerSummary>> work) {
-		Set<String> unknown = new TreeSet<>(services);
-		unknown.removeAll(this.run.model().services().keySet());
-		if (!unknown.isEmpty()) {
-			throw new DeployFailure("The compose files do not start the service " + String.join(", ", unknown));
-		}
-		if (!this.run.plan().findings().objections().isEmpty()) {
-			throw new DeployFailure(String.join(" ", this.run.plan().findings().objections()));
-		}
-		this.sequence.files().save(this.run.plan(), this.run.context(), this.run.progress()::print);
-		this.sequence.pulls().pull(this.run);
 		try {
 			work.accept(start(services));
 		}
 		catch (RuntimeException ex) {
 			try {
-				compose(Stream.of("down", "--timeout=1"));
+				call(Stream.of("down", "--timeout=1"));
 			}
 			catch (RuntimeException second) {
 				// the caller finds the containers that are left
@@ -54,17 +44,17 @@ record PartialStart(DeploySequence sequence, DeployRun run) {
 	}
 
 	private List<ContainerSummary> start(Set<String> services) {
-		ProjectContainers containers = this.sequence.containers();
 		Set<NodeName> hosts = ConcurrentHashMap.newKeySet();
-		ServiceHealth health = containers.health(this.run.project(), Map.of(), this.run.context(), this.run.progress());
-		this.sequence.compose()
-			.call(command(Stream.concat(Stream.of("up", "--detach", "--no-build", "--pull=never"), services.stream())),
-					this.run.context().caller(), (next) -> (request) -> {
-						EngineResponse response = next.execute(request);
-						hosts.add(response.node());
-						return response;
-					}, this.run.progress()::printOfCompose);
-		List<ContainerSummary> rows = containers
+		ServiceHealth health = this.containers.health(this.run.project(), Map.of(), this.run.context(),
+				this.run.progress());
+		this.compose.call(
+				command(Stream.concat(Stream.of("up", "--detach", "--no-build", "--pull=never"), services.stream())),
+				this.run.context().caller(), (next) -> (request) -> {
+					EngineResponse response = next.execute(request);
+					hosts.add(response.node());
+					return response;
+				}, this.run.progress()::printOfCompose);
+		List<ContainerSummary> rows = this.containers
 			.listAlsoOn(hosts.stream(), this.run.project(), this.run.context(), (lost) -> {
 			})
 			.stream()
@@ -74,10 +64,9 @@ record PartialStart(DeploySequence sequence, DeployRun run) {
 		return rows;
 	}
 
-	private void compose(Stream<String> words) {
-		this.sequence.compose()
-			.call(command(words), this.run.context().caller(), UnaryOperator.identity(),
-					this.run.progress()::printOfCompose);
+	private void call(Stream<String> words) {
+		this.compose.call(command(words), this.run.context().caller(), UnaryOperator.identity(),
+				this.run.progress()::printOfCompose);
 	}
 
 	private ComposeProgram.Command command(Stream<String> words) {

@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +16,6 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.core.holds.ProjectChange;
-import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -43,7 +39,7 @@ public final class ProjectBackups {
 
 	private final Projects projects;
 
-	private final ComposeFilter.Services local;
+	private final ProjectStarts starter;
 
 	private final ProjectContainers containers;
 
@@ -55,12 +51,12 @@ public final class ProjectBackups {
 
 	private final DeployHistory history;
 
-	ProjectBackups(NodeName self, Projects projects, ComposeFilter.Services local, ProjectContainers containers,
+	ProjectBackups(NodeName self, Projects projects, ProjectStarts starter, ProjectContainers containers,
 			ProjectPlaces places, ProjectFiles files, ProjectStore store, DeployHistory history) {
 		this.history = history;
 		this.self = self;
 		this.projects = projects;
-		this.local = local;
+		this.starter = starter;
 		this.containers = containers;
 		this.places = places;
 		this.files = files;
@@ -169,7 +165,7 @@ public final class ProjectBackups {
 		Map<String, String> files = merge(saved, find(project, others));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
-		this.local.projects().checkInstalled();
+		this.starter.checkInstalled();
 	}
 
 	private static EngineException refusal(String reason) {
@@ -236,15 +232,7 @@ public final class ProjectBackups {
 	 * @throws EngineException if they do not
 	 */
 	public void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
-		ProjectId project = here(saved);
-		DeployOrder order = order(project, images, context);
-		withCompose(() -> {
-			this.local.deployer().check(project, order, context).warnings().forEach(warn);
-			this.local.deployer()
-				.start(project, ProjectChange.Kind.DEPLOY, null, () -> order, context)
-				.await(ComposeRuns.LONGEST_WAIT);
-			return order;
-		});
+		this.starter.start(here(saved), images, context, warn);
 	}
 
 	/**
@@ -253,38 +241,12 @@ public final class ProjectBackups {
 	 */
 	public void startOnly(SavedProject saved, Set<String> services, Map<String, String> images, RequestContext context,
 			Consumer<List<ContainerSummary>> work) {
-		ProjectId project = here(saved);
-		Deployer deployer = this.local.deployer();
-		RunOutput progress = new RunOutput(() -> {
-		});
-		progress.concealWith(deployer.checks().concealer(project));
-		DeployPlan loaded = withCompose(
-				() -> deployer.checks().load(project, order(project, images, context), context));
-		// as in a deploy, or a setting that places projects by load would choose another
-		// home
-		this.places.claims().claim(PlaceClaims.Kind.PROJECT, project.name(), this.self, context);
-		try {
-			this.places.claims().extend(PlaceClaims.Kind.PROJECT, project.name(), ComposeCalls.LIMIT);
-			new PartialStart(deployer.sequence(), deployer.sequence().prepare(loaded, context, progress)).run(services,
-					work);
-		}
-		finally {
-			this.places.claims().release(PlaceClaims.Kind.PROJECT, project.name());
-		}
-	}
-
-	private DeployOrder order(ProjectId project, Map<String, String> images, RequestContext context) {
-		OpenedProject opened = this.local.projects().open(project, List.of(), context);
-		return this.local.orders()
-			.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false), images,
-					context);
+		this.starter.startOnly(here(saved), services, images, context, work);
 	}
 
 	/** Lets compose read a saved project, with placeholders for some secrets. */
 	public ObjectNode parse(SavedProject saved, Map<String, Secret> secrets, RequestContext context) {
-		return withCompose(() -> this.local.deployer()
-			.checks()
-			.parse(here(saved), saved.layout(), saved.files(), secrets, context));
+		return this.starter.parse(here(saved), saved, secrets, context);
 	}
 
 	/**
@@ -310,19 +272,6 @@ public final class ProjectBackups {
 			.map(StoredProject::project)
 			.filter((project) -> project.name().equals(name))
 			.forEach((project) -> this.projects.deleteFiles(new Projects.Target(name, project.node(), context)));
-	}
-
-	private static <T> T withCompose(ComposeWork<T> work) {
-		try {
-			return work.run();
-		}
-		catch (IOException ex) {
-			throw new DeployFailure("Compose could not run: " + ex.getMessage());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw EngineException.stopping();
-		}
 	}
 
 	/** Returns the host of a container that this class has listed. */
@@ -352,12 +301,6 @@ public final class ProjectBackups {
 		}
 		return new ProjectId(ProjectId.of(saved.name(), RequestContext.ofNode().caller(), this.self.value()).name(),
 				saved.owner(), this.self.value());
-	}
-
-	private interface ComposeWork<T> {
-
-		T run() throws IOException, InterruptedException;
-
 	}
 
 }

@@ -203,11 +203,16 @@ public final class Projects implements Secrets.Deployments {
 			if (stored == null || !moreFiles.isEmpty()) {
 				throw ex;
 			}
-			return ComposeFilter.json(this.cluster.self(),
+			return uncached(this.cluster.self(),
 					OpenedProject.of(project, stored.layout(), stored.files(), stored,
 							ex.getMessage() + ". You see the cluster's copy of the files, until " + project.node()
 									+ " answers again."));
 		}
+	}
+
+	/** The files of a project can hold secrets. */
+	static EngineResponse uncached(NodeName node, Object body) {
+		return EngineResponse.json(node, body).withHeader("Cache-Control", "no-store");
 	}
 
 	/**

@@ -40,13 +40,9 @@ final class ReplacedLogs {
 		StartupCheck reader = new StartupCheck(client.withDeadlines(() -> Deadline.in(Duration.ofSeconds(5))));
 		own.stream()
 			.gather(Gatherers.windowFixed(4))
-			.forEach((some) -> Concurrently.forEach(some, (one) -> logs.put(one.name(),
-					end(run.progress().conceal(reader.lastLines(one, LINES)), MOST_CHARACTERS / own.size()))));
+			.forEach((some) -> Concurrently.forEach(some, (one) -> logs.put(one.name(), RunOutput
+				.endOf(run.progress().conceal(reader.lastLines(one, LINES)), MOST_CHARACTERS / own.size()))));
 		return logs;
-	}
-
-	static String end(String text, int most) {
-		return (text.length() <= most) ? text : "…" + text.substring(text.offsetByCodePoints(text.length() - most, 1));
 	}
 
 }

@@ -118,10 +118,14 @@ final class RunOutput {
 
 	/** Returns the end of the printed text. */
 	synchronized String tail() {
-		return ReplacedLogs.end(this.lines.stream()
+		return endOf(this.lines.stream()
 			.map((line) -> JsonMapper.shared().readTree(line).path("line").asString(""))
 			.filter((line) -> !line.isEmpty())
 			.collect(Collectors.joining("\n")), LONGEST_TAIL);
+	}
+
+	static String endOf(String text, int most) {
+		return (text.length() <= most) ? text : "…" + text.substring(text.offsetByCodePoints(text.length() - most, 1));
 	}
 
 	/**

@@ -241,7 +241,7 @@ final class ServiceHealth {
 		// trace
 		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
 		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
-				+ (log.isEmpty() ? "" : ". Its last lines:\n" + ReplacedLogs.end(
+				+ (log.isEmpty() ? "" : ". Its last lines:\n" + RunOutput.endOf(
 						this.concealer.apply(log).lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")),
 						LONGEST_LOG));
 	}

@@ -1,11 +1,11 @@
 package com.deblox.dockermod.features.deploys;
 
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -86,18 +86,24 @@ final class WholeStart {
 		}
 		this.isRefused = false;
 		this.isCutOff = false;
-		// compose has succeeded also if its own list has missed a container that it has
-		// created
-		Map<String, ContainerSummary> all = new LinkedHashMap<>();
-		Stream.concat(this.run.current(list()).stream(),
-				this.containers.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context(), (host) -> {
-					if (this.hosts.contains(host)) {
-						throw new DeployFailure(host + " has got a container, and does not answer: deploy again");
-					}
-				}).stream().filter(this.journal::hasCreated))
-			.forEach((row) -> all.putIfAbsent(row.id(), row));
-		all.values().removeIf((row) -> this.run.isOptionalJob(row.label(Labels.SERVICE)));
-		health.await(List.copyOf(all.values()), this.run.progress());
+		health.await(listStarted(), this.run.progress());
+	}
+
+	/** Compose succeeds also if its own list misses a container that it has created. */
+	private List<ContainerSummary> listStarted() {
+		Consumer<NodeName> unavailable = (host) -> {
+			if (this.hosts.contains(host)) {
+				throw new DeployFailure(host + " has got a container, and does not answer: deploy again");
+			}
+		};
+		Set<String> services = this.run.model().services().keySet();
+		Set<String> ids = new HashSet<>();
+		return this.containers.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context(), unavailable)
+			.stream()
+			.filter((row) -> this.journal.hasCreated(row)
+					|| (services.contains(row.label(Labels.SERVICE)) && !TemporaryName.isRetired(row.name())))
+			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)) && ids.add(row.id()))
+			.toList();
 	}
 
 	private Map<String, List<ContainerSummary>> list() {
@@ -140,12 +146,14 @@ final class WholeStart {
 		}
 	}
 
-	/**
-	 * Whether a failure can pass by itself.
-	 * @param isAfterCrash whether a daemon may refuse only because it has just started
-	 */
-	boolean isWorthRepeating(boolean isAfterCrash) {
-		return this.isCutOff || (isAfterCrash && this.isRefused);
+	/** Whether a host has not answered compose. */
+	boolean isCutOff() {
+		return this.isCutOff;
+	}
+
+	/** Whether a daemon has answered compose with an error of its own. */
+	boolean isRefused() {
+		return this.isRefused;
 	}
 
 	private EngineRequest withVolumes(EngineRequest create) {

@@ -16,7 +16,6 @@ import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
-import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.PlaceClaims;
@@ -272,7 +271,7 @@ class DeployCrashTests {
 
 		private final DeployOrders orders;
 
-		private final Deployer deployer;
+		private final DeploySequence sequence;
 
 		private final DeployRecovery recovery;
 
@@ -298,13 +297,18 @@ class DeployCrashTests {
 			DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, mock(),
 					mock());
 			DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
-			DeploySequence sequence = new DeploySequence(this.history, deployed, images, planner, containers, places,
-					compose, NoTraffic.LIFECYCLE, settlement, mock());
 			DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 			ComposeRuns runs = new ComposeRuns();
 			this.orders = new DeployOrders(containers, files, this.history, images, mock());
-			this.deployer = new Deployer(holds, runs, checks, files, settlement, sequence, mock());
-			this.recovery = new DeployRecovery(this.history, holds, runs, settlement, sequence, checks, this.store,
+			DeployChecks admission = new DeployChecks(new CallReader(this.orders, this.history, containers), checks,
+					files, containers, images, this.history, mock());
+			JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
+			Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
+			DeployEndings endings = new DeployEndings(settlement, this.history, deployed, images, containers);
+			WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
+			this.sequence = new DeploySequence(holds, runs, admission, entries, deployed, mock(), planner, rollouts,
+					whole, endings);
+			this.recovery = new DeployRecovery(this.history, holds, runs, settlement, whole, admission, this.store,
 					containers);
 		}
 
@@ -337,9 +341,8 @@ class DeployCrashTests {
 			byte[] body = JsonMapper.shared()
 				.writeValueAsBytes(Map.of("files", files, "folder", DeployHost.FOLDER, "options",
 						Map.of("composeFiles", List.of("compose.yaml"))));
-			Throwable failure = catchThrowable(() -> this.deployer
-				.start(SHOP, ProjectChange.Kind.DEPLOY, null, () -> this.orders.deploy(SHOP, body, Requests.ORIGIN),
-						Requests.ORIGIN)
+			Throwable failure = catchThrowable(() -> this.sequence
+				.start(new DeployCall(SHOP, new DeployCall.Uploaded(), body, null, Requests.ORIGIN))
 				.await(Duration.ofMinutes(1)));
 			return (failure instanceof DeployFailure end && end.isPartial()) ? "partial: " + failure
 					: Objects.toString(failure, "");

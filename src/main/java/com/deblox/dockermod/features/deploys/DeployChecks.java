@@ -1,0 +1,109 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a deploy: for its preview, before it changes anything, and after its end. */
+record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
+		DeployImages images, DeployHistory history, DeploySites sites) {
+
+	Preview preview(DeployCall call) throws IOException, InterruptedException {
+		DeployOrder order = this.reader.read(call);
+		RequestContext context = call.context();
+		DeployPlan plan = this.checker.load(call.project(), order, context);
+		findFormerVolumes(plan, context);
+		this.sites.check(plan, context);
+		if (!order.origin().isApply()) {
+			new MissingObjects(this.containers, this.images, plan, context).report();
+		}
+		boolean isSameFolder = order.origin() == Origin.OWN_FOLDER;
+		boolean readsHostFiles = true;
+		return new Preview(call.project().node(), plan.layout().folder(), order.savesInFolder(), isSameFolder,
+				plan.steps(), plan.findings().warnings(), plan.findings().objections(), readsHostFiles,
+				order.rollbackTo());
+	}
+
+	/**
+	 * Reads and checks a call.
+	 * @throws EngineException if there is an objection that the client has not accepted
+	 */
+	DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
+		DeployRun run = prepare(call.project(), this.reader.read(call), call.context(), progress);
+		this.sites.check(run.plan(), run.context());
+		checkAccepted(run);
+		return run;
+	}
+
+	/** Plans a run, and leaves the objections to the caller. */
+	DeployRun prepare(ProjectId project, DeployOrder order, RequestContext context, RunOutput progress)
+			throws IOException, InterruptedException {
+		DeployPlan plan = this.checker.load(project, order, context);
+		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context));
+	}
+
+	void checkResult(DeployRun run) {
+		this.sites.finish(run, this.containers);
+	}
+
+	UnaryOperator<String> concealer(ProjectId project) {
+		return this.checker.concealer(project);
+	}
+
+	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
+	private Map<String, Map<String, String>> findFormerVolumes(DeployPlan plan, RequestContext context) {
+		return this.history.find(plan.project(), plan.order().rollbackTo())
+			.map((earlier) -> AnonymousVolumes.findFormer(earlier, plan,
+					(name) -> this.containers.has("volumes", name, context)))
+			.orElse(Map.of());
+	}
+
+	private void checkAccepted(DeployRun run) {
+		ProjectId project = run.project();
+		ProjectDraft draft = run.order().draft();
+		ProjectLayout known = this.files.layout(project, run.plan().containers());
+		if (!run.order().savesInFolder() && this.files.open(project, known, List.of(), run.context()).onHost()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
+					+ known.folder() + ": open the project to change them, or choose another name");
+		}
+		Set<String> objections = run.plan().findings().objections();
+		if (!draft.accept() && !objections.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", objections)
+					+ " Nothing has changed. To go on all the same, tick \"Deploy anyway\", or send \"accept\": true");
+		}
+	}
+
+	/**
+	 * What a deploy would do. Clients read these names.
+	 *
+	 * @param dockerInstance the home of the project
+	 * @param folder the folder against which relative paths are resolved
+	 * @param onHost whether the files are saved in this folder
+	 * @param sameFolder whether it is the very folder of the client
+	 * @param services the change of each service
+	 * @param warnings the warnings of compose, and of the node
+	 * @param objections the reasons why a run would be refused, unless it accepts them
+	 * @param readsHostFiles tells this node from an older one, which ignores the files
+	 * above the folder and the settings that only the host has
+	 * @param rollbackTo the number of the deploy to which a rollback returns
+	 */
+	record Preview(String dockerInstance, String folder, boolean onHost, boolean sameFolder, List<DeployStep> services,
+			Set<String> warnings, Set<String> objections, boolean readsHostFiles,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
+
+	}
+
+}
