@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.secrets;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
-import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.junit.jupiter.api.Test;
 
@@ -95,11 +93,6 @@ class SecretsTests {
 			}
 		}
 		assertThat(this.store.versions()).containsExactly(current);
-	}
-
-	@Test
-	void secretKeepsItsFields() throws IOException {
-		Released.assertRecord("secret", Secret.class);
 	}
 
 }

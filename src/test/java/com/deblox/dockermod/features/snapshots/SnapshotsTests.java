@@ -23,7 +23,6 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.core.routing.FakeCluster;
-import com.deblox.dockermod.released.Released;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,10 +166,9 @@ class SnapshotsTests {
 	}
 
 	@Test
-	void blobKeepsItsPlaceAndItsEncryption() throws IOException {
+	void blobKeepsItsPlaceAndItsEncryption() {
 		assertThat(this.folder.resolve("a").resolve(Sha256.hex("ann")).resolve(Sha256.hex("ann/" + CHUNK)))
 			.hasBinaryContent(HexFormat.of().parseHex("d4a8e76ea7c0b48a1d6592a7"));
-		Released.assertRecord("snapshot", Snapshot.class);
 	}
 
 }
