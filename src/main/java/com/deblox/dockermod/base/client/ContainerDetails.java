@@ -137,4 +137,9 @@ public record ContainerDetails(JsonNode json) implements ContainerView {
 		return this.json.path("ImageManifestDescriptor");
 	}
 
+	/** Returns the path of its network namespace on the host, while it runs. */
+	public String networkNamespace() {
+		return this.json.path("NetworkSettings").path("SandboxKey").asString("");
+	}
+
 }

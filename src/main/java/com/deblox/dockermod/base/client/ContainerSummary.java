@@ -63,6 +63,10 @@ public record ContainerSummary(JsonNode json) implements ContainerView {
 			return this.json.path("IP").asString("");
 		}
 
+		public int privatePort() {
+			return this.json.path("PrivatePort").asInt(0);
+		}
+
 		/** Returns the port on the host, or 0 if it is not published. */
 		public int publicPort() {
 			return this.json.path("PublicPort").asInt(0);

@@ -14,9 +14,14 @@ public record EndpointSettings(JsonNode json) {
 		return this.json.path("NetworkID").asString("");
 	}
 
+	/** Returns the id of the endpoint, which is new at each start. */
+	public String id() {
+		return this.json.path("EndpointID").asString("");
+	}
+
 	/** Whether the daemon has made the endpoint, which it does at the start. */
 	public boolean isAttached() {
-		return !this.json.path("EndpointID").asString("").isEmpty();
+		return !id().isEmpty();
 	}
 
 	public String address() {

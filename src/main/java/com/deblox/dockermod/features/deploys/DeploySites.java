@@ -23,6 +23,8 @@ import com.deblox.dockermod.features.ingress.SitePlans;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks the domains of a deploy's services, and names their addresses at its end.
@@ -38,24 +40,41 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 			.services()
 			.forEach((name, service) -> findIgnoredLabels(name, service)
 				.forEach((text) -> plan.findings().object(text)));
+		plan.model().services().forEach((name, service) -> checkProtection(plan, name, service));
 		findObstacles(services(plan, false, context), (name, text) -> plan.findings()
 			.objectOrWarn(plan.goal().order().rollbackTo() == null && plan.steps()
 				.stream()
 				.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
 	}
 
+	/**
+	 * Objects to a site whose password stands in the labels of another proxy. One that
+	 * already runs so only gets a warning.
+	 */
+	private void checkProtection(DeployPlan plan, String name, JsonNode service) {
+		ObjectNode labels = JsonNodeFactory.instance.objectNode();
+		service.path("deploy").path("labels").forEachEntry(labels::set);
+		service.path("labels").forEachEntry(labels::set);
+		this.plans.findLostProtection(labels).ifPresent((reason) -> {
+			// no container shows the labels below deploy
+			boolean isBelowDeploy = this.plans.findLostProtection(service.path("labels")).isEmpty();
+			boolean runsSo = plan.containers()
+				.getOrDefault(name, List.of())
+				.stream()
+				.anyMatch((row) -> Stream.of(Labels.DOMAIN, Labels.MIDDLEWARES)
+					.allMatch((label) -> row.label(label).equals(labels.path(label).asString("")))
+						&& (isBelowDeploy || this.plans.findLostProtection(row.labels()).isPresent()));
+			plan.findings().objectOrWarn(!runsSo, "The service " + name + " has a domain, and " + reason + ".");
+		});
+	}
+
 	/** A site would lack its domain or its password without a word. */
 	static Stream<String> findIgnoredLabels(String name, JsonNode service) {
-		return Stream.concat(
-				LabelWarnings.MISSPELLED.stream()
-					.filter(service.path("labels")::has)
-					.map((label) -> "The label " + label + " of the service " + name + " has no effect: write "
-							+ Labels.DOMAIN + " for domains, and " + Labels.MIDDLEWARES + " for middlewares."),
-				Stream.of(Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES)
-					.filter((label) -> service.path("deploy").path("labels").has(label)
-							&& !service.path("labels").has(label))
-					.map((label) -> "The label " + label + " of the service " + name
-							+ " has no effect below deploy: move it to the labels of the service."));
+		return Stream.concat(LabelWarnings.findMisspelled(service.path("labels"), " of the service " + name), Stream
+			.of(Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES)
+			.filter((label) -> service.path("deploy").path("labels").has(label) && !service.path("labels").has(label))
+			.map((label) -> "The label " + label + " of the service " + name
+					+ " has no effect below deploy: move it to the labels of the service."));
 	}
 
 	/**

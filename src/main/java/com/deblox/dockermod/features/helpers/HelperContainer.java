@@ -79,6 +79,21 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 		return start(of(host, work, role), work, spec);
 	}
 
+	/**
+	 * Starts this helper with the right to change the firewalls of all network
+	 * namespaces. It can read the files of the host in the tree {@code host}. It replaces
+	 * an earlier helper with the same name, and exits by itself if its node dies.
+	 */
+	public void startAmongNetworks(String work) {
+		ObjectNode spec = withMounts(this.host, List.of(new Mount("/", "host", false)));
+		spec.putArray("Cmd").add("sleep").add("5m");
+		ObjectNode hostConfig = spec.withObjectProperty("HostConfig").put("UsernsMode", "host");
+		hostConfig.withArrayProperty("CapAdd").add("NET_ADMIN");
+		hostConfig.putArray("SecurityOpt").add("apparmor=unconfined");
+		close();
+		start(this, work, spec);
+	}
+
 	private static HelperContainer start(HelperContainer helper, String work, ObjectNode spec) {
 		// the empty owner lets the helper mount the volumes of users
 		spec.put("WorkingDir", ROOT).withObjectProperty("Labels").put(Labels.HELPER, work).put(Caller.OWNER, "");

@@ -24,11 +24,11 @@ import tools.jackson.databind.JsonNode;
  */
 final class ToolImage {
 
-	static final String PATH = "/usr/bin:/bin:/usr/local/bin";
+	static final String PATH = "/usr/bin:/bin:/usr/local/bin:/usr/sbin";
 
-	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "chown", "comm", "cp",
-			"cut", "dirname", "head", "ln", "mkdir", "mv", "rm", "rmdir", "sed", "sha256sum", "sleep", "sort", "stat",
-			"sync", "timeout", "tr", "wc");
+	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "chown", "chroot",
+			"comm", "cp", "cut", "dirname", "head", "ln", "mkdir", "mv", "rm", "rmdir", "sed", "sha256sum", "sleep",
+			"sort", "stat", "sync", "timeout", "tr", "wc");
 
 	private static final String PACK = """
 			set -euo pipefail

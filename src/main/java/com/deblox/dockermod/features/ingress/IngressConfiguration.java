@@ -14,8 +14,9 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(IngressProperties.class)
-@Import({ Sites.class, SitePlans.class, LocalReplicas.class, ProxyContainer.class, ProxySupply.class, IngressHost.class,
-		AcmeIssuer.class, Renewals.class, IngressTasks.Parts.class, LabelWarnings.class })
+@Import({ Sites.class, SitePlans.class, LocalReplicas.class, RoutePorts.class, NamespaceRules.class,
+		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class,
+		IngressTasks.Parts.class, LabelWarnings.class })
 class IngressConfiguration {
 
 	@Bean

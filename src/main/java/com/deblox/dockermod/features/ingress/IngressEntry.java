@@ -63,9 +63,10 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 * @param serving whether its proxy runs, and has the routes
 	 * @param reached the ids of the containers that its proxy serves, and that accept
 	 * connections; {@code null} from an older node
+	 * @param lastPort the last {@link RoutePorts route port} that it has given out
 	 */
 	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems,
-			@Nullable List<String> reached) {
+			@Nullable List<String> reached, @Nullable Integer lastPort) {
 
 		/** Whether its proxy is known to reach none of some containers. */
 		boolean misses(List<String> ids) {

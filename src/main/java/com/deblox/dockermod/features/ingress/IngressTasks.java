@@ -125,6 +125,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		LocalReplicas.Snapshot host = this.parts.local().snapshot();
 		Report last = this.store.report(this.self);
 		List<Replica> known = (last != null) ? last.replicas() : List.of();
+		Integer knownPort = (last != null) ? last.lastPort() : null;
 		List<IngressProblem> problems = new ArrayList<>((host != null) ? host.problems() : List.of());
 		if (this.store.isOwnHost()) {
 			Stream.concat(this.parts.host().problems(), this.parts.supply().problems())
@@ -132,7 +133,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 				.forEach(problems::add);
 		}
 		return new Report(this.self.value(), (host != null) ? host.replicas() : known, this.parts.host().isServing(),
-				problems, this.parts.host().reached());
+				problems, this.parts.host().reached(), (host != null) ? Integer.valueOf(host.lastPort()) : knownPort);
 	}
 
 	private void supply() {

@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.ingress;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.engine.Engine;
@@ -11,6 +13,8 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Adds a warning to the response to a create whose labels for a domain cannot work.
@@ -18,8 +22,13 @@ import com.deblox.dockermod.base.labels.Labels;
  */
 public final class LabelWarnings implements EngineFilter {
 
-	/** Labels that people write by mistake. */
-	public static final List<String> MISSPELLED = List.of("dockermod.domains", "dockermod.middleware");
+	private static final List<String> MISSPELLED = List.of("dockermod.domains", "dockermod.middleware");
+
+	private final IngressStore store;
+
+	LabelWarnings(IngressStore store) {
+		this.store = store;
+	}
 
 	@Override
 	public boolean concerns(Operation operation) {
@@ -29,19 +38,29 @@ public final class LabelWarnings implements EngineFilter {
 	@Override
 	public EngineResponse execute(EngineRequest request, Engine next) {
 		return DockerFormat.withWarnings(next.execute(request),
-				find(DockerObject.of(DockerFormat.readLeniently(request.body()))));
+				find(DockerObject.of(DockerFormat.readLeniently(request.body())), this.store::middleware));
 	}
 
-	static List<String> find(DockerObject spec) {
+	/**
+	 * Describes the labels that people write by mistake.
+	 * @param whose follows the name of the label, as in " of the service web"
+	 */
+	public static Stream<String> findMisspelled(JsonNode labels, String whose) {
+		return MISSPELLED.stream()
+			.filter(labels::has)
+			.map((label) -> "The label " + label + whose + " has no effect: write " + Labels.DOMAIN
+					+ " for domains, and " + Labels.MIDDLEWARES + " for middlewares.");
+	}
+
+	static List<String> find(DockerObject spec, Function<String, @Nullable Middleware> stored) {
 		List<String> warnings = new ArrayList<>();
-		MISSPELLED.stream()
-			.filter(spec::hasLabel)
-			.forEach((label) -> warnings.add("The label " + label + " has no effect: write " + Labels.DOMAIN
-					+ " for domains, and " + Labels.MIDDLEWARES + " for middlewares."));
+		findMisspelled(spec.labels(), "").forEach(warnings::add);
 		try {
 			if (!spec.label(Labels.DOMAIN).isBlank()) {
 				DomainLabels.parseSites(spec.label(Labels.DOMAIN));
 				DomainLabels.parseMiddlewares(spec.label(Labels.MIDDLEWARES));
+				ForeignLabels.findLostProtection(spec.labels(), stored)
+					.ifPresent((lost) -> warnings.add("The container has a domain, and " + lost.getMessage() + "."));
 				if (spec.hasLabel(Labels.PORT)) {
 					DomainLabels.parsePort(spec.label(Labels.PORT));
 				}

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,16 +52,20 @@ final class LocalReplicas {
 
 	private final IngressStore store;
 
+	private final RoutePorts ports;
+
 	/** By the id of the container, whose labels never change. */
 	private final Map<String, DomainLabels> labels = new HashMap<>();
 
 	private volatile @Nullable Snapshot snapshot;
 
-	LocalReplicas(NodeName self, DockerEngine daemon, @Qualifier("hostEngine") Engine host, IngressStore store) {
+	LocalReplicas(NodeName self, DockerEngine daemon, @Qualifier("hostEngine") Engine host, IngressStore store,
+			RoutePorts ports) {
 		this.self = self;
 		this.daemon = EngineClient.ofNode(daemon, TIME);
 		this.host = EngineClient.ofNode(host, TIME);
 		this.store = store;
+		this.ports = ports;
 	}
 
 	/** Returns the last result, or {@code null} if there is none. */
@@ -78,15 +83,11 @@ final class LocalReplicas {
 			.stream()
 			.sorted(Comparator.comparingLong(ContainerSummary::created).thenComparing(ContainerSummary::id))
 			.toList();
-		List<NetworkDetails> networks = this.daemon.get(DockerPath.of("networks"))
-			.valueStream()
-			.map(NetworkDetails::new)
-			.filter((network) -> network.driver().equals("bridge"))
-			.sorted(Comparator.comparing((NetworkDetails network) -> overlayOf(network).isEmpty())
-				.thenComparing(NetworkDetails::isInternal)
-				.thenComparing(NetworkDetails::exactName))
-			.toList();
-		this.labels.keySet().retainAll(containers.stream().map(ContainerSummary::id).collect(Collectors.toSet()));
+		List<NetworkDetails> networks = listBridges();
+		Set<String> ids = containers.stream().map(ContainerSummary::id).collect(Collectors.toSet());
+		this.labels.keySet().retainAll(ids);
+		Optional.ofNullable(this.store.report(this.self)).ifPresent(this.ports::resume);
+		this.ports.retain(ids);
 		Map<Claimant, Long> claims = this.store.reports()
 			.flatMap((report) -> report.replicas().stream())
 			.collect(Collectors.toMap((replica) -> new Claimant(replica.owner(), replica.project(), replica.site()),
@@ -105,6 +106,7 @@ final class LocalReplicas {
 				}
 				replicas.addAll(replicasOf(container, asked, networks, claims));
 				checkGrants(asked);
+				checkProtection(container, asked);
 			}
 			catch (IngressException ex) {
 				problems.add(ex.toProblem(Subject.SITE, this.self, container.name(), null,
@@ -112,14 +114,45 @@ final class LocalReplicas {
 					.withOwner(asked.owner()));
 			}
 		}
+		Map<String, String> failures = this.ports.open(rulesOf(replicas, containers));
+		replicas.replaceAll((replica) -> failures.containsKey(replica.id()) ? replica.withoutRoutePort() : replica);
+		replicas.stream()
+			.filter((replica) -> failures.containsKey(replica.id()))
+			.forEach((replica) -> problems.add(replica.problem(this.self.value(), replica.claimed(),
+					"when " + replica.title() + " stops, another container can get its requests, because " + this.self
+							+ " cannot give it a port of its own (" + failures.get(replica.id()) + ")",
+					"check that this host has iptables, nsenter and free disk space, and restart the container")));
 		Snapshot now = new Snapshot(replicas, problems,
 				networks.stream()
 					.map(LocalReplicas::overlayOf)
 					.filter((id) -> !id.isEmpty())
 					.collect(Collectors.toSet()),
-				ownAddresses());
+				ownAddresses(), this.ports.last());
 		this.snapshot = now;
 		return now;
+	}
+
+	/** Lists the networks, those first that most ingress hosts reach. */
+	private List<NetworkDetails> listBridges() {
+		return this.daemon.get(DockerPath.of("networks"))
+			.valueStream()
+			.map(NetworkDetails::new)
+			.filter((network) -> network.driver().equals("bridge"))
+			.sorted(Comparator.comparing((NetworkDetails network) -> overlayOf(network).isEmpty())
+				.thenComparing(NetworkDetails::isInternal)
+				.thenComparing(NetworkDetails::exactName))
+			.toList();
+	}
+
+	private static List<RoutePorts.Rule> rulesOf(List<Replica> replicas, List<ContainerSummary> containers) {
+		Map<String, Replica.Endpoint> endpoints = new HashMap<>();
+		replicas.forEach((replica) -> Optional.ofNullable(replica.endpoint())
+			.ifPresent((endpoint) -> endpoints.put(replica.id(), endpoint)));
+		return containers.stream()
+			.flatMap((container) -> Stream.ofNullable(endpoints.get(container.id()))
+				.map((endpoint) -> new RoutePorts.Rule(container.id(), container.endpoint(endpoint.network()).id(),
+						endpoint.address(), endpoint.port(), endpoint.applicationPort())))
+			.toList();
 	}
 
 	private List<Replica> replicasOf(ContainerSummary container, DomainLabels asked, List<NetworkDetails> networks,
@@ -156,6 +189,14 @@ final class LocalReplicas {
 		}
 	}
 
+	private void checkProtection(ContainerSummary container, DomainLabels asked) {
+		if (!asked.sites().isEmpty()) {
+			ForeignLabels.findLostProtection(container.labels(), this.store::middleware).ifPresent((lost) -> {
+				throw lost;
+			});
+		}
+	}
+
 	private DomainLabels readLabels(String id) {
 		ContainerDetails container = this.host.find(id);
 		return (container != null)
@@ -166,11 +207,15 @@ final class LocalReplicas {
 	/**
 	 * Only an address in a bridge network counts, so no route leads to the host's ports.
 	 */
-	private static Replica.Endpoint endpointOf(ContainerSummary container, List<NetworkDetails> networks, int port) {
+	private Replica.Endpoint endpointOf(ContainerSummary container, List<NetworkDetails> networks, int port) {
 		for (NetworkDetails network : networks) {
 			String address = container.endpoint(network.exactName()).address();
 			if (!address.isEmpty()) {
-				return new Replica.Endpoint(network.exactName(), overlayOf(network), address, port);
+				Set<Integer> taken = Stream
+					.concat(Stream.of(port), container.ports().stream().map(ContainerSummary.Port::privatePort))
+					.collect(Collectors.toSet());
+				return new Replica.Endpoint(network.exactName(), overlayOf(network), address,
+						this.ports.portOf(container.id(), taken), port);
 			}
 		}
 		throw new IngressException("it has no IPv4 address of its own in a bridge network",
@@ -199,9 +244,10 @@ final class LocalReplicas {
 	 *
 	 * @param overlays the ids of its networks that span hosts
 	 * @param addresses its own addresses, to which no route may lead
+	 * @param lastPort the last route port that it has given out
 	 */
-	record Snapshot(List<Replica> replicas, List<IngressProblem> problems, Set<String> overlays,
-			Set<String> addresses) {
+	record Snapshot(List<Replica> replicas, List<IngressProblem> problems, Set<String> overlays, Set<String> addresses,
+			int lastPort) {
 	}
 
 	private record Claimant(String owner, String project, SiteAddress site) {

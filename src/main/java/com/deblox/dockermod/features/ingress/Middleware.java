@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,15 @@ record Middleware(String name, String definition) {
 
 	static boolean isName(String text) {
 		return NAME.matcher(text).matches();
+	}
+
+	/**
+	 * Whether a middleware keeps strangers out. One that is missing or unusable closes
+	 * its site.
+	 */
+	static boolean protects(@Nullable Middleware middleware) {
+		return middleware == null || middleware.flaw() != null
+				|| List.of("basicAuth", "ipAllowList").contains(middleware.type());
 	}
 
 	JsonNode json() {

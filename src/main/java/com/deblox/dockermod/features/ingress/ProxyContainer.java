@@ -35,9 +35,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The container of Traefik on this host. It has no restart policy: after a reboot, other
- * containers can have the addresses in its file, so the node writes a new one first. For
- * one thread.
+ * The container of Traefik on this host. It has no restart policy: after a reboot, the
+ * routes in its file are stale, so the node writes a new one first. For one thread.
  */
 final class ProxyContainer {
 

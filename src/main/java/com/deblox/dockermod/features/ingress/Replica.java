@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,11 @@ record Replica(String id, String node, String owner, String project, String serv
 				this.endpoint, false, null);
 	}
 
+	Replica withoutRoutePort() {
+		return new Replica(this.id, this.node, this.owner, this.project, this.service, this.site, this.claimed,
+				Objects.requireNonNull(this.endpoint).withoutRoutePort(), this.ready, this.guard);
+	}
+
 	/** Creates a problem of its site, which its owner may see. */
 	IngressProblem problem(String reporter, long since, String what, String fix) {
 		return new IngressProblem(IngressProblem.Subject.SITE, reporter, this.site.toString(), this.owner, since, what,
@@ -53,8 +59,20 @@ record Replica(String id, String node, String owner, String project, String serv
 	 * A container's port in one of its networks.
 	 *
 	 * @param overlay the id of the network if it spans hosts, or else an empty string
+	 * @param port the port to which the proxies connect
+	 * @param containerPort the port of the application if {@code port} is a
+	 * {@link RoutePorts route port}, or else {@code null}
 	 */
-	record Endpoint(String network, String overlay, String address, int port) {
+	record Endpoint(String network, String overlay, String address, int port, @Nullable Integer containerPort) {
+
+		int applicationPort() {
+			return Objects.requireNonNullElse(this.containerPort, this.port);
+		}
+
+		Endpoint withoutRoutePort() {
+			return new Endpoint(this.network, this.overlay, this.address, applicationPort(), null);
+		}
+
 	}
 
 	/** The middlewares of a container, and whether it is ready behind them. */

@@ -94,7 +94,8 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 		return Optional.ofNullable(this.probes.silentSince(replica))
 			.filter(this::isLongAgo)
 			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(),
-					what + " at port " + endpoint.port(), "let it listen at 0.0.0.0, and name its port in the label "
-							+ Labels.PORT + ". 'dockermod doctor' checks the network"));
+					what + " at port " + endpoint.applicationPort(),
+					"let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
+							+ ". 'dockermod doctor' checks the network"));
 	}
 }

@@ -13,6 +13,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tells a deploy whether the ingress hosts will serve the domains of a service, before it
@@ -69,6 +70,12 @@ public final class SitePlans {
 		}
 		this.sites.findFrozenProxy().ifPresent(obstacles::add);
 		return obstacles;
+	}
+
+	/** Says why a site with these labels lacks a protection that they ask for. */
+	public Optional<String> findLostProtection(JsonNode labels) {
+		return labels.path(Labels.DOMAIN).asString("").isBlank() ? Optional.empty()
+				: ForeignLabels.findLostProtection(labels, this.store::middleware).map(Throwable::getMessage);
 	}
 
 	/** Returns an address that two values of {@link Labels#DOMAIN} have in common. */

@@ -2,6 +2,8 @@ package com.deblox.dockermod.features.ingress;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
@@ -37,6 +39,8 @@ record TraefikFile(String text, String marker) {
 
 	private static final String CLOSED = "closed";
 
+	private static final String REFUSE = "refuse";
+
 	/**
 	 * Writes the file. A site gets no requests unless all its middlewares are usable.
 	 * @param own the administrators' middlewares
@@ -48,6 +52,7 @@ record TraefikFile(String text, String marker) {
 		ObjectNode middlewares = http.putObject("middlewares");
 		middlewares.putObject("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
 		middlewares.putObject("retry").putObject("retry").put("attempts", ATTEMPTS);
+		middlewares.putObject(REFUSE).putObject("ipAllowList").putArray("sourceRange").add("255.255.255.255");
 		// these two keep strangers from occupying the node
 		middlewares.putObject("no-body").putObject("buffering").put("maxRequestBodyBytes", 1);
 		middlewares.putObject("few")
@@ -64,6 +69,13 @@ record TraefikFile(String text, String marker) {
 			.filter((middleware) -> middleware.flaw() == null)
 			.forEach((middleware) -> middlewares.set(OWN + middleware.name(), middleware.json()));
 		sites.forEach((site) -> site(http, site, targets.getOrDefault(site.address(), List.of())));
+		Map<String, Middleware> byName = own.stream().collect(Collectors.toMap(Middleware::name, Function.identity()));
+		Map<String, Long> paths = sites.stream()
+			.collect(Collectors.groupingBy((site) -> site.address().domain(), Collectors.counting()));
+		sites.stream()
+			.filter((site) -> paths.getOrDefault(site.address().domain(), 0L) > 1
+					&& site.middlewares().stream().anyMatch((name) -> Middleware.protects(byName.get(name))))
+			.forEach((site) -> refuseDetours(http, site.address()));
 		certificates.forEach((certificate) -> root.withObjectProperty("tls")
 			.withArrayProperty("certificates")
 			.addObject()
@@ -78,8 +90,8 @@ record TraefikFile(String text, String marker) {
 
 	private static void site(ObjectNode http, Site site, List<String> servers) {
 		SiteAddress address = site.address();
-		String name = address.domain().replace('.', '-') + "-" + Sha256.hex(address.toString()).substring(0, 16);
-		int priority = 2 * (address.path().length() + 1);
+		String name = nameOf(address);
+		int priority = priorityOf(address);
 		router(http, name + "-http", HTTP, ruleOf(address), NO_SERVICE, "to-https");
 		List<String> own = site.middlewares().stream().map(OWN::concat).toList();
 		if (!own.isEmpty()) {
@@ -92,6 +104,29 @@ record TraefikFile(String text, String marker) {
 				.put("priority", priority);
 			service(http, name, servers);
 		}
+	}
+
+	/**
+	 * Refuses the requests that would reach a protected path through another site of its
+	 * domain, which can run the same application.
+	 */
+	private static void refuseDetours(ObjectNode http, SiteAddress address) {
+		String rule = "Host(`" + address.domain() + "`) && PathRegexp(`";
+		router(http, nameOf(address) + "-dots", HTTPS, rule + PathSpellings.DOT_SEGMENT + "`)", CLOSED, REFUSE)
+			.put("priority", FIRST);
+		if (!address.path().isEmpty()) {
+			router(http, nameOf(address) + "-spellings", HTTPS, rule + PathSpellings.of(address) + "`)", CLOSED, REFUSE)
+				.put("priority", priorityOf(address) - 2);
+		}
+	}
+
+	private static String nameOf(SiteAddress address) {
+		return address.domain().replace('.', '-') + "-" + Sha256.hex(address.toString()).substring(0, 16);
+	}
+
+	/** Leaves room for two more routers of the site above those of a shorter path. */
+	private static int priorityOf(SiteAddress address) {
+		return 3 * (address.path().length() + 1);
 	}
 
 	/** A prefix alone would also give {@code /apiary} to {@code /api}. */

@@ -7,14 +7,19 @@
  * ingress host also knows the replicas of a node that is down. Whether such a replica
  * still serves is decided by a connection to it, and not by the membership of its node.
  * <p>
+ * A route leads to a port that only its replica has, so a stale route reaches nobody: see
+ * {@code RoutePorts}. Fixed addresses would miss the containers that are created directly
+ * at the daemon, and before Docker 28 a container inherits the MAC address with the IP
+ * address. A second address would miss an application that listens at its host name.
+ * <p>
  * The answer to an HTTP challenge follows from its token and the account's key, so each
  * ingress host can give it without knowing of the order. Without an ingress host, no task
  * of this package has a timer, and none calls the daemon.
  */
 @ApplicationModule(id = "ingress",
-		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "index", "labels",
-				"linux", "membership", "networks", "outgoing", "provisioning", "recreation", "replication", "rest",
-				"routing", "security", "settings", "tasks", "traffic", "web", "tokens" })
+		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "helpers", "index",
+				"labels", "linux", "membership", "networks", "outgoing", "provisioning", "recreation", "replication",
+				"rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens" })
 @NullMarked
 package com.deblox.dockermod.features.ingress;
 

@@ -73,9 +73,10 @@ class DomainLabelsTests {
 
 	@Test
 	void createWarnsOfLabelsThatCannotWork() {
-		assertThat(LabelWarnings.find(this.container)).isEmpty();
+		assertThat(LabelWarnings.find(this.container, (name) -> null)).isEmpty();
 		this.labels.put(Labels.PORT, "http").put("dockermod.middleware", "staff");
-		assertThat(String.join(" ", LabelWarnings.find(this.container))).contains("is no port", "has no effect");
+		assertThat(String.join(" ", LabelWarnings.find(this.container, (name) -> null))).contains("is no port",
+				"has no effect");
 	}
 
 	@ParameterizedTest

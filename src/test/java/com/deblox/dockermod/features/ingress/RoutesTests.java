@@ -84,12 +84,12 @@ class RoutesTests {
 	private @Nullable List<String> choose(Replica... replicas) {
 		return this.routes
 			.choose(Site.allOf(Stream.of(replicas)),
-					new LocalReplicas.Snapshot(List.of(), List.of(), Set.of("net"), Set.of("gateway")))
+					new LocalReplicas.Snapshot(List.of(), List.of(), Set.of("net"), Set.of("gateway"), 0))
 			.get(SHOP);
 	}
 
 	private static Replica replica(String id, String node, String overlay, boolean ready) {
-		return new Replica(id, node, "", "shop", "web", SHOP, 1, new Replica.Endpoint("default", overlay, id, 80),
+		return new Replica(id, node, "", "shop", "web", SHOP, 1, new Replica.Endpoint("default", overlay, id, 80, null),
 				ready, null);
 	}
 

@@ -73,6 +73,7 @@ class TraefikFileTests {
 				.ignoreExceptions()
 				.untilAsserted(() -> assertThat(get("shop.test", "/", "")).as(log()).contains("page /"));
 			checkSites();
+			checkDetours();
 			assertThat(log()).doesNotContain("ERR");
 		}
 		finally {
@@ -100,10 +101,26 @@ class TraefikFileTests {
 		assertThat(get("slow.test", "/", "")).startsWith("HTTP/1.0 429");
 	}
 
+	private void checkDetours() throws IOException {
+		for (String path : List.of("/admin%2Fusers", "/admin%2fusers", "/%2Fadmin", "/admin%252Fusers",
+				"/admin%5Cusers", "/admin\\users", "/a%2F..%2Fadmin", "/a/%2e%2e%2Fadmin", "/.%2Fadmin",
+				"/admin;a/users", "/;a/admin", "/a/..;/admin", "/Admin", "/admin%3F", "/admin/open/..%2Fusers",
+				"/%40team/a.b", "/@team%2Fa.b/c", "/unknown%2Fa")) {
+			assertThat(get("shop.test", path, "")).as(path).startsWith("HTTP/1.0 403");
+		}
+		assertThat(get("office.test", "/public/..%2Fa", "")).startsWith("HTTP/1.0 403");
+		for (String path : List.of("/projects/a%2Fb", "/administrator", "/a%2Fadmin", "/.well-known/a..b",
+				"/admin/open/a%2Fb", "/@team/a-b")) {
+			assertThat(get("shop.test", path, "")).contains("page " + path);
+		}
+		assertThat(get("shop.test", "/admin/a%2Fb", Visitor.login("ada", "secret"))).contains("page /admin/a%2Fb");
+	}
+
 	private Path write(int application) throws IOException {
 		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
 				replica("shop.test/admin"), replica("shop.test/admin/open"),
 				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
+				replica("shop.test/@team/a.b", "password"), replica("office.test/public"),
 				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
 				replica("moved.test", "moved"), replica("slow.test", "slow")));
 		TraefikFile file = TraefikFile.of(sites,

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -104,6 +105,10 @@ record Visitor(SSLContext trust) {
 
 	/** Sends requests to each host during an event, and returns the failed ones. */
 	List<String> failuresDuring(String domain, List<LabNode> hosts, Runnable event) {
+		return failuresDuring(domain, hosts, (response) -> response.startsWith("HTTP/1.0 200"), event);
+	}
+
+	List<String> failuresDuring(String domain, List<LabNode> hosts, Predicate<String> isRight, Runnable event) {
 		List<String> failures = new CopyOnWriteArrayList<>();
 		AtomicBoolean isOver = new AtomicBoolean();
 		AtomicInteger sent = new AtomicInteger();
@@ -111,7 +116,7 @@ record Visitor(SSLContext trust) {
 			hosts.forEach((host) -> threads.execute(() -> {
 				while (!isOver.get()) {
 					String response = get(host, domain, "/");
-					if (!response.startsWith("HTTP/1.0 200")) {
+					if (!isRight.test(response)) {
 						failures.add(Instant.now() + " " + host.name() + " " + response);
 					}
 					sent.incrementAndGet();
