@@ -53,8 +53,9 @@ public record ProjectChange(Kind kind, String id, String by, List<HoldScope> sco
 		DEPLOY, ROLLBACK, REMOVAL, UPDATE, MOVE, BACKUP, RESTORE;
 
 		/**
-		 * Whether it says what a whole project shall be. It is the way out of a deploy
-		 * that cannot end, and it can do without the containers of a lost host.
+		 * Whether it replaces or removes a whole project, and so does not depend on its
+		 * current containers. Such a change may start although an earlier deploy cannot
+		 * end, or a host of the project is lost.
 		 */
 		public boolean definesProject() {
 			return this == DEPLOY || this == ROLLBACK || this == REMOVAL;

@@ -210,7 +210,7 @@ public record MoveSelection(MoveOrder order, List<ContainerDetails> containers, 
 				throw DataHost.refusal(
 						"The containers and volumes of the project " + this.order.name() + " have different owners ("
 								+ Stream.of(owner(), DataHost.owner(object))
-									.map(ProjectMeanings::show)
+									.map(NameMatches::show)
 									.collect(Collectors.joining(", "))
 								+ "): remove those that do not belong to it");
 			});

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds the node that has the subject of an order.
+ * Finds the node that has the project, the container or the volume that a client wants to
+ * move or to back up.
  */
 public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceIndex resources) {
 
@@ -42,13 +43,13 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 		if (sent.kind().equals(MoveOrder.CONTAINER)) {
 			return container(sent, from, context);
 		}
-		ProjectMeanings all = ProjectMeanings.of(sent, from, this.containers, this.resources);
-		MoveOrder order = all.settle(sent);
-		ProjectMeanings meant = all.only(order.owner());
-		if (!meant.nodes().isEmpty() || order.kind().equals(MoveOrder.PROJECT)) {
-			return one(order.of(MoveOrder.PROJECT, order.name()), (from != null) ? Set.of(from) : meant.nodes());
+		NameMatches matches = NameMatches.of(sent, from, this.containers, this.resources);
+		MoveOrder order = matches.settle(sent);
+		NameMatches ofOwner = matches.only(order.owner());
+		if (!ofOwner.nodes().isEmpty() || order.kind().equals(MoveOrder.PROJECT)) {
+			return one(order.of(MoveOrder.PROJECT, order.name()), (from != null) ? Set.of(from) : ofOwner.nodes());
 		}
-		if (order.owner() != null && meant.namesakes().isEmpty()) {
+		if (order.owner() != null && ofOwner.namesakes().isEmpty()) {
 			throw notFound("project or container", order);
 		}
 		return container(order, from, context);
@@ -60,11 +61,11 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	 */
 	public List<Found> findAll(MoveOrder sent, RequestContext context) {
 		if (sent.from() == null && !List.of(MoveOrder.CONTAINER, MoveOrder.VOLUME).contains(sent.kind())) {
-			ProjectMeanings all = ProjectMeanings.of(sent, null, this.containers, this.resources);
-			MoveOrder order = all.settle(sent).of(MoveOrder.PROJECT, sent.name());
-			ProjectMeanings meant = all.only(order.owner());
-			Set<NodeName> nodes = nodesOfBackup(order.name(), meant);
-			if (nodes.size() > 1 && meant.containers().stream().map(ContainerEntry::home).distinct().count() == 1) {
+			NameMatches matches = NameMatches.of(sent, null, this.containers, this.resources);
+			MoveOrder order = matches.settle(sent).of(MoveOrder.PROJECT, sent.name());
+			NameMatches ofOwner = matches.only(order.owner());
+			Set<NodeName> nodes = nodesOfBackup(order.name(), ofOwner);
+			if (nodes.size() > 1 && ofOwner.containers().stream().map(ContainerEntry::home).distinct().count() == 1) {
 				return nodes.stream().map((node) -> new Found(node, order)).toList();
 			}
 		}
@@ -75,7 +76,7 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	 * Lists the project's home first, because a backup takes the mounted files from the
 	 * first node. The home has the newest files, even if it runs no container.
 	 */
-	private Set<NodeName> nodesOfBackup(String name, ProjectMeanings project) {
+	private Set<NodeName> nodesOfBackup(String name, NameMatches project) {
 		Set<NodeName> holders = this.resources.nodes(ResourceEntry.Kind.VOLUME, name + "_" + FileVolume.KEY);
 		Set<NodeName> nodes = new LinkedHashSet<>();
 		project.containers().stream().map(ContainerEntry::home).filter(holders::contains).forEach(nodes::add);
@@ -115,16 +116,17 @@ public record SourceFinder(Cluster cluster, ContainerIndex containers, ResourceI
 	}
 
 	private static EngineException notFound(String kind, MoveOrder order) {
-		return new EngineException(ErrorCode.NOT_FOUND, null, "No such " + kind + ": " + order.name()
-				+ ((order.owner() != null) ? " of " + ProjectMeanings.show(BadRequests.shown(order.owner())) : "")
-				+ ". '" + (order.kind().equals(MoveOrder.VOLUME) ? "docker volume ls" : "dockermod ps -a")
-				+ "' lists the names");
+		return new EngineException(ErrorCode.NOT_FOUND, null,
+				"No such " + kind + ": " + order.name()
+						+ ((order.owner() != null) ? " of " + NameMatches.show(BadRequests.shown(order.owner())) : "")
+						+ ". '" + (order.kind().equals(MoveOrder.VOLUME) ? "docker volume ls" : "dockermod ps -a")
+						+ "' lists the names");
 	}
 
 	/**
-	 * A subject and its node.
+	 * What a name has turned out to be, and its node.
 	 *
-	 * @param order the order, with the kind and the name that the subject has there
+	 * @param order the order, with the kind and the name that the object has there
 	 */
 	public record Found(NodeName node, MoveOrder order) {
 	}

@@ -203,7 +203,7 @@ class DumpLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
-	void databaseThatLoadsItsDumpIsNotSavedAndANamesakeOfACopyIs() throws IOException {
+	void backupRefusesACopyDuringItsRestoreAndSavesALaterProjectOfThatName() throws IOException {
 		deploy("""
 				services:
 				  db: {%s, volumes: [/d], labels: {dockermod.backup.dump: echo rows, dockermod.backup.load: 'cat >/d/rows; until rm /go; do sleep 0.2; done'}}

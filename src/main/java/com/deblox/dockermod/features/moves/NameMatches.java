@@ -17,23 +17,24 @@ import com.deblox.dockermod.features.helpers.DataHost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the name of a project can mean. Only owner and name together identify a
- * project, because any user can put any project's label on a container or a volume.
+ * The containers and the volumes that match the name of a project. Only owner and name
+ * together identify a project, because any user can put any project's label on a
+ * container or a volume.
  *
  * @param containers the containers with the label of the project
  * @param volumes the volumes with this label
  * @param namesakes the containers whose own name is that name
  */
-record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes) {
+record NameMatches(List<ContainerEntry> containers, List<ResourceEntry> volumes, List<ContainerEntry> namesakes) {
 
 	/**
 	 * Looks up the name of an order.
 	 * @param node the only node of interest, or {@code null} for all
 	 */
-	static ProjectMeanings of(MoveOrder order, @Nullable NodeName node, ContainerIndex containers,
+	static NameMatches of(MoveOrder order, @Nullable NodeName node, ContainerIndex containers,
 			ResourceIndex resources) {
 		String name = order.name();
-		return new ProjectMeanings(
+		return new NameMatches(
 				containers.all()
 					.stream()
 					.filter((entry) -> name.equals(entry.labels().get(Labels.PROJECT)) && isOn(entry.node(), node))
@@ -60,7 +61,7 @@ record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volu
 		Set<String> owners = owners();
 		if (order.owner() == null && owners.size() > 1) {
 			throw DataHost.refusal("The name " + order.name() + " means something else for each of "
-					+ owners.stream().map(ProjectMeanings::show).collect(Collectors.joining(", "))
+					+ owners.stream().map(NameMatches::show).collect(Collectors.joining(", "))
 					+ ": name the owner with --owner (--owner - for the administrators)");
 		}
 		return (owners.size() == 1 && owners.iterator().next().equals(order.owner())) ? order.withOwner(null) : order;
@@ -90,9 +91,9 @@ record ProjectMeanings(List<ContainerEntry> containers, List<ResourceEntry> volu
 	}
 
 	/** Keeps what belongs to an owner, or everything for {@code null}. */
-	ProjectMeanings only(@Nullable String owner) {
+	NameMatches only(@Nullable String owner) {
 		return (owner == null) ? this
-				: new ProjectMeanings(
+				: new NameMatches(
 						this.containers.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList(),
 						this.volumes.stream().filter((volume) -> owner.equals(orEmpty(volume.owner()))).toList(),
 						this.namesakes.stream().filter((entry) -> owner.equals(orEmpty(entry.owner()))).toList());

@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class ProjectMeaningsTests {
+class NameMatchesTests {
 
 	private static final MoveOrder SHOP = order("{\"name\": \"shop\"}");
 
@@ -26,8 +26,7 @@ class ProjectMeaningsTests {
 
 	@Test
 	void nameOfSeveralOwnersNeedsTheOwner() {
-		ProjectMeanings all = new ProjectMeanings(List.of(BOBS), List.of(ADAS),
-				List.of(IndexFixtures.entry("2", "c", "shop")));
+		NameMatches all = new NameMatches(List.of(BOBS), List.of(ADAS), List.of(IndexFixtures.entry("2", "c", "shop")));
 
 		assertThatThrownBy(() -> all.settle(SHOP)).hasMessageContaining("the administrators, ada, bob");
 		assertThat(all.settle(SHOP.withOwner("bob")).owner()).isEqualTo("bob");
@@ -37,7 +36,7 @@ class ProjectMeaningsTests {
 
 	@Test
 	void onlyOwnerIsNotSentToNodesThatMayBeOlder() {
-		ProjectMeanings all = new ProjectMeanings(List.of(BOBS), List.of(), List.of());
+		NameMatches all = new NameMatches(List.of(BOBS), List.of(), List.of());
 
 		assertThat(all.settle(SHOP.withOwner("bob")).toJson().has("owner")).isFalse();
 		assertThat(all.settle(SHOP.withOwner("ada")).owner()).isEqualTo("ada");
@@ -48,10 +47,8 @@ class ProjectMeaningsTests {
 		ContainerEntry mounts = new ContainerEntry("1", BOBS.node(), BOBS.names(), "alpine", "running", null, null, 0,
 				BOBS.labels(), 1, List.of(), List.of("shop_data"));
 
-		assertThat(
-				new ProjectMeanings(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of())
-					.settle(SHOP))
-			.isEqualTo(SHOP);
+		assertThat(new NameMatches(List.of(mounts), List.of(IndexFixtures.volume("shop_data", "a", "shop")), List.of())
+			.settle(SHOP)).isEqualTo(SHOP);
 	}
 
 	@Test
