@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.NodeName;
 
@@ -27,6 +28,9 @@ public interface SiteRoutes {
 	Optional<String> findLocalSite(List<? extends ContainerView> containers);
 
 	boolean isIngressHost(NodeName node);
+
+	/** Whether two values of the label for domains name the same address. */
+	boolean shareAddress(String domains, String others);
 
 	/** The time until new containers get the requests that the old ones got. */
 	@FunctionalInterface

@@ -1,14 +1,19 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -19,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a deploy: for its preview, before it changes anything, and after its end. */
 record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
-		DeployImages images, DeployHistory history, DeploySites sites) {
+		DeployImages images, DeployHistory history, List<FeatureCheck> ofFeatures) {
 
 	Preview preview(DeployCall call) throws IOException, InterruptedException {
 		DeployOrder order = this.reader.read(call);
 		RequestContext context = call.context();
 		DeployPlan plan = this.checker.load(call.project(), order, context);
 		findFormerVolumes(plan, context);
-		this.sites.check(plan, context);
+		askFeatures(plan, context);
 		if (!order.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
@@ -43,7 +48,7 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 	 */
 	DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
 		DeployRun run = prepare(call.project(), this.reader.read(call), call.context(), progress);
-		this.sites.check(run.plan(), run.context());
+		askFeatures(run.plan(), run.context());
 		checkAccepted(run);
 		return run;
 	}
@@ -55,8 +60,30 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context));
 	}
 
+	/**
+	 * Lets the other features check a deploy that has succeeded.
+	 * @throws DeployFailure if one of them finds a failure
+	 */
 	void checkResult(DeployRun run) {
-		this.sites.finish(run, this.containers);
+		FeatureCheck.Planned planned = describe(run.plan(), run.context());
+		Supplier<List<ContainerSummary>> current = () -> run
+			.current(this.containers.list(run.project(), run.context()));
+		List<String> failures = new ArrayList<>();
+		this.ofFeatures.forEach((check) -> failures.addAll(check.checkResult(planned, current, run.progress()::print)));
+		if (!failures.isEmpty()) {
+			throw DeployFailure.afterSuccess(String.join("\n", failures), run.project(), List.of());
+		}
+	}
+
+	private void askFeatures(DeployPlan plan, RequestContext context) {
+		this.ofFeatures.forEach((check) -> check.checkPlan(describe(plan, context)));
+	}
+
+	private FeatureCheck.Planned describe(DeployPlan plan, RequestContext context) {
+		Predicate<String> isNewVersion = (service) -> plan.order().rollbackTo() == null
+				&& !plan.services(DeployStep.Action.KEEP).contains(service);
+		return new FeatureCheck.Planned(plan.project(), context.caller(), plan.model(), plan.containers(), isNewVersion,
+				this.images.finder(context), plan.findings());
 	}
 
 	UnaryOperator<String> concealer(ProjectId project) {

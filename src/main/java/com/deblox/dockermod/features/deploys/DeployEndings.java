@@ -51,9 +51,7 @@ record DeployEndings(DeploySettlement settlement, DeployHistory history, Deploye
 			checkRest(run, Objects.requireNonNull(done.journal()), waiting);
 		}
 		catch (DaemonError | EngineException ex) {
-			throw DeployFailure.partial(
-					ex.getMessage() + "\nApart from that, the new version of " + run.project().name() + " runs.",
-					done.waiting());
+			throw DeployFailure.afterSuccess(ex.getMessage(), run.project(), done.waiting());
 		}
 	}
 

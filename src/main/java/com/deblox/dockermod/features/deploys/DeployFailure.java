@@ -4,6 +4,8 @@ import java.util.List;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A deploy has not brought all services to their new version.
@@ -32,6 +34,11 @@ final class DeployFailure extends EngineException {
 	 */
 	static DeployFailure partial(String message, List<String> waiting) {
 		return new DeployFailure(message, true, waiting);
+	}
+
+	/** Describes a failure that leaves the new version running. */
+	static DeployFailure afterSuccess(@Nullable String reason, ProjectId project, List<String> waiting) {
+		return partial(reason + "\nApart from that, the new version of " + project.name() + " runs.", waiting);
 	}
 
 	boolean isPartial() {

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ ProjectsController.class, BlobsController.class, DeploySites.class, DeploySnapshots.class, FolderMounts.class,
+@Import({ ProjectsController.class, BlobsController.class, DeploySnapshots.class, FolderMounts.class,
 		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
 		ProjectBackups.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
 		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,

@@ -13,7 +13,6 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.ingress.SitePlans;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -71,8 +70,8 @@ final class RolloutSites {
 		String domains = replicas.getFirst().label(Labels.DOMAIN);
 		return this.model.services().keySet().stream().filter((name) -> {
 			JsonNode service = this.model.entry("services", name);
-			return SitePlans.findShared(domains, ComposeModel.text(service.path("labels").path(Labels.DOMAIN)))
-				.isPresent() && !service.has("container_name")
+			return this.routes.shareAddress(domains, ComposeModel.text(service.path("labels").path(Labels.DOMAIN)))
+					&& !service.has("container_name")
 					&& Obstacle.find(service, this.fresh.plannedImage(name), List.of(), false).isEmpty();
 		}).findFirst().map((name) -> new Renamed(replicas, name, expectSuccessors(dropped)));
 	}

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(IngressProperties.class)
 @Import({ Sites.class, SitePlans.class, LocalReplicas.class, RoutePorts.class, NamespaceRules.class,
 		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class,
-		IngressTasks.Parts.class, LabelWarnings.class })
+		IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class })
 class IngressConfiguration {
 
 	@Bean

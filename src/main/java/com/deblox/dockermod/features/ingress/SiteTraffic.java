@@ -83,6 +83,11 @@ record SiteTraffic(IngressStore store, Sites sites, Duration patience) implement
 		return this.store.hosts().contains(node);
 	}
 
+	@Override
+	public boolean shareAddress(String domains, String others) {
+		return SitePlans.findShared(domains, others).isPresent();
+	}
+
 	private Stream<Replica> replicasOf(List<? extends ContainerView> containers) {
 		List<String> ids = runningIds(containers);
 		return this.sites.all()

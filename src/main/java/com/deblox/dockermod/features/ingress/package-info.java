@@ -19,7 +19,8 @@
 @ApplicationModule(id = "ingress",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "helpers", "index",
 				"labels", "linux", "membership", "networks", "outgoing", "provisioning", "recreation", "replication",
-				"rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens" })
+				"rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens", "compose",
+				"projectfiles", "deploys :: extensions" })
 @NullMarked
 package com.deblox.dockermod.features.ingress;
 

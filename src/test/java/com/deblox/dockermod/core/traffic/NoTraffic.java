@@ -46,4 +46,9 @@ public class NoTraffic implements Traffic, SiteRoutes {
 		return false;
 	}
 
+	@Override
+	public boolean shareAddress(String domains, String others) {
+		return false;
+	}
+
 }

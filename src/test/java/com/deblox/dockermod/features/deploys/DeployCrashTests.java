@@ -301,7 +301,7 @@ class DeployCrashTests {
 			ComposeRuns runs = new ComposeRuns();
 			this.orders = new DeployOrders(containers, files, this.history, images, mock());
 			DeployChecks admission = new DeployChecks(new CallReader(this.orders, this.history, containers), checks,
-					files, containers, images, this.history, mock());
+					files, containers, images, this.history, List.of());
 			JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 			Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
 			DeployEndings endings = new DeployEndings(settlement, this.history, deployed, images, containers);

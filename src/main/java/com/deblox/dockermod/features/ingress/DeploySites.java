@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.deploys;
+package com.deblox.dockermod.features.ingress;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -14,12 +17,10 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
-import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
-import com.deblox.dockermod.features.ingress.LabelWarnings;
-import com.deblox.dockermod.features.ingress.SitePlans;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -29,29 +30,29 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Checks the domains of a deploy's services, and names their addresses at its end.
  */
-record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
+record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 
 	/**
 	 * Objects to a service that would not get the requests for its domains. An unchanged
 	 * one only gets a warning.
 	 */
-	void check(DeployPlan plan, RequestContext context) {
+	@Override
+	public void checkPlan(Planned plan) {
 		plan.model()
 			.services()
 			.forEach((name, service) -> findIgnoredLabels(name, service)
 				.forEach((text) -> plan.findings().object(text)));
 		plan.model().services().forEach((name, service) -> checkProtection(plan, name, service));
-		findObstacles(services(plan, false, context), (name, text) -> plan.findings()
-			.objectOrWarn(plan.goal().order().rollbackTo() == null && plan.steps()
-				.stream()
-				.noneMatch((step) -> step.service().equals(name) && step.is(DeployStep.Action.KEEP)), text));
+		// before its build, the image of a service can still expose other ports
+		findObstacles(services(plan, (service) -> !service.has("build")),
+				(name, text) -> plan.findings().objectOrWarn(plan.isNewVersion().test(name), text));
 	}
 
 	/**
 	 * Objects to a site whose password stands in the labels of another proxy. One that
 	 * already runs so only gets a warning.
 	 */
-	private void checkProtection(DeployPlan plan, String name, JsonNode service) {
+	private void checkProtection(Planned plan, String name, JsonNode service) {
 		ObjectNode labels = JsonNodeFactory.instance.objectNode();
 		service.path("deploy").path("labels").forEachEntry(labels::set);
 		service.path("labels").forEachEntry(labels::set);
@@ -79,14 +80,15 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 
 	/**
 	 * Prints the address of each site once it gets requests.
-	 * @throws DeployFailure if a new image or another project has brought an obstacle
-	 * since the check, or if a site stays silent
+	 * @return the obstacles that a new image or another project has brought since the
+	 * check, and the sites that stay silent
 	 */
-	void finish(DeployRun run, ProjectContainers containers) {
-		Map<String, SitePlans.Service> services = services(run.plan(), true, run.context());
+	@Override
+	public List<String> checkResult(Planned plan, Supplier<List<ContainerSummary>> containers,
+			Consumer<String> output) {
+		Map<String, SitePlans.Service> services = services(plan, (service) -> true);
 		Deadline deadline = Deadline.in(SitePlans.START_TIME);
-		List<ContainerSummary> rows = services.isEmpty() ? List.of()
-				: run.current(containers.list(run.project(), run.context()));
+		List<ContainerSummary> rows = services.isEmpty() ? List.of() : containers.get();
 		List<String> failures = new ArrayList<>();
 		services.forEach((name, service) -> {
 			List<String> addresses = this.plans.describe(service);
@@ -99,20 +101,15 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 					.ifPresentOrElse(
 							(failure) -> failures
 								.add("The service " + name + " gets no requests, because " + failure + "."),
-							() -> addresses
-								.forEach((address) -> run.progress().print("Site of " + name + ": " + address)));
+							() -> addresses.forEach((address) -> output.accept("Site of " + name + ": " + address)));
 			}
 		});
 		findObstacles(services, (name, text) -> {
-			if (!run.plan().findings().objections().contains(text)
-					&& !run.plan().findings().warnings().contains(text)) {
+			if (!plan.findings().objections().contains(text) && !plan.findings().warnings().contains(text)) {
 				failures.add(text);
 			}
 		});
-		if (!failures.isEmpty()) {
-			throw DeployFailure.partial(String.join("\n", failures) + "\nApart from that, the new version of "
-					+ run.project().name() + " runs.", List.of());
-		}
+		return failures;
 	}
 
 	private void findObstacles(Map<String, SitePlans.Service> services, BiConsumer<String, String> report) {
@@ -126,10 +123,9 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 						+ " would share the requests for " + address + ": give one of them another domain or path."))));
 	}
 
-	/** Before its build, the image of a service can still expose other ports. */
-	private Map<String, SitePlans.Service> services(DeployPlan plan, boolean isBuilt, RequestContext context) {
+	private Map<String, SitePlans.Service> services(Planned plan, Predicate<JsonNode> hasFinalImage) {
 		Map<String, SitePlans.Service> services = new TreeMap<>();
-		ProjectId project = plan.goal().project();
+		ProjectId project = plan.project();
 		plan.model().services().forEach((name, service) -> {
 			UnaryOperator<String> label = (key) -> ComposeModel.text(service.path("labels").path(key));
 			if (!label.apply(Labels.DOMAIN).isBlank()) {
@@ -137,12 +133,13 @@ record DeploySites(SitePlans plans, FileHosts hosts, DeployImages images) {
 				boolean hasAddress = !service.path("network_mode")
 					.asString("")
 					.matches("host|none|(service|container):.*");
-				services.put(name, new SitePlans.Service(
-						Objects.toString(context.caller().ownerOfNew(label.apply(Caller.OWNER)), ""), project.name(),
-						label.apply(Labels.DOMAIN), label.apply(Labels.PORT), label.apply(Labels.MIDDLEWARES),
-						(isBuilt || !service.has("build"))
-								? exposed(service, this.images.find(plan.model().imageOf(name), context)) : null,
-						hasAddress ? (host) -> spans || host.equals(project.node()) : null));
+				services.put(name,
+						new SitePlans.Service(Objects.toString(plan.caller().ownerOfNew(label.apply(Caller.OWNER)), ""),
+								project.name(), label.apply(Labels.DOMAIN), label.apply(Labels.PORT),
+								label.apply(Labels.MIDDLEWARES),
+								hasFinalImage.test(service)
+										? exposed(service, plan.images().apply(plan.model().imageOf(name))) : null,
+								hasAddress ? (host) -> spans || host.equals(project.node()) : null));
 			}
 		});
 		return services;

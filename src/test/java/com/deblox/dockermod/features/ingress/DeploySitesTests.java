@@ -1,4 +1,4 @@
-package com.deblox.dockermod.features.deploys;
+package com.deblox.dockermod.features.ingress;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
