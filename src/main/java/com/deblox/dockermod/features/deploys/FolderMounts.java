@@ -20,8 +20,6 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.helpers.DataHosts;
-import com.deblox.dockermod.features.helpers.ToolContainers;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.FolderWriter;
@@ -35,7 +33,7 @@ import com.deblox.dockermod.features.snapshots.Snapshots;
  * from elsewhere, and back after a failure. It leaves the texts that a deploy only edits
  * to {@link SentFiles}, because those need no helper container.
  */
-record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, ToolContainers tools) {
+record FolderMounts(Snapshots snapshots, ProjectFiles files, HostTree.Opener trees) {
 
 	/** Ends the name of the folder with the copies. */
 	private static final String COPIES = "-mounts";
@@ -83,7 +81,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 						"Somebody has just changed the files in " + plan.model().folder() + ": try again");
 			}
 			return report(diff, paths, "Saved",
-					() -> FolderWriter.swap(tree, paths,
+					() -> tree.swap(paths,
 							diff.files(paths, DeployOptions.of(plan.order().draft().files()).cameFromOwnFolder()),
 							change + COPIES));
 		});
@@ -128,7 +126,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 			.isEmpty()) {
 			return List.of();
 		}
-		return HostTree.use(this.hosts, this.tools, folder, (tree) -> {
+		return this.trees.use(folder, (tree) -> {
 			List<String> changed = tree.changedBy(change + COPIES);
 			FolderDiff diff = describe(tree, new TreeMap<>(), entries(failed.project(), failed.files(), true),
 					changed.stream().flatMap((path) -> Stream.of(path, UnixPaths.parent(path))).toList());
@@ -136,7 +134,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 				.filter((path) -> diff.isUntouched(path) && diff.host().containsKey(UnixPaths.parent(path)))
 				.toList();
 			return report(diff, paths, "Rolled back",
-					() -> FolderWriter.swapBack(tree, paths, change + COPIES, change + COPIES + "-failed"));
+					() -> tree.swapBack(paths, change + COPIES, change + COPIES + "-failed"));
 		});
 	}
 
@@ -173,7 +171,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 		wanted.keySet().removeIf((path) -> !UnixPaths.isIn(path, roots) || UnixPaths.isIn(path, written));
 		return open(folder, wanted, last, added, (tree, diff, dropped) -> {
 			List<String> paths = diff.paths(dropped).stream().filter(diff::isUntouched).toList();
-			List<String> lines = new ArrayList<>(report(diff, paths, "Rolled back", () -> FolderWriter.swap(tree, paths,
+			List<String> lines = new ArrayList<>(report(diff, paths, "Rolled back", () -> tree.swap(paths,
 					diff.files(paths, before.cameFromOwnFolder()), change + COPIES + "-failed")));
 			List<String> left = diff.paths(dropped).stream().filter((path) -> !diff.isUntouched(path)).toList();
 			if (!left.isEmpty()) {
@@ -190,8 +188,7 @@ record FolderMounts(Snapshots snapshots, ProjectFiles files, DataHosts hosts, To
 				Stream.concat(wanted.keySet().stream(), dropped.stream())
 					.flatMap(FolderDiff::above)
 					.filter((path) -> !dropped.contains(path)));
-		return HostTree.use(this.hosts, this.tools, folder,
-				(tree) -> use.apply(tree, describe(tree, wanted, last, List.of()), dropped));
+		return this.trees.use(folder, (tree) -> use.apply(tree, describe(tree, wanted, last, List.of()), dropped));
 	}
 
 	private static FolderDiff describe(HostTree tree, NavigableMap<String, TreeFile> wanted, Map<String, TreeFile> last,

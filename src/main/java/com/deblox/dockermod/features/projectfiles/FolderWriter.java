@@ -2,7 +2,6 @@ package com.deblox.dockermod.features.projectfiles;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,8 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-import com.deblox.dockermod.base.docker.TarStream;
-import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -64,27 +61,6 @@ public record FolderWriter(HostFolders.Folder folder, String path, String copies
 				: name.equals(IGNORE) ? DeployOptions.READABLE : PRIVATE);
 		removed.forEach(this.folder::remove);
 		return lines;
-	}
-
-	/**
-	 * Replaces whole files and folders. This needs a helper, because Docker's API takes
-	 * ten requests for a file, and cannot move a folder.
-	 * @param paths what to replace, or to remove if {@code files} lacks it. None lies in
-	 * another one
-	 * @param files the new entries at and below these paths
-	 * @return the folder that has what was there
-	 */
-	public static String swap(HostTree tree, Collection<String> paths, Map<String, TreeFile> files, String copies) {
-		tree.note(paths);
-		tree.helper().feed(new TarStream(files.entrySet().stream()), List.of(), "stage", copies);
-		return tree.helper().open(List.of(), "swap", copies).text();
-	}
-
-	/** Gives some paths what an earlier {@link #swap} has kept of them. */
-	public static String swapBack(HostTree tree, Collection<String> paths, String earlier, String copies) {
-		tree.note(paths);
-		tree.helper().open(List.of(), "restage", copies, earlier).text();
-		return tree.helper().open(List.of(), "swap", copies).text();
 	}
 
 	private void check(String name, @Nullable String expected) {

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.docker.Snapshot;
+import com.deblox.dockermod.base.docker.TarStream;
+import com.deblox.dockermod.base.docker.TreeFile;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
@@ -37,18 +40,6 @@ import com.deblox.dockermod.features.helpers.ToolContainers;
 public record HostTree(HelperContainer helper) {
 
 	private static final int OCTAL = 8;
-
-	/** Runs some work with a helper. */
-	public static <T> T use(DataHosts hosts, ToolContainers tools, String folder, Function<HostTree, T> work) {
-		try {
-			return tools.use(
-					(id) -> work.apply(new HostTree(HelperContainer.startAsHostRoot(hosts.self(RequestContext.ofNode()),
-							id, "folder", List.of(new HelperContainer.Mount(folder, "", true))))));
-		}
-		catch (DaemonError ex) {
-			throw DataHost.refusedStep(hosts.nodes().self(), ex);
-		}
-	}
 
 	/**
 	 * Describes those of some paths that exist. A folder that has further entries gets
@@ -79,14 +70,35 @@ public record HostTree(HelperContainer helper) {
 		return entries;
 	}
 
-	/** Returns the paths that a {@link FolderWriter#swap} has begun to replace. */
+	/** Returns the paths that a {@link #swap} has begun to replace. */
 	public List<String> changedBy(String copies) {
 		List<String> paths = new ArrayList<>();
 		read((records) -> records.forEachRemaining(paths::add), "changed", copies);
 		return paths;
 	}
 
-	void note(Collection<String> paths) {
+	/**
+	 * Replaces whole files and folders. This needs a helper, because Docker's API takes
+	 * ten requests for a file, and cannot move a folder.
+	 * @param paths what to replace, or to remove if {@code files} lacks it. None lies in
+	 * another one
+	 * @param files the new entries at and below these paths
+	 * @return the folder that has what was there
+	 */
+	public String swap(Collection<String> paths, Map<String, TreeFile> files, String copies) {
+		note(paths);
+		this.helper.feed(new TarStream(files.entrySet().stream()), List.of(), "stage", copies);
+		return this.helper.open(List.of(), "swap", copies).text();
+	}
+
+	/** Gives some paths what an earlier {@link #swap} has kept of them. */
+	public String swapBack(Collection<String> paths, String earlier, String copies) {
+		note(paths);
+		this.helper.open(List.of(), "restage", copies, earlier).text();
+		return this.helper.open(List.of(), "swap", copies).text();
+	}
+
+	private void note(Collection<String> paths) {
 		this.helper.feed(new ByteArrayInputStream(paths.stream()
 			.map((path) -> path + "\0")
 			.collect(Collectors.joining())
@@ -119,6 +131,23 @@ public record HostTree(HelperContainer helper) {
 		catch (IOException ex) {
 			throw DataHost.refusal("The folder of the project cannot be read: " + ex.getMessage());
 		}
+	}
+
+	/** Starts the helper for a folder, and removes it after some work. */
+	public record Opener(DataHosts hosts, ToolContainers tools) {
+
+		public <T> T use(String folder, Function<HostTree, T> work) {
+			List<HelperContainer.Mount> mounts = List
+				.of(new HelperContainer.Mount(folder, "", /* isWritable= */ true));
+			try {
+				return this.tools.use((id) -> work.apply(new HostTree(HelperContainer
+					.startAsHostRoot(this.hosts.self(RequestContext.ofNode()), id, "folder", mounts))));
+			}
+			catch (DaemonError ex) {
+				throw DataHost.refusedStep(this.hosts.nodes().self(), ex);
+			}
+		}
+
 	}
 
 }

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProjectFolderProperties.class)
-@Import({ VolumeWriter.class, UnusedCopies.class, FileVolumes.class, FileSupplyFilter.class })
+@Import({ VolumeWriter.class, UnusedCopies.class, FileVolumes.class, FileSupplyFilter.class, HostTree.Opener.class })
 class ProjectFilesConfiguration {
 
 	@Bean

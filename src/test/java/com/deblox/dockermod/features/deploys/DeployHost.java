@@ -64,12 +64,17 @@ final class DeployHost implements Engine {
 
 	final Map<String, String> folder = new ConcurrentHashMap<>();
 
+	final MemoryTree tree = new MemoryTree(this.folder, this::change);
+
 	final MemoryMap<Deploy> deploys = new MemoryMap<>();
 
 	final MemoryMap<StoredProject> projects = new MemoryMap<>();
 
 	/** The text of the mounted file when each container last started, by its id. */
 	final Map<String, String> filesAtStart = new ConcurrentHashMap<>();
+
+	/** The mounted file that tells the version. */
+	volatile String mounted = "site.conf";
 
 	volatile boolean hadTwoDatabases;
 
@@ -119,7 +124,7 @@ final class DeployHost implements Engine {
 		for (ObjectNode container : this.daemon.containers()) {
 			ContainerDetails view = new ContainerDetails(container);
 			boolean runs = view.isRunning()
-					&& this.filesAtStart.replace(view.id(), this.folder.getOrDefault("site.conf", "")) != null;
+					&& this.filesAtStart.replace(view.id(), this.folder.getOrDefault(this.mounted, "")) != null;
 			container.withObjectProperty("State").put("Running", runs).put("StartedAt", Instant.now().toString());
 		}
 		checkDatabases();
@@ -143,13 +148,15 @@ final class DeployHost implements Engine {
 		if (request.operation().name().equals("POST /containers/create")) {
 			ObjectNode spec = JsonMapper.shared().readValue(request.body(), ObjectNode.class);
 			spec.withObjectProperty("Labels").put(RequestId.LABEL, request.id().value());
-			return this.daemon.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+			EngineResponse created = this.daemon.execute(request.withBody(JsonMapper.shared().writeValueAsBytes(spec)));
+			this.daemon.containers().forEach((one) -> one.putIfAbsent("Mounts", spec.path("Mounts")));
+			return created;
 		}
 		if (request.operation().name().equals("POST /containers/{id}/restart")) {
 			return execute(request.withPath(DockerPath.of("containers", request.path().containerReference(), "start")));
 		}
 		if (request.operation().name().equals("POST /containers/{id}/start")) {
-			this.filesAtStart.put(request.path().containerReference(), this.folder.getOrDefault("site.conf", ""));
+			this.filesAtStart.put(request.path().containerReference(), this.folder.getOrDefault(this.mounted, ""));
 		}
 		EngineResponse response = this.daemon.execute(request);
 		checkDatabases();
@@ -178,6 +185,12 @@ final class DeployHost implements Engine {
 	HostFolders folders() {
 		HostFolders.Folder open = fake(HostFolders.Folder.class, (call) -> switch (call.getMethod().getName()) {
 			case "read" -> this.folder.get(call.<String>getArgument(0));
+			case "has" -> !MemoryTree.below(this.folder, call.<String>getArgument(0).replaceFirst("^/", "")).isEmpty();
+			case "remove" -> {
+				change();
+				this.folder.remove(call.<String>getArgument(0));
+				yield null;
+			}
 			case "write" -> {
 				call.<Map<String, String>>getArgument(0).forEach(this::write);
 				yield null;
@@ -188,10 +201,14 @@ final class DeployHost implements Engine {
 	}
 
 	private void write(String name, String text) {
+		change();
+		this.folder.put(name, text);
+	}
+
+	private void change() {
 		if (!passes(true)) {
 			throw new EngineException(ErrorCode.CONFLICT, NAME, "not now");
 		}
-		this.folder.put(name, text);
 	}
 
 	/**
@@ -253,17 +270,24 @@ final class DeployHost implements Engine {
 			.filter((row) -> row.label(Labels.SERVICE).equals(name))
 			.map(DockerObject::id)
 			.toList());
+		List<?> mounts = service.path("volumes")
+			.valueStream()
+			.map((mount) -> Map.of("Type", "bind", "Source", mount.path("source"), "RW", !mount.has("read_only")))
+			.toList();
 		for (int number = ids.size() + 1; number <= replicas; number++) {
-			ids.add(client.create("shop-" + name + "-" + number, JsonMapper.shared()
-				.valueToTree(Map.of("Env", List.of("V=" + version(service)), "Healthcheck", Map.of("StartPeriod", 1),
-						"HostConfig", Map.of("RestartPolicy", Map.of("Name", "always")), "Labels",
-						Map.of(Labels.PROJECT, "shop", Labels.SERVICE, name, Labels.NUMBER, String.valueOf(number),
-								Labels.ONE_OFF, "False", Labels.CONFIG_HASH, version(service))))));
+			ids.add(client.create("shop-" + name + "-" + number,
+					JsonMapper.shared()
+						.valueToTree(Map.of("Mounts", mounts, "Env", List.of("V=" + version(service)), "Healthcheck",
+								Map.of("StartPeriod", 1), "HostConfig",
+								Map.of("RestartPolicy", Map.of("Name", "always")), "Labels",
+								Map.of(Labels.PROJECT, "shop", Labels.SERVICE, name, Labels.NUMBER,
+										String.valueOf(number), Labels.ONE_OFF, "False", Labels.CONFIG_HASH,
+										version(service))))));
 		}
 		ids.forEach(client::start);
 	}
 
-	private static <T> T fake(Class<T> type, Answer<@Nullable Object> answer) {
+	static <T> T fake(Class<T> type, Answer<@Nullable Object> answer) {
 		return mock(type, Mockito.withSettings().stubOnly().defaultAnswer(answer));
 	}
 
