@@ -28,7 +28,7 @@ final class FaultLoad {
 
 	private final Fleet fleet;
 
-	private final Findings findings;
+	private final Symptoms findings;
 
 	/** Containers that must exist: somebody saw them created, and nobody removed them. */
 	private final List<StandInContainer> kept;
@@ -45,7 +45,7 @@ final class FaultLoad {
 
 	private volatile boolean changing = true;
 
-	FaultLoad(Fleet fleet, Findings findings) {
+	FaultLoad(Fleet fleet, Symptoms findings) {
 		this.fleet = fleet;
 		this.findings = findings;
 		this.kept = new CopyOnWriteArrayList<>(fleet.containers());

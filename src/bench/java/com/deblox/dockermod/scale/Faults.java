@@ -32,7 +32,7 @@ final class Faults {
 
 	private final List<SeparateNode> starting = new ArrayList<>();
 
-	private final Findings findings = new Findings();
+	private final Symptoms findings = new Symptoms();
 
 	private final List<Double> untilWhole = new ArrayList<>();
 

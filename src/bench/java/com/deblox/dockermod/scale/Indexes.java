@@ -52,7 +52,7 @@ final class Indexes {
 	 * answer must be right.
 	 * @return the moment at which they had read the index, and all others were right
 	 */
-	double awaitStarts(List<SeparateNode> nodes, Findings findings) throws IOException {
+	double awaitStarts(List<SeparateNode> nodes, Symptoms findings) throws IOException {
 		this.starting = nodes.stream().map(ScaleNode::name).collect(Collectors.toSet());
 		double right = await();
 		for (SeparateNode node : nodes) {

@@ -22,7 +22,7 @@ final class Separate {
 
 	private final Map<String, List<Double>> figures = new LinkedHashMap<>();
 
-	private final Findings findings = new Findings();
+	private final Symptoms findings = new Symptoms();
 
 	Separate(Fleet fleet) {
 		this.fleet = fleet;

@@ -23,7 +23,7 @@ final class Upgrade {
 	/** The phase of each node: 0 before its restart, 1 during it, and 2 after it. */
 	private final Map<String, Integer> phases = new ConcurrentHashMap<>();
 
-	private final Findings findings = new Findings();
+	private final Symptoms findings = new Symptoms();
 
 	Upgrade(Fleet fleet) {
 		this.fleet = fleet;

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * Counts the outcomes of calls, and prints the first faults of each kind.
  */
-final class Findings {
+final class Symptoms {
 
 	private static final int EXAMPLES = 3;
 
