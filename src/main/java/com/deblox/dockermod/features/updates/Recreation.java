@@ -9,8 +9,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.DockerObject;
@@ -26,6 +24,7 @@ import com.deblox.dockermod.core.projects.Sharing;
 import com.deblox.dockermod.core.recreation.ReplacesLabel;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces one container and its {@link Followers}: creates the new one, stops the old

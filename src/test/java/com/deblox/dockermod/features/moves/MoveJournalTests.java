@@ -2,6 +2,9 @@ package com.deblox.dockermod.features.moves;
 
 import java.util.Objects;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.labels.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,10 +12,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-
-import com.deblox.dockermod.base.client.ContainerSummary;
-import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.labels.Labels;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
