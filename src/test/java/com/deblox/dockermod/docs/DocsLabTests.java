@@ -1,5 +1,6 @@
 package com.deblox.dockermod.docs;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +103,9 @@ class DocsLabTests extends LabTests {
 	void commandsOfHostPagesSucceed(Page page) throws Exception {
 		assumeTrue(page.isSelected(), "DOCKERMOD_PAGES names other pages");
 		assumeTrue(!page.path().endsWith("web-ui.md") || Lab.hasLandlock());
+		if (Files.readString(page.path()).contains("\ndockermod doctor")) {
+			endProblems();
+		}
 		new PageRun(page, PAGE_SECONDS, Path.of("script/cluster").toAbsolutePath().toString(), "shell", "node1")
 			.as(DocsLabTests::withLabNodes)
 			.run(page.commands("lab"));

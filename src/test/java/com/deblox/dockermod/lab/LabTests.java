@@ -17,6 +17,9 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests on the lab's three hosts. Each begins with all of them up and empty.
@@ -91,6 +94,31 @@ public abstract class LabTests {
 			LabDaemon engine = lab.engines().get(i);
 			engine.removeAll();
 			return engine;
+		});
+	}
+
+	/**
+	 * Ends the failed deploys and backups of earlier tests, of which the doctor warns.
+	 */
+	public static void endProblems() {
+		await(60).untilAsserted(() -> {
+			List<JsonNode> left = new ArrayList<>();
+			for (JsonNode problem : node1.send("GET", "/cluster/problems").json().path("problems")) {
+				String kind = problem.path("kind").asString();
+				if (kind.equals("deploy-failed") && !problem.has("owner")) {
+					node1.send("DELETE", "/cluster/projects/" + problem.path("project").asString() + "/files?node="
+							+ problem.path("dockerInstance").asString());
+					left.add(problem);
+				}
+				else if (kind.equals("backup-failed")) {
+					lab.docker("node1", "volume", "prune", "-af");
+					left.add(problem);
+				}
+				else if (problem.has("containerId")) {
+					left.add(problem);
+				}
+			}
+			assertThat(left).isEmpty();
 		});
 	}
 

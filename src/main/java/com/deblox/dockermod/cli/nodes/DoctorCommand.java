@@ -58,7 +58,10 @@ import tools.jackson.databind.node.ObjectNode;
 						+ "ndots with a search domain, or a name that the wrong network answers",
 				"- containers that wait for their failover, and witnesses that are lost or unknown",
 				"- a webhook whose receiver does not take the problems",
-				"- tags that stand for an older image on some hosts" })
+				"- tags that stand for an older image on some hosts",
+				"- ingress hosts, sites and certificates that do not work",
+				"- full disks, unfinished changes, and backups that have failed or are overdue",
+				"- the administrators' containers that fail, restart or are unhealthy, and their failed deploys and updates" })
 public final class DoctorCommand implements Callable<Integer> {
 
 	private static final Path INSTALLED = Path.of("/etc/dockermod");

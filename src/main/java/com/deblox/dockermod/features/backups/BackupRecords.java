@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.deploys.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Remembers on all nodes how the last backup of each subject has ended, and finds the
  * backups that are missing. Thread-safe.
  */
-public final class BackupRecords implements LastBackups {
+public final class BackupRecords implements LastBackups, ProblemSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(BackupRecords.class);
 
@@ -85,24 +86,29 @@ public final class BackupRecords implements LastBackups {
 	}
 
 	/** Returns the backups that have failed or are too old, from memory. */
-	public List<Missing> missing() {
-		Map<BackupSubject, Missing> missing = new HashMap<>();
+	@Override
+	public List<Problem> problems() {
+		Map<BackupSubject, Problem> missing = new HashMap<>();
 		this.map.copy()
 			.all()
 			.values()
 			.stream()
 			.filter((last) -> !last.error().isEmpty())
 			.forEach((last) -> this.subjects.find(last.subject())
-				.ifPresent((found) -> missing.put(last.subject(), new Missing(last.subject(), found.home(),
-						Instant.ofEpochMilli(last.changed()), describe(last.subject(), last), last.error()))));
+				.ifPresent((found) -> missing.put(last.subject(),
+						Problem.of(Problem.Kind.BACKUP_FAILED, found.home(), last.subject().title(),
+								last.subject().owner(), Instant.ofEpochMilli(last.changed()),
+								describe(last.subject(), last) + ": fix the error, and repeat 'dockermod backup'",
+								last.error()))));
 		Duration maxAge = this.maxAge;
 		if (maxAge != null) {
 			for (BackupSubjects.Found project : this.subjects.projects()) {
 				BackupRecord last = this.map.copy().get(project.subject().key());
 				Instant due = (last != null) ? Instant.ofEpochMilli(last.completed()).plus(maxAge) : this.began;
 				if (!due.isAfter(this.clock.instant()) && project.hasData()) {
-					missing.putIfAbsent(project.subject(),
-							new Missing(project.subject(), project.home(), due, describe(project.subject(), last), ""));
+					missing.putIfAbsent(project.subject(), Problem.of(Problem.Kind.BACKUP_OVERDUE, project.home(),
+							project.subject().title(), project.subject().owner(), due,
+							describe(project.subject(), last) + ": check the job that runs 'dockermod backup'", ""));
 				}
 			}
 		}
@@ -113,15 +119,6 @@ public final class BackupRecords implements LastBackups {
 		return (last == null || last.completed() == 0) ? subject.title() + " has no complete backup"
 				: "the last complete backup of " + subject.title() + " is from "
 						+ Instant.ofEpochMilli(last.completed()).truncatedTo(ChronoUnit.MINUTES);
-	}
-
-	/**
-	 * A subject that needs a backup.
-	 *
-	 * @param last says which backup it has, as a clause
-	 * @param error why the last one has failed, or an empty string if it is only too old
-	 */
-	public record Missing(BackupSubject subject, NodeName node, Instant since, String last, String error) {
 	}
 
 }

@@ -17,7 +17,7 @@
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
 				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation",
-				"holds", "snapshots", "secrets", "compose", "replication", "settings" })
+				"holds", "snapshots", "secrets", "compose", "replication", "settings", "problems" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

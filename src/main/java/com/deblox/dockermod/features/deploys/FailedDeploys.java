@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /** Finds the projects whose last deploy has failed. It answers from memory. */
-public final class FailedDeploys {
+final class FailedDeploys implements ProblemSource {
 
 	private final DeployHistory history;
 
@@ -15,7 +18,8 @@ public final class FailedDeploys {
 		this.history = history;
 	}
 
-	public List<Failed> open() {
+	@Override
+	public List<Problem> problems() {
 		return this.history.withFailed()
 			.filter((deploy) -> deploy.failure() != null)
 			.map(Deploy::project)
@@ -23,19 +27,18 @@ public final class FailedDeploys {
 			.flatMap((project) -> this.history.ended(project).stream().limit(1))
 			.flatMap((last) -> Stream.ofNullable(last.failure())
 				.filter(DeployReport.Failure::open)
-				.map((failure) -> new Failed(last.project().name(), last.project().owner(),
-						new NodeName(last.project().node()), last.number(), Instant.ofEpochMilli(last.began()),
-						failure.error())))
+				.map((failure) -> describe(last, failure)))
 			.toList();
 	}
 
-	/**
-	 * The last deploy of a project.
-	 *
-	 * @param owner empty for the administrators
-	 * @param error can quote a log, and so hold secrets
-	 */
-	public record Failed(String project, String owner, NodeName home, long number, Instant began, String error) {
+	private static Problem describe(Deploy deploy, DeployReport.Failure failure) {
+		ProjectId project = deploy.project();
+		return Problem.of(Problem.Kind.DEPLOY_FAILED, new NodeName(project.node()),
+				project.name() + " on " + project.node(), project.owner(), Instant.ofEpochMilli(deploy.began()),
+				"'dockermod rollback " + project.name() + " --show " + deploy.number() + "' "
+						+ (project.owner().isEmpty() ? "says" : "tells its owner " + project.owner())
+						+ " why, and which version runs",
+				failure.error());
 	}
 
 }

@@ -20,6 +20,11 @@ import org.springframework.context.annotation.Import;
 class IngressConfiguration {
 
 	@Bean
+	DomainProblems domainProblems(Sites sites) {
+		return new DomainProblems(sites);
+	}
+
+	@Bean
 	IngressStore ingressStore(DurableMaps maps, NodeName self, Clock clock) {
 		return new IngressStore(maps.open("ingress", IngressEntry.class), self, clock);
 	}

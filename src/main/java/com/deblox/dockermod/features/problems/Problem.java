@@ -15,10 +15,6 @@ import com.deblox.dockermod.core.holds.HoldRecord;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ContainerEntry;
-import com.deblox.dockermod.features.backups.BackupRecords;
-import com.deblox.dockermod.features.backups.BackupSubject;
-import com.deblox.dockermod.features.deploys.FailedDeploys;
-import com.deblox.dockermod.features.ingress.IngressProblem;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
@@ -37,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param output the output of a failed health check or update, or empty. It can hold
  * secrets
  */
-record Problem(Kind kind, NodeName node, String containerId, String name, @Nullable String owner, long since,
+public record Problem(Kind kind, NodeName node, String containerId, String name, @Nullable String owner, long since,
 		int restarts, String reason, String output) {
 
 	/** The most severe kind first, and then the newest problem. */
@@ -47,11 +43,10 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 
 	private static final int MAX_TEXT = 1000;
 
-	private static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK,
-			Kind.CONTAINER_LOST, Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED);
+	static final Set<Kind> NOTICES = Set.of(Kind.NOT_SERVING, Kind.CLONED, Kind.ROLLED_BACK, Kind.CONTAINER_LOST,
+			Kind.ADDRESS_CHANGED, Kind.ADDRESS_LOST, Kind.APART, Kind.STATE_UNSAVED);
 
-	private static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE,
-			Kind.CERTIFICATE_NEEDED);
+	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
 			Kind.BACKUP_OVERDUE);
@@ -81,37 +76,19 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 				"");
 	}
 
-	static Problem of(FailedDeploys.Failed deploy) {
-		return new Problem(Kind.DEPLOY_FAILED, deploy.home(), "", deploy.project() + " on " + deploy.home(),
-				deploy.owner().isEmpty() ? null : deploy.owner(), deploy.began().getEpochSecond(), 0,
-				"'dockermod rollback " + deploy.project() + " --show " + deploy.number() + "' "
-						+ (deploy.owner().isEmpty() ? "says" : "tells its owner " + deploy.owner())
-						+ " why, and which version runs",
-				shortened(deploy.error(), MAX_TEXT));
+	/**
+	 * Describes a problem of a project, a volume or a site.
+	 * @param name its name, which may go on with {@code on NODE}
+	 * @param owner empty for the administrators
+	 */
+	public static Problem of(Kind kind, NodeName node, String name, String owner, Instant since, String reason,
+			String output) {
+		return new Problem(kind, node, "", name, owner.isEmpty() ? null : owner, since.getEpochSecond(), 0,
+				shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
 	}
 
-	static Problem of(BackupRecords.Missing backup) {
-		BackupSubject subject = backup.subject();
-		boolean hasFailed = !backup.error().isEmpty();
-		return new Problem(hasFailed ? Kind.BACKUP_FAILED : Kind.BACKUP_OVERDUE, backup.node(), "", subject.title(),
-				subject.owner().isEmpty() ? null : subject.owner(), backup.since().getEpochSecond(), 0,
-				backup.last() + (hasFailed ? ": fix the error, and repeat 'dockermod backup'"
-						: ": check the job that runs 'dockermod backup'"),
-				shortened(backup.error(), MAX_TEXT));
-	}
-
-	static Problem of(IngressProblem problem) {
-		Kind kind = switch (problem.subject()) {
-			case HOST -> Kind.INGRESS_FAILING;
-			case SITE -> Kind.DOMAIN_UNREACHABLE;
-			case CERTIFICATE -> Kind.CERTIFICATE_NEEDED;
-		};
-		return new Problem(kind, new NodeName(problem.node()), "", problem.name(),
-				problem.owner().isEmpty() ? null : problem.owner(), problem.since(), 0,
-				shortened(problem.reason(), MAX_TEXT), "");
-	}
-
-	static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason, String output) {
+	public static Problem of(Kind kind, ContainerEntry container, long since, int restarts, String reason,
+			String output) {
 		return new Problem(kind, container.node(), container.id(), shortened(container.name(), MAX_TEXT),
 				container.owner(), since, restarts, shortened(reason, MAX_TEXT), shortened(output, MAX_TEXT));
 	}
@@ -175,7 +152,8 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	}
 
 	/**
-	 * The name of a project can end with its host, and a volume's begins with its kind.
+	 * The format between nodes has only the name. That of a project can end with its
+	 * host, and a volume's begins with its kind.
 	 */
 	private @Nullable String project() {
 		return (OF_PROJECTS.contains(this.kind) && this.kind != Kind.CHANGE_UNFINISHED
@@ -190,7 +168,7 @@ record Problem(Kind kind, NodeName node, String containerId, String name, @Nulla
 	}
 
 	/** The kinds of problems, the most severe first. */
-	enum Kind {
+	public enum Kind {
 
 		NODE_LOST("is lost"), NODE_STOPPED("has stopped"), NOT_SERVING("does not serve"),
 		ADDRESS_LOST("has lost its address"), APART("has not rejoined the cluster"),

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.Caller;
@@ -38,16 +37,11 @@ public final class Problems {
 
 	private final ContainerIndex index;
 
-	/**
-	 * The failed updates and deploys, the changes that cannot end, and the notices of
-	 * hosts and domains.
-	 */
-	private final Supplier<List<Problem>> others;
+	private final ProblemSource others;
 
 	private final Clock clock;
 
-	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Supplier<List<Problem>> others,
-			Clock clock) {
+	Problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, ProblemSource others, Clock clock) {
 		this.nodes = nodes;
 		this.reported = reported;
 		this.index = index;
@@ -86,7 +80,7 @@ public final class Problems {
 			}
 		}
 		this.reported.values().stream().filter((problem) -> reporting.contains(problem.node())).forEach(all::add);
-		all.addAll(this.others.get());
+		all.addAll(this.others.problems());
 		return all;
 	}
 

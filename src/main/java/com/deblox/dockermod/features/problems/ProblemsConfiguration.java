@@ -7,9 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.DaemonMonitor;
@@ -30,10 +27,6 @@ import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.features.backups.BackupRecords;
-import com.deblox.dockermod.features.deploys.FailedDeploys;
-import com.deblox.dockermod.features.ingress.Sites;
-import com.deblox.dockermod.features.updates.FailedUpdates;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,7 +39,7 @@ import org.springframework.core.env.Environment;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(WebhookProperties.class)
-@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ProblemsConfiguration.Sources.class })
+@Import({ ProblemsController.class, WebhookController.class, FailedStarts.class, ProblemsCheck.class })
 class ProblemsConfiguration {
 
 	@Bean
@@ -62,8 +55,20 @@ class ProblemsConfiguration {
 	}
 
 	@Bean
-	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, Sources sources, Clock clock) {
-		return new Problems(nodes, reported, index, sources::problems, clock);
+	Problems problems(Nodes nodes, ShardedMap<Problem> reported, ContainerIndex index, List<ProblemSource> sources,
+			Clock clock) {
+		return new Problems(nodes, reported, index,
+				() -> sources.stream().flatMap((source) -> source.problems().stream()).toList(), clock);
+	}
+
+	@Bean
+	ProblemSource problemsOfHosts(HostNotices notices) {
+		return () -> notices.all().stream().map(Problem::of).toList();
+	}
+
+	@Bean
+	ProblemSource problemsOfChanges(Holds holds) {
+		return () -> holds.troubled().stream().map(Problem::of).toList();
 	}
 
 	@Bean
@@ -129,29 +134,6 @@ class ProblemsConfiguration {
 		return EngineClient.ofNode(daemon, Duration.ofSeconds(5))
 			.onRefusal((request, answer) -> new EngineException(ErrorCode.ENGINE_BROKE_OFF, answer.node(),
 					"The Docker engine answered " + answer.status() + " to " + request.path()));
-	}
-
-	private static List<Problem> problemsOf(FailedUpdates updates) {
-		List<Problem> problems = new ArrayList<>();
-		updates.forEachOpen((update, container) -> problems.add(Problem.of(Problem.Kind.UPDATE_FAILED, container,
-				TimeUnit.MILLISECONDS.toSeconds(update.changed()), 0,
-				"it did not run with the newer " + update.image()
-						+ ", and has the old image again. Update it when the tag is fixed, or accept the old image with 'dockermod update --keep-image'",
-				update.reason())));
-		return problems;
-	}
-
-	/** The other packages that know of problems. */
-	record Sources(FailedUpdates updates, HostNotices notices, Holds holds, FailedDeploys deploys, Sites sites,
-			BackupRecords backups) {
-
-		List<Problem> problems() {
-			return Stream.of(problemsOf(this.updates).stream(), this.notices.all().stream().map(Problem::of),
-					this.holds.troubled().stream().map(Problem::of), this.deploys.open().stream().map(Problem::of),
-					this.sites.problems().stream().map(Problem::of), this.backups.missing().stream().map(Problem::of))
-				.flatMap(Function.identity())
-				.toList();
-		}
 	}
 
 }

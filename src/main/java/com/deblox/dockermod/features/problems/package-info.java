@@ -1,5 +1,6 @@
 /**
- * The problems of containers, nodes and disks, and the webhook that reports them.
+ * The problems of containers, nodes and disks, and the webhook that reports them. Other
+ * features hand in theirs as a {@code ProblemSource}.
  * <p>
  * The node beside a daemon finds the problems of its containers, because only the
  * daemon's events tell a crash from a {@code docker stop}. Docker's API has no free disk
@@ -7,9 +8,8 @@
  * which the daemon mounts from its data root.
  */
 @ApplicationModule(id = "problems",
-		allowedDependencies = { "updates", "index", "membership", "replication", "rest", "security", "web", "client",
-				"docker", "engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds",
-				"deploys", "ingress", "backups" })
+		allowedDependencies = { "index", "membership", "replication", "rest", "security", "web", "client", "docker",
+				"engine", "findings", "formats", "labels", "outgoing", "settings", "tasks", "holds" })
 @NullMarked
 package com.deblox.dockermod.features.problems;
 

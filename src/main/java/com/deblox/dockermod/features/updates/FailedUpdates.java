@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -14,6 +14,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Remembers which containers of the cluster failed with a newer image. Thread-safe.
  */
-public final class FailedUpdates implements UpdateListener {
+public final class FailedUpdates implements UpdateListener, ProblemSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(FailedUpdates.class);
 
@@ -109,17 +111,19 @@ public final class FailedUpdates implements UpdateListener {
 		return all().stream().filter((update) -> !update.imageId().isEmpty()).toList();
 	}
 
-	/**
-	 * Lists the failures that are still a problem.
-	 * @param action gets each one, with its container
-	 */
-	public void forEachOpen(BiConsumer<FailedUpdate, ContainerEntry> action) {
-		for (FailedUpdate update : all()) {
-			ContainerEntry container = containerOf(update);
-			if (container != null) {
-				action.accept(update, container);
-			}
-		}
+	@Override
+	public List<Problem> problems() {
+		return all().stream()
+			.flatMap(
+					(update) -> Stream.ofNullable(containerOf(update)).map((container) -> problemOf(update, container)))
+			.toList();
+	}
+
+	private static Problem problemOf(FailedUpdate update, ContainerEntry container) {
+		return Problem.of(Problem.Kind.UPDATE_FAILED, container, TimeUnit.MILLISECONDS.toSeconds(update
+			.changed()), 0, "it did not run with the newer " + update.image()
+					+ ", and has the old image again. Update it when the tag is fixed, or accept the old image with 'dockermod update --keep-image'",
+				update.reason());
 	}
 
 	/**

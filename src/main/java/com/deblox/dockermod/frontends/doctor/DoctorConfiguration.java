@@ -24,6 +24,7 @@ import com.deblox.dockermod.features.ingress.Sites;
 import com.deblox.dockermod.features.limits.LimitsCheck;
 import com.deblox.dockermod.features.oidc.ProviderCheck;
 import com.deblox.dockermod.features.overlay.OverlayCheck;
+import com.deblox.dockermod.features.problems.ProblemsCheck;
 import com.deblox.dockermod.features.problems.WebhookCheck;
 import com.deblox.dockermod.server.security.LocalCallers;
 import com.deblox.dockermod.server.security.TlsPort;
@@ -73,8 +74,9 @@ class DoctorConfiguration {
 	/** The findings appear in the order of these checks. */
 	@Bean
 	Check clusterChecks(HostNotices notices, LimitsCheck limits, BuildersCheck builders, FailoverCheck failover,
-			Sites sites, ObjectProvider<WebhookCheck> webhook) {
-		List<Check> checks = new ArrayList<>(List.of(new NoticesCheck(notices), limits, builders, failover, sites));
+			Sites sites, ProblemsCheck problems, ObjectProvider<WebhookCheck> webhook) {
+		List<Check> checks = new ArrayList<>(
+				List.of(new NoticesCheck(notices), limits, builders, failover, sites, problems));
 		webhook.ifAvailable(checks::add);
 		return () -> checks.stream().flatMap((check) -> check.run().stream()).toList();
 	}

@@ -16,6 +16,7 @@ import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.deploys.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.junit.jupiter.api.Test;
 
@@ -43,22 +44,23 @@ class BackupRecordsTests {
 		assertThat(recordsAt(2).of(new ProjectId("shop", "", "b")))
 			.isEqualTo(new LastBackups.Last("2030-01-01T00:00:00Z", "2030-01-01T01:00:00Z", "the disk is full"));
 		assertThat(recordsAt(2).of(new ProjectId("shop", "ann", "a"))).isNull();
-		assertThat(recordsAt(2).missing()).extracting(BackupRecords.Missing::error).containsExactly("the disk is full");
+		assertThat(recordsAt(2).problems()).extracting(Problem::output).containsExactly("the disk is full");
 		recordsAt(2).note(SHOP, "");
-		assertThat(recordsAt(3).missing()).isEmpty();
+		assertThat(recordsAt(3).problems()).isEmpty();
 	}
 
 	@Test
 	void projectWithDataIsMissingWithoutARecentBackup() {
 		add("shop", "a", "a", "shop_data");
 		add("site", "a", "a", "site_dockermod-files", "/var/run/docker.sock");
-		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().name()).containsExactly("shop");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
 		recordsAt(0).note(SHOP, "");
-		assertThat(recordsAt(25).missing()).isEmpty();
-		assertThat(recordsAt(27).missing()).extracting(BackupRecords.Missing::last)
-			.containsExactly("the last complete backup of shop is from 2030-01-01T00:00:00Z");
+		assertThat(recordsAt(25).problems()).isEmpty();
+		assertThat(recordsAt(27).problems()).extracting(Problem::reason)
+			.containsExactly(
+					"the last complete backup of shop is from 2030-01-01T00:00:00Z: check the job that runs 'dockermod backup'");
 		this.containers.clear();
-		assertThat(recordsAt(27).missing()).isEmpty();
+		assertThat(recordsAt(27).problems()).isEmpty();
 	}
 
 	@Test
@@ -67,11 +69,11 @@ class BackupRecordsTests {
 		add("shop", "a", "a", "shop_data");
 		add("shop", "b", "a", "shop_more");
 		recordsAt(0).note(part, "");
-		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().title()).containsExactly("shop");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop");
 		this.containers.removeLast();
 		add("shop", "b", "b", "shop_data");
 		recordsAt(0).note(part, "");
-		assertThat(recordsAt(0).missing()).extracting((one) -> one.subject().title()).containsExactly("shop on b");
+		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop on b");
 	}
 
 	private void add(String project, String node, String home, String... files) {

@@ -10,6 +10,7 @@ import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.server.security.ClusterSecret;
@@ -78,9 +79,12 @@ class DeployHistoryTests {
 		assertThat(this.history.ended(SHOP)).allMatch((one) -> one.files().isEmpty())
 			.map(Deploy::number)
 			.containsExactly(7L, 6L, 5L, 4L, 3L);
-		assertThat(new FailedDeploys(this.history).open()).map(FailedDeploys.Failed::number).containsExactly(7L);
+		assertThat(new FailedDeploys(this.history).problems()).map(Problem::reason)
+			.singleElement()
+			.asString()
+			.contains(" --show 7'");
 		this.history.put(deploy(SHOP, 8, "x"));
-		assertThat(new FailedDeploys(this.history).open()).isEmpty();
+		assertThat(new FailedDeploys(this.history).problems()).isEmpty();
 	}
 
 }

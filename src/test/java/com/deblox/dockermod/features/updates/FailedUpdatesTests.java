@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.updates;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.IndexFixtures;
+import com.deblox.dockermod.features.problems.Problem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,9 +108,7 @@ class FailedUpdatesTests {
 	}
 
 	private List<String> open() {
-		List<String> ids = new ArrayList<>();
-		on("a").forEachOpen((update, container) -> ids.add(container.id()));
-		return ids;
+		return on("a").problems().stream().map(Problem::containerId).toList();
 	}
 
 }

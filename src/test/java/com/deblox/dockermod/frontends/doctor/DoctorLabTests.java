@@ -36,6 +36,7 @@ class DoctorLabTests extends LabTests {
 
 	@Test
 	void doctorWhenClusterIsHealthyFindsNothing() {
+		endProblems();
 		Dockermod doctor = Dockermod.run(node1, "doctor", "--json");
 		assertThat(doctor.json().path("findings").size()).as(doctor.out()).isZero();
 		assertThat(doctor.status()).isZero();
@@ -43,6 +44,16 @@ class DoctorLabTests extends LabTests {
 		String host = lab.socket("node1").replace("unix://", "").replace("/api/docker.sock", "");
 		assertThat(lab.run("shell", "node1", "dockermod", "doctor", "--directory", host).strip())
 			.isEqualTo("No problems found; nodes checked: 3.");
+	}
+
+	@Test
+	void doctorWhenAContainerHasFailedWarnsOfIt() {
+		lab.docker("node2", "run", "-d", "--name", "broken", "busybox", "false");
+		await(30).untilAsserted(() -> {
+			Dockermod doctor = Dockermod.run(node1, "doctor");
+			assertThat(doctor.out()).containsPattern("WARNING  broken on node. has failed");
+			assertThat(doctor.status()).isEqualTo(4);
+		});
 	}
 
 	@Test
