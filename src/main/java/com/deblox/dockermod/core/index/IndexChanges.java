@@ -36,10 +36,6 @@ final class IndexChanges {
 		this.hasOverflowed |= this.written.size() + this.removed.size() > MOST;
 	}
 
-	synchronized void overflow() {
-		this.hasOverflowed = true;
-	}
-
 	/** Returns the changes and forgets them, or {@code null} if they were too many. */
 	synchronized @Nullable StoredHosts take(KnownHosts known, List<String> ownCopies) {
 		StoredHosts changes = this.hasOverflowed ? null

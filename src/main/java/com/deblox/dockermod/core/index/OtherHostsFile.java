@@ -68,6 +68,8 @@ final class OtherHostsFile implements AutoCloseable {
 	/** The characters that further texts may have: at first as many as the first text. */
 	private int room;
 
+	private boolean hasAppended;
+
 	OtherHostsFile(Nodes nodes, NodePool pool, ShardedMap<ContainerEntry> containers,
 			ShardedMap<ResourceEntry> resources, Set<String> ownCopies, SealedFile file) {
 		this.ownCopies = ownCopies;
@@ -104,17 +106,18 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private void indexChanged(StoredHosts.@Nullable Entry before, StoredHosts.@Nullable Entry now) {
 		StoredHosts.Entry entry = (now != null) ? now : before;
-		if (entry != null && !entry.node().equals(this.nodes.self().value())) {
+		if (entry != null && isOfOtherHost(entry)) {
 			this.changes.add(before, now);
 		}
 		// also for this host's containers, with which the own copies change
 		this.task.wakeAfter(this.hasFailed ? RETRY : DELAY);
 	}
 
+	private boolean isOfOtherHost(StoredHosts.Entry entry) {
+		return !entry.node().equals(this.nodes.self().value());
+	}
+
 	private void restore(List<String> texts) {
-		if (texts.isEmpty()) {
-			return;
-		}
 		try {
 			StoredHosts stored = StoredHosts.decode(texts);
 			this.saved = stored.known();
@@ -146,7 +149,7 @@ final class OtherHostsFile implements AutoCloseable {
 		KnownHosts known = this.pool.known();
 		List<String> copies = this.ownCopies.stream().sorted().toList();
 		StoredHosts changed = this.changes.take(known, copies);
-		boolean isOutdated = changed == null || changed.hasIndex() || !copies.equals(this.savedCopies)
+		boolean isOutdated = changed == null || changed.hasIndex() || !copies.equals(this.savedCopies) || this.hasFailed
 				|| !this.file.isCurrent();
 		if (known.equals(this.saved) && !isOutdated) {
 			return;
@@ -162,6 +165,10 @@ final class OtherHostsFile implements AutoCloseable {
 	}
 
 	private boolean append(StoredHosts changed) {
+		if (this.room <= 0 || !this.file.isCurrent()) {
+			return false;
+		}
+		this.hasAppended = true;
 		String text = changed.encode();
 		this.room -= text.length();
 		return this.room > 0 && this.file.append(Map.of(NAME, text));
@@ -169,18 +176,10 @@ final class OtherHostsFile implements AutoCloseable {
 
 	private boolean rewrite(KnownHosts known, List<String> copies) {
 		this.room = 0;
-		NodeName self = this.nodes.self();
+		this.hasAppended = false;
 		StoredHosts stored = new StoredHosts(known,
-				this.containers.values()
-					.stream()
-					.filter((one) -> !one.node().equals(self))
-					.map(StoredHosts.Container::of)
-					.toList(),
-				this.resources.values()
-					.stream()
-					.filter((one) -> !one.node().equals(self))
-					.map(StoredHosts.Resource::of)
-					.toList(),
+				this.containers.values().stream().map(StoredHosts.Container::of).filter(this::isOfOtherHost).toList(),
+				this.resources.values().stream().map(StoredHosts.Resource::of).filter(this::isOfOtherHost).toList(),
 				copies, null);
 		String text = stored.encode();
 		this.room = text.length();
@@ -189,12 +188,19 @@ final class OtherHostsFile implements AutoCloseable {
 	}
 
 	/** Leaves a single text, which is what older versions expect. */
+	private synchronized void compact() {
+		this.room = 0;
+		save();
+		if (this.hasAppended) {
+			rewrite(this.saved, this.savedCopies);
+		}
+	}
+
 	@Override
 	public void close() {
 		this.task.closeWithoutInterrupt();
 		if (this.file.isStored()) {
-			this.changes.overflow();
-			save();
+			compact();
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.cluster.membership.KnownHosts;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.replication.SealedFile;
@@ -98,6 +99,16 @@ class OtherHostsFileTests {
 			assertThat(this.containers.all()).hasSize(IndexChanges.MOST + 2).containsKey("2").doesNotContainKey("1");
 			assertThat(this.resources.values()).isEmpty();
 		}
+	}
+
+	@Test
+	void changesWhenTheyAreTooManyAskForAWholeFile() {
+		IndexChanges changes = new IndexChanges();
+		assertThat(changes.take(KnownHosts.NONE, List.of())).as("at the start").isNull();
+		assertThat(changes.take(KnownHosts.NONE, List.of())).isNotNull();
+		addContainers(IndexChanges.MOST + 1);
+		this.containers.values().forEach((one) -> changes.add(null, StoredHosts.Container.of(one)));
+		assertThat(changes.take(KnownHosts.NONE, List.of())).isNull();
 	}
 
 	@Test
