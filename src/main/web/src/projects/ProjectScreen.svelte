@@ -19,6 +19,7 @@
   import { problems } from '../data/problems.svelte';
   import { ACTIONS, actions } from '../list/actions.svelte';
   import { moves } from '../moves/moves.svelte';
+  import Away from '../shared/Away.svelte';
   import { clock } from '../shared/clock.svelte';
   import Empty from '../shared/Empty.svelte';
   import { ago, count } from '../shared/format';
@@ -149,10 +150,10 @@
     <History {project} onstarted={started} />
   {:else}
     {#if owner && node.may('create')}<Warning tone="info" text="Only {owner} can open the files and the history of this project." />{/if}
-    {#each away as { host: { dockerInstance, state, since }, total } (dockerInstance)}
-      <Warning tone="bad" text="{state === 'lost' ? '' : 'Docker on '}{dockerInstance} stopped answering {ago(Date.parse(since), clock.now)}, and has {count(total, 'container')} of this project.">
-        <p>Bring <a href="/ui/nodes/{dockerInstance}">{dockerInstance}</a> back. If the project's networks span hosts, a deploy replaces its replicas on the other hosts, except those with data there.</p>
-      </Warning>
+    {#each away as { host, total } (host.dockerInstance)}
+      <Away {host} tone="bad" effect="and has {count(total, 'container')} of this project">
+        <p>Bring <a href="/ui/nodes/{host.dockerInstance}">{host.dockerInstance}</a> back. If the project's networks span hosts, a deploy replaces its replicas on the other hosts, except those with data there.</p>
+      </Away>
     {/each}
     {#if project.run && (project.run.error || project.isRunning || !failure)}
       <Progress {project} run={project.run} {members}>{@render afterFailure()}</Progress>

@@ -9,6 +9,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A container in the index that all nodes share. It has neither the environment nor the
@@ -141,6 +142,13 @@ public record ContainerEntry(String id, NodeName node, List<String> names, Strin
 		String home = this.labels.getOrDefault(Labels.HOME, "");
 		return (home.equals(this.node.value()) || !NodeName.isValid(home) || isCloned()) ? this.node
 				: new NodeName(home);
+	}
+
+	/** Corrects the labels for a successor, whose home may have a new name or an heir. */
+	public void writeHome(ObjectNode labels) {
+		if (labels.has(Labels.HOME)) {
+			labels.put(Labels.HOME, home().value());
+		}
 	}
 
 	/**

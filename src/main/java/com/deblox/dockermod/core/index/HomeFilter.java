@@ -48,8 +48,8 @@ public final class HomeFilter implements EngineFilter {
 			return next.execute(request);
 		}
 		ObjectNode before = labels.deepCopy();
-		if (labels.has(Labels.HOME) && old.labels().containsKey(Labels.HOME)) {
-			labels.put(Labels.HOME, old.home().value());
+		if (old.labels().containsKey(Labels.HOME)) {
+			old.writeHome(labels);
 		}
 		if (old.isCloned()) {
 			// or the new container would count as the successor of the original

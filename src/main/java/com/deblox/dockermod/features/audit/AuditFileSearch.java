@@ -125,7 +125,7 @@ final class AuditFileSearch {
 				return;
 			}
 		}
-		catch (JacksonException | NumberFormatException ex) {
+		catch (JacksonException ex) {
 			// it is counted below
 		}
 		this.damaged++;

@@ -211,8 +211,8 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		if (movesProject(old)) {
 			labels.put(Labels.HOME, this.local.self().value());
 		}
-		else if (indexed != null && labels.has(Labels.HOME)) {
-			labels.put(Labels.HOME, indexed.home().value());
+		else if (indexed != null) {
+			indexed.writeHome(labels);
 		}
 	}
 

@@ -196,7 +196,7 @@ final class DockerSubjects {
 		try {
 			return (json != null) ? DaemonJson.read(json) : MissingNode.getInstance();
 		}
-		catch (JacksonException | NumberFormatException ex) {
+		catch (JacksonException ex) {
 			// the handler or the client reports that
 			return MissingNode.getInstance();
 		}
