@@ -36,18 +36,7 @@ class ModularityTests {
 
 	private static final Path SOURCES = Path.of("src/main/java", ROOT.replace('.', '/'));
 
-	private static final ApplicationModules MODULES = readModules();
-
-	private static ApplicationModules readModules() {
-		String strategy = "spring.modulith.detection-strategy";
-		System.setProperty(strategy, "explicitly-annotated");
-		try {
-			return ApplicationModules.of(DockerModApplication.class);
-		}
-		finally {
-			System.clearProperty(strategy);
-		}
-	}
+	private static final ApplicationModules MODULES = CachingModules.ALL;
 
 	@Test
 	void packagesUseOnlyDeclaredDependencies() {

@@ -29,6 +29,9 @@ class ReleasedStatsTests {
 
 	private final FakeEngine daemon = new FakeEngine("node1");
 
+	/** All samples share it, because its first load takes two seconds. */
+	private final StatsFilter filter = new StatsFilter(this.daemon, NODE);
+
 	@Test
 	@Timeout(120)
 	void statsKeepTheirParametersAndLines() throws IOException {
@@ -54,8 +57,7 @@ class ReleasedStatsTests {
 
 	private EngineResponse answer(Sample sample) {
 		this.daemon.answers(200, sample.text("daemon"));
-		return new StatsFilter(this.daemon, NODE)
-			.execute(Requests.request("GET", DockerPath.parse(sample.text("path"))), this.daemon);
+		return this.filter.execute(Requests.request("GET", DockerPath.parse(sample.text("path"))), this.daemon);
 	}
 
 }
