@@ -43,7 +43,10 @@ public record CliEnvironment(Map<String, String> env, InputStream in, OutputStre
 		return System.console() != null && System.console().isTerminal();
 	}
 
-	/** Reads a line without an echo. Returns {@code null} if there is no terminal. */
+	/**
+	 * Reads a line without an echo. Returns {@code null} if there is no terminal, or its
+	 * input has ended.
+	 */
 	@SuppressWarnings("SystemConsoleNull")
 	public char @Nullable [] readPassword(String prompt) {
 		Console console = System.console();

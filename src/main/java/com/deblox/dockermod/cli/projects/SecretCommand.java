@@ -108,12 +108,13 @@ public final class SecretCommand implements Runnable {
 	}
 
 	private byte[] read(String name, @Nullable Path file) {
-		char[] typed = (file != null) ? null : this.parent.environment().readPassword("The value of " + name + ": ");
+		byte[] typed = (file != null) ? null : SecretPrompt.read(name, this.parent.environment());
 		if (typed != null) {
-			return new String(typed).getBytes(StandardCharsets.UTF_8);
+			return typed;
 		}
 		try (InputStream in = (file != null) ? Files.newInputStream(file) : this.parent.environment().in()) {
-			return in.readNBytes(MOST_BYTES);
+			byte[] value = in.readNBytes(MOST_BYTES);
+			return SecretPrompt.isTerminal(file, this.parent.environment()) ? SecretPrompt.checkWhole(value) : value;
 		}
 		catch (IOException ex) {
 			throw new CommandException(ExitStatus.FAILED,
