@@ -3,7 +3,7 @@
 #
 # A tree is a volume or a folder, as a path below the current folder. Both hosts of a move use the same paths. Each list is a file of records that
 # end with a zero byte, so no name is special, and no list needs the memory of a node. An argument -PATH names a path in a tree that
-# the command leaves out, and =PATH a folder of which it leaves out the content.
+# the command leaves out, =PATH a folder of which it leaves out the content, and %PATH the folder or the file of a database.
 set -euo pipefail
 export LC_ALL=C
 LISTS=${TMPDIR:-/tmp}
@@ -384,6 +384,15 @@ dump() {
   find "$1" -type f -print0 | sort -z | xargs -0r cat --
 }
 
+# settings FOLDER prints an archive of the configuration files and certificates in a data directory of PostgreSQL, or nothing if the
+# folder is none.
+settings() {
+  [[ -f $1/PG_VERSION ]] || return 0
+  cd "$1"
+  find . -maxdepth 2 -ignore_readdir_race -regex '.*\.\(conf\|crt\|crl\|key\|pem\)' ! -type d -print0 |
+    tar --create --file=- --numeric-owner --null --files-from=-
+}
+
 # regroup FROM TO... renames volumes and dumps of an unpacked backup, and drops the others. One that is missing becomes an empty folder.
 regroup() {
   [[ ! -L volumes && ! -L dumps ]] || fail "it has a link in the place of a folder"
@@ -498,11 +507,31 @@ fail() {
   exit 1
 }
 
+leave_out() {
+  local path
+  for path; do EXCLUDED+=("--exclude=$path") PRUNED+=(-o -path "$(literal "$path")"); done
+}
+
+leave_out_content() {
+  EXCLUDED+=(--wildcards "--exclude=$(literal "$1")/*" --no-wildcards) PRUNED+=(-o -path "$(literal "$1")/*")
+}
+
+# SQLite would apply an old journal to the restored database.
+leave_out_database() {
+  if [[ -f $1 && ! -L $1 ]]; then
+    leave_out "$1"
+    [[ $(head -c 15 -- "$1" | tr -d '\0') != 'SQLite format 3' ]] || leave_out "$1"-{wal,shm,journal}
+  else
+    leave_out_content "$1"
+  fi
+}
+
 COMMAND=() PRUNED=(-false) EXCLUDED=(--no-unquote --anchored --no-wildcards)
 for word; do
   case $word in
-    -*) EXCLUDED+=("--exclude=${word#-}") PRUNED+=(-o -path "$(literal "${word#-}")") ;;
-    =*) EXCLUDED+=(--wildcards "--exclude=$(literal "${word#=}")/*" --no-wildcards) PRUNED+=(-o -path "$(literal "${word#=}")/*") ;;
+    -*) leave_out "${word#-}" ;;
+    =*) leave_out_content "${word#=}" ;;
+    %*) leave_out_database "${word#%}" ;;
     *) COMMAND+=("$word") ;;
   esac
 done

@@ -105,7 +105,7 @@
       {/each}
     </ul>
     {#each dumped as { container, path }, i (i)}
-      <p><strong>{container}</strong> keeps running. The archive has its dump in place of the files in <code>{path}</code>.</p>
+      <p><strong>{container}</strong> keeps running. The archive has its dump in place of the database's files in <code>{path}</code>.</p>
     {/each}
     {#if preview.errors.length > 0}<Warning text="The backup would be incomplete." open>{@render lines(preview.errors)}</Warning>{/if}
     {#if skipped.length > 0}<Warning tone="info" text="Some paths are not saved.">{@render lines(skipped)}</Warning>{/if}

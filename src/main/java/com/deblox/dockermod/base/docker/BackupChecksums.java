@@ -108,7 +108,8 @@ public final class BackupChecksums {
 			.put("total", HexFormat.of().toHexDigits((int) this.total.getValue()));
 	}
 
-	private static byte[] file(String name, byte[] content) {
+	/** Returns a file of a backup with its header. Only its owner can read it. */
+	public static byte[] file(String name, byte[] content) {
 		TarArchiveEntry entry = TarHeaders.file(name, content.length, PRIVATE, 0, 0, Instant.now().getEpochSecond());
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		out.writeBytes(TarHeaders.of(entry));

@@ -129,7 +129,7 @@ public final class BackupFilter implements EngineFilter {
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images,
 			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots, SecretStore secrets,
-			BackupProperties properties) {
+			BackupProperties properties, RestoreCheck restoreCheck) {
 
 		/** An older node asks for no dumps, because it would not list them all. */
 		BackupPlan plan(EngineRequest request) {

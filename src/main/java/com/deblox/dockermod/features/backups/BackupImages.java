@@ -72,7 +72,8 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 		return container.image();
 	}
 
-	private List<ImageDetails> find(String name) {
+	/** Asks all hosts for an image. */
+	List<ImageDetails> find(String name) {
 		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", name, "json"), RequestContext.ofNode(),
 				this.sources.deadlines().quick());
 		return this.sources.fanOut()

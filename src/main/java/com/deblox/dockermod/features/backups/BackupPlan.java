@@ -69,7 +69,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 * creates a plain volume, which compose would mistake for the network share if it had
 	 * the real name.
 	 */
-	private static final String COPY = ".copy";
+	static final String COPY = ".copy";
 
 	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectBackups files) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
@@ -86,7 +86,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		List<DumpPlan> dumps = !withDumps ? List.of()
 				: selection.containers()
 					.stream()
-					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, selection, reports, survey)))
+					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, reports)))
 					.toList();
 		List<MountReport> explained = new ArrayList<>(reports);
 		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
@@ -130,16 +130,17 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		// the archive of a project gets each snapshot once, as blobs
 		List<String> copies = this.selection.isProject() ? List.of(FileVolume.SECRETS, FileVolume.SNAPSHOTS)
 				: List.of(FileVolume.SECRETS);
-		return MovedFolder
-			.without(
-					Stream
-						.concat(Stream.concat(mounts().stream().map(HelperContainer.Mount::tree),
-								replaced().stream().map("="::concat)),
-								volumes().filter(HostVolumes::hasProjectFiles)
-									.flatMap((volume) -> copies.stream()
-										.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
-						.toList(),
-					this.choice.left());
+		return MovedFolder.without(
+				Stream
+					.concat(Stream.concat(mounts().stream().map(HelperContainer.Mount::tree),
+							this.dumps.stream()
+								.flatMap((one) -> one.replaced().stream())
+								.map(DumpPlan.Replaced::argument)),
+							volumes().filter(HostVolumes::hasProjectFiles)
+								.flatMap((volume) -> copies.stream()
+									.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
+					.toList(),
+				this.choice.left());
 	}
 
 	DataWriters writers(DataHost self) {

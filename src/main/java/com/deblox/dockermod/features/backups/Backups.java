@@ -66,8 +66,11 @@ public final class Backups {
 
 	private final BackupSubjects subjects;
 
+	private final ExpectedData expected;
+
 	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
-			BackupSubjects subjects) {
+			BackupSubjects subjects, ExpectedData expected) {
+		this.expected = expected;
 		this.subjects = subjects;
 		this.snapshots = snapshots;
 		this.cluster = cluster;
@@ -100,7 +103,7 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		Map<NodeName, BackupPlan.Summary> summaries = summaries(askForPlans(found, mode, context), errors);
+		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors);
 		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
 		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
 		TarStream blobs = openSnapshots(summaries, fields, errors);
@@ -164,7 +167,7 @@ public final class Backups {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
-		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
+		Map<NodeName, BackupPlan.Summary> plans = plan(found, mode, context, errors);
 		ObjectNode preview = JsonNodeFactory.instance.objectNode()
 			.put("kind", subject.kind())
 			.put("name", subject.name());
@@ -232,6 +235,13 @@ public final class Backups {
 			throw BadRequests.badRequest("A backup has no target: leave out the field \"to\"");
 		}
 		return this.sources.findAll(order, context);
+	}
+
+	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
+			RequestContext context, List<String> errors) {
+		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
+		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context));
+		return plans;
 	}
 
 	private List<NodeResponse> askForPlans(List<SourceFinder.Found> found, BackupMode mode, RequestContext context) {

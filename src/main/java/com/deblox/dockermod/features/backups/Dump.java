@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param container the name of the container
  * @param load the command that loads it, for those who do that by hand
- * @param replaces the folders of the archive that are empty, because the dump has their
- * data
+ * @param replaces the folders of the archive that are empty, and the files that it lacks,
+ * because the dump has their data
  */
 record Dump(String container, String load, List<String> replaces) {
 
@@ -35,6 +35,13 @@ record Dump(String container, String load, List<String> replaces) {
 
 	String tree() {
 		return BackupTrailer.DUMPS + "/" + this.container;
+	}
+
+	/**
+	 * Returns the tree of PostgreSQL's configuration files. No container has such a name.
+	 */
+	String settingsTree() {
+		return BackupTrailer.DUMPS + "/_" + this.container;
 	}
 
 	/** Says how to load it without a node. */

@@ -1,17 +1,15 @@
 package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-import com.deblox.dockermod.base.docker.TarHeaders;
+import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.helpers.HelperCommand;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import com.deblox.dockermod.features.helpers.HelperContainer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +21,7 @@ final class DumpFiles {
 
 	private static final int PIECE = 1024 * 1024;
 
-	private static final int PRIVATE = 0b110_000_000;
+	private final HelperContainer helper;
 
 	private final Iterator<DumpPlan> plans;
 
@@ -37,7 +35,11 @@ final class DumpFiles {
 
 	private long pieces;
 
-	DumpFiles(List<DumpPlan> plans, BackupFilter.Services services) {
+	/** Whether the output has the settings, which follow the dump. */
+	private boolean isAtSettings;
+
+	DumpFiles(List<DumpPlan> plans, HelperContainer helper, BackupFilter.Services services) {
+		this.helper = helper;
 		this.plans = plans.iterator();
 		this.services = services;
 	}
@@ -51,37 +53,41 @@ final class DumpFiles {
 			DumpPlan current = (this.plan != null) ? this.plan : start(this.plans.next(), onAbort);
 			byte[] piece = read(current);
 			if (piece.length > 0) {
-				TarArchiveEntry file = TarHeaders.file(
-						String.format(Locale.ROOT, "%s/%09d", current.dump().tree(), ++this.pieces), piece.length,
-						PRIVATE, 0, 0, Instant.now().getEpochSecond());
-				byte[] header = TarHeaders.of(file);
-				return ByteBuffer.allocate(header.length + piece.length + TarHeaders.padding(file))
-					.put(header)
-					.put(piece)
-					.array();
+				return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d",
+						this.isAtSettings ? current.dump().settingsTree() : current.dump().tree(), ++this.pieces),
+						piece);
 			}
-			if (this.pieces == 0) {
+			if (this.pieces == 0 && !this.isAtSettings) {
 				throw new IOException(title(current) + " has printed nothing: let the command in its label "
 						+ Labels.DUMP + " write to standard output");
 			}
 			Objects.requireNonNull(this.output).close();
-			this.plan = null;
+			String settings = this.isAtSettings ? null : current.settings();
+			this.isAtSettings = settings != null;
+			if (settings != null) {
+				follow(this.helper.open(List.of(settings), "settings"), onAbort);
+			}
+			else {
+				this.plan = null;
+			}
 		}
 		return null;
 	}
 
 	private DumpPlan start(DumpPlan next, Runnable onAbort) {
-		HelperCommand command = new HelperCommand(this.services.self(), next.container().id(), false,
-				Dump.words(next.command()), title(next))
-			.within(this.services.properties().dumpTime());
-		command.onAbort(onAbort);
+		follow(new HelperCommand(this.services.self(), next.container().id(), false, Dump.words(next.command()),
+				title(next)), onAbort);
+		this.plan = next;
+		return next;
+	}
+
+	private void follow(HelperCommand command, Runnable onAbort) {
+		command.within(this.services.properties().dumpTime()).onAbort(onAbort);
 		this.output = command;
 		if (this.isClosed) {
 			command.close();
 		}
-		this.plan = next;
 		this.pieces = 0;
-		return next;
 	}
 
 	private byte[] read(DumpPlan current) throws IOException {

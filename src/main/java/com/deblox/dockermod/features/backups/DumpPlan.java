@@ -1,47 +1,40 @@
 package com.deblox.dockermod.features.backups;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
-import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
-import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.helpers.DataHost;
-import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MountReport;
-import com.deblox.dockermod.features.moves.MoveSelection;
-import com.deblox.dockermod.features.projectfiles.FileVolumes;
-import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A running container whose labels ask for a dump, and the mounts that the dump replaces.
- * Unless a label names these, they are those where the image declares a volume, and the
- * volumes that no other container mounts.
+ * A running container whose labels ask for a dump, and the {@link DatabasePaths} that the
+ * dump replaces. The backup copies all its other files.
  *
  * @param command prints the dump
- * @param mounts the paths of the replaced mounts in the container
+ * @param settings the tree of PostgreSQL's data directory, whose configuration files no
+ * dump has, or {@code null}
  */
-record DumpPlan(ContainerDetails container, String command, List<String> mounts, Dump dump) {
+record DumpPlan(ContainerDetails container, String command, List<Replaced> replaced, @Nullable String settings,
+		Dump dump) {
 
 	/**
 	 * Reads the labels of a container.
 	 * @param reports the mounts of all containers of the backup
 	 * @return {@code null} if the backup takes the container's files
 	 */
-	static @Nullable DumpPlan of(ContainerDetails container, DataHost self, MoveSelection selection,
-			List<MountReport> reports, DiskSurvey survey) {
+	static @Nullable DumpPlan of(ContainerDetails container, DataHost self, List<MountReport> reports) {
 		String command = (container.hasProcess() && !container.isPaused() && !Project.isOneOff(container))
 				? Dump.commandOf(Labels.DUMP, container, self) : "";
 		if (command.isEmpty()) {
@@ -53,64 +46,27 @@ record DumpPlan(ContainerDetails container, String command, List<String> mounts,
 					+ ", and no restore could load that dump: add the label " + Labels.LOAD);
 		}
 		checkEnded(container, command, self);
-		List<String> paths = new ArrayList<>();
-		List<String> trees = new ArrayList<>();
-		for (MountPoint mount : choose(container, self, selection, survey)) {
-			String source = mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
-			checkAlone(container, source, reports);
-			String tree = reports.stream()
-				.filter((report) -> report.container().equals(container.name())
-						&& report.path().equals(mount.destination()))
-				.flatMap((report) -> Stream.ofNullable(report.copy()))
-				.findFirst()
-				.orElse(mount.isBind() ? new MovedFolder(source, false).tree() : HostVolumes.tree(source));
-			paths.add(mount.destination());
-			trees.add(UnixPaths.clean(tree + "/" + subpathOf(container, mount)));
-		}
-		return new DumpPlan(container, command, paths, new Dump(container.name(), load, trees));
+		DatabasePaths paths = DatabasePaths.of(container, self.client().findImageOf(container),
+				Dump.commandOf(Labels.DUMP_REPLACES, container, self));
+		List<Replaced> replaced = paths.all().stream().map((path) -> locate(container, path, reports)).toList();
+		return new DumpPlan(container, command, replaced,
+				(paths.postgres() != null) ? locate(container, paths.postgres(), reports).tree() : null,
+				new Dump(container.name(), load, replaced.stream().map(Replaced::tree).toList()));
 	}
 
-	private static List<MountPoint> choose(ContainerDetails container, DataHost self, MoveSelection selection,
-			DiskSurvey survey) {
-		List<MountPoint> written = container.mounts()
-			.filter((mount) -> mount.isWritable() && (mount.isVolume() || mount.isBind()))
-			.toList();
-		String label = Dump.commandOf(Labels.DUMP_REPLACES, container, self);
-		if (!label.isEmpty()) {
-			return Stream.of(label.split(","))
-				.filter((path) -> !path.equals("none"))
-				.map((path) -> UnixPaths.clean(path.strip()))
-				.map((path) -> written.stream()
-					.filter((mount) -> mount.destination().equals(path))
-					.findFirst()
-					.orElseThrow(() -> DataHost.refusal("The label " + Labels.DUMP_REPLACES + " of " + container.name()
-							+ " names " + BadRequests.shown(path) + ", where it has no writable mount: name one of "
-							+ written.stream().map(MountPoint::destination).toList())))
-				.toList();
-		}
-		List<String> declared = self.client()
-			.findImageOf(container)
-			.volumePaths()
-			.stream()
-			.map(UnixPaths::clean)
-			.toList();
-		List<MountPoint> folders = written.stream()
-			.filter((mount) -> !mount.name().endsWith("_" + FileVolumes.WRITTEN) && !FileVolume.isName(mount.name()))
-			.filter((mount) -> mount.isVolume() || survey.get(MovedFolder.pathOf(mount)).folder()
-					|| !survey.get(MovedFolder.pathOf(mount)).exists())
-			.toList();
-		List<MountPoint> chosen = folders.stream()
-			.filter((mount) -> UnixPaths.isIn(mount.destination(), declared) || (mount.isVolume()
-					&& Stream.<ContainerView>concat(selection.containers().stream(), selection.others().stream())
-						.noneMatch((other) -> !other.id().equals(container.id())
-								&& other.volumes().anyMatch(mount.name()::equals))))
-			.toList();
-		if (chosen.isEmpty() && !folders.isEmpty()) {
-			throw DataHost.refusal("The node cannot tell which mount has the database of " + container.name()
-					+ ", and would copy its files while it runs: set its label " + Labels.DUMP_REPLACES + " to one of "
-					+ folders.stream().map(MountPoint::destination).toList() + ", or to none");
-		}
-		return chosen;
+	private static Replaced locate(ContainerDetails container, String path, List<MountReport> reports) {
+		MountPoint mount = DatabasePaths.mountOf(container, path).orElseThrow();
+		String source = mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
+		String rest = path.substring(mount.destination().length());
+		checkAlone(container, source + rest, reports);
+		String tree = reports.stream()
+			.filter((report) -> report.container().equals(container.name())
+					&& report.path().equals(mount.destination()))
+			.flatMap((report) -> Stream.ofNullable(report.copy()))
+			.findFirst()
+			.orElse(mount.isBind() ? new MovedFolder(source, false).tree() : HostVolumes.tree(source));
+		return new Replaced(path, mount.destination(),
+				UnixPaths.clean(tree + "/" + subpathOf(container, mount) + rest));
 	}
 
 	/**
@@ -153,12 +109,31 @@ record DumpPlan(ContainerDetails container, String command, List<String> mounts,
 			.orElse("");
 	}
 
-	/** Adds the reason why the copy of a mount is empty. */
+	/** Adds the reason why the copy of a mount is empty, or lacks a part. */
 	MountReport explain(MountReport report) {
-		return (report.container().equals(this.container.name()) && this.mounts.contains(report.path()))
-				? new MountReport(report.dockerInstance(), report.container(), report.service(), report.path(),
-						report.type(), report.source(), report.copy(), "the dump replaces it")
-				: report;
+		List<String> paths = this.replaced.stream()
+			.filter((one) -> report.container().equals(this.container.name()) && one.mount().equals(report.path()))
+			.map(Replaced::path)
+			.toList();
+		return paths.isEmpty() ? report : new MountReport(report.dockerInstance(), report.container(), report.service(),
+				report.path(), report.type(), report.source(), report.copy(), paths.contains(report.path())
+						? "the dump replaces it" : "only " + String.join(", ", paths) + ", which the dump replaces");
+	}
+
+	/**
+	 * A folder or a file that the dump replaces.
+	 *
+	 * @param path its path in the container
+	 * @param mount the path of its mount there
+	 * @param tree its path in the archive
+	 */
+	record Replaced(String path, String mount, String tree) {
+
+		/** Returns the argument with which {@code copy.sh} leaves it out. */
+		String argument() {
+			return (this.path.equals(this.mount) ? "=" : "%") + this.tree;
+		}
+
 	}
 
 }

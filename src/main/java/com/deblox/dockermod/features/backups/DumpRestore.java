@@ -42,7 +42,7 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 	 * @param written the trees of the volumes and folders that it creates
 	 * @param errors gets the dumps that stay unloaded
 	 */
-	static DumpRestore plan(HelperContainer unpacked, String work, JsonNode manifest, ProjectRestore project,
+	static DumpRestore plan(HelperContainer unpacked, JsonNode manifest, ProjectRestore project,
 			RestoreSelection choice, List<String> written, Consumer<String> errors) {
 		List<Dump> dumps = new ArrayList<>();
 		for (Dump dump : of(manifest)) {
@@ -64,7 +64,9 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 			.flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)))
 			.toList();
 		if (!folders.isEmpty()) {
-			DiskSurvey.take(unpacked.host(), work, new DiskSurvey.Question(folders, 0))
+			project.services()
+				.toolContainers()
+				.survey(new DiskSurvey.Question(folders, 0))
 				.entries()
 				.forEach((path, there) -> {
 					if (there.hasContent()) {
@@ -72,8 +74,6 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 								+ " has files, over which the dump would be loaded: move them away");
 					}
 				});
-			// the restore of the folders takes a survey of its own
-			HelperContainer.of(unpacked.host(), work, "survey").close();
 		}
 		return new DumpRestore(unpacked, dumps, project.services());
 	}
@@ -90,12 +90,32 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 		if (command.isEmpty()) {
 			throw DataHost.refusal("The compose files give " + container.name() + " no label " + Labels.LOAD);
 		}
+		if (this.services.restoreCheck().foldersElsewhere(container, host.name()).findAny().isPresent()) {
+			throw DataHost.refusal(container.name() + " has started on " + host.name()
+					+ ", where its folders can have data: name that node after the file");
+		}
 		Duration limit = this.services.properties().dumpTime();
 		try (HelperCommand pieces = this.unpacked.open(List.of(dump.tree()), "dump").within(limit)) {
 			new HelperCommand(host, id, true, Dump.words(command), "The load of the dump into " + container.name())
 				.within(limit)
 				.feed(pieces, (bytes) -> {
 				});
+		}
+		restoreSettings(dump, container, host);
+	}
+
+	/**
+	 * Gives PostgreSQL its configuration files after the load, which their rules could
+	 * forbid. It reads them when the deploy of the whole project starts it again.
+	 */
+	private void restoreSettings(Dump dump, ContainerDetails container, DataHost host) {
+		String folder = DatabasePaths.postgresOf(container).orElse(null);
+		List<String> tree = List.of(dump.settingsTree());
+		if (folder != null && this.unpacked.open(tree, "empty").text().isBlank()) {
+			try (HelperCommand files = this.unpacked.open(tree, "dump")) {
+				host.client().upload(container.id(), folder, files);
+			}
+			host.client().stop(container);
 		}
 	}
 

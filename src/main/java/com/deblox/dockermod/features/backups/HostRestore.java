@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.base.storage.FullDisk;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -30,7 +31,9 @@ import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.server.web.BadRequests;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -66,6 +69,7 @@ record HostRestore(BackupFilter.Services services) {
 			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
 			try (Hold _ = this.services.holds().take(change.asReservation())) {
 				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
+				checkHosts(manifest, choice, project.project(), data, context);
 				project.storeSnapshots(manifest, helper);
 				if (copy != null) {
 					copy.prepare(helper, context.caller(), warnings::add);
@@ -74,7 +78,7 @@ record HostRestore(BackupFilter.Services services) {
 						data.volumes().stream().map(DockerObject::name).toList(),
 						data.folders().folders().stream().map(MovedFolder::path).toList());
 				boolean isStarted = write(journal, new HostVolumes(self, work), data, () -> project
-					.prepare(choice.starts(), journal.volumes(), data.dumps(), context, warnings::add, errors::add))
+					.prepare(choice.starts(), journal, data.dumps(), context, warnings::add, errors::add))
 					.getAsBoolean();
 				// Repeat the errors as warnings, because released clients read only
 				// those.
@@ -86,6 +90,17 @@ record HostRestore(BackupFilter.Services services) {
 		}
 		finally {
 			this.services.toolContainers().end(work);
+		}
+	}
+
+	private void checkHosts(JsonNode manifest, RestoreSelection choice, @Nullable SavedProject project, Data data,
+			RequestContext context) {
+		if (choice.starts() && project != null) {
+			this.services.restoreCheck()
+				.checkStart(manifest, project, data.trees(), choice.leave(), data.dumps().dumps(), context);
+		}
+		else if (data.volumes().stream().anyMatch((volume) -> volume.hasLabel(Labels.PROJECT))) {
+			this.services.restoreCheck().checkKeptVolumes(manifest, choice.leave());
 		}
 	}
 
@@ -147,7 +162,7 @@ record HostRestore(BackupFilter.Services services) {
 			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
 			.toList();
 		List<String> unloaded = new ArrayList<>();
-		DumpRestore dumps = DumpRestore.plan(helper, work, manifest, project, choice,
+		DumpRestore dumps = DumpRestore.plan(helper, manifest, project, choice,
 				Stream
 					.concat(volumes.stream()
 						.filter((volume) -> volume.copyOf().isEmpty())
@@ -272,6 +287,13 @@ record HostRestore(BackupFilter.Services services) {
 
 	/** What a restore writes. */
 	private record Data(List<VolumeDetails> volumes, FolderRestore folders, DumpRestore dumps, List<String> leave) {
+
+		List<String> trees() {
+			return Stream
+				.concat(this.volumes.stream().map((volume) -> HostVolumes.tree(volume.name())),
+						this.folders.folders().stream().map(MovedFolder::tree))
+				.toList();
+		}
 
 		void write(HostVolumes target) {
 			VolumeDetails unpacked = this.folders.volume();

@@ -116,8 +116,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			.filter((secret) -> !secrets.containsKey(secret))
 			.toList();
 		if (!missing.isEmpty()) {
-			throw DataHost.refusal("Nothing was restored, because the cluster has no secret "
-					+ String.join(", ", missing) + ": set each with 'dockermod secret set -p " + copy.name + " NAME'");
+			throw DataHost.refusal("Nothing was restored, because " + ProjectRestore.lackOfSecrets(missing, copy.name));
 		}
 		copy.describe(new IsolatedModel(copy.services.projectBackups().parse(original, secrets, context),
 				original.name(), copy), restore.containers());
@@ -163,6 +162,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			dumps.stream().filter((dump) -> dump.container().equals(had.name())).forEach((dump) -> {
 				Dump own = new Dump(container, dump.load(), List.of());
 				this.dumps.put(dump.tree(), own.tree());
+				this.dumps.put(dump.settingsTree(), own.settingsTree());
 				this.manifest.withArrayProperty(BackupTrailer.DUMPS).addPOJO(own);
 			});
 		}
@@ -264,16 +264,9 @@ final class ProjectCopy implements IsolatedModel.Sources {
 
 	@Override
 	public @Nullable String stored(String path) {
-		ProjectLayout had = this.original.layout();
-		if (had.hasFilesOnHost() || !UnixPaths.isIn(path, List.of(had.folder())) || mountOf(path).isPresent()) {
-			return null;
-		}
-		String file = UnixPaths.relativize(had.folder(), path);
-		boolean isKept = DeployOptions.of(this.original.files()).isInSnapshot(file) || this.original.files()
-			.keySet()
-			.stream()
-			.anyMatch((each) -> UnixPaths.isIn(this.original.pathOf(each), List.of(path)));
-		return isKept ? UnixPaths.resolve(this.layout.folder(), file) : null;
+		return (this.original.carries(path) && mountOf(path).isEmpty())
+				? UnixPaths.resolve(this.layout.folder(), UnixPaths.relativize(this.original.layout().folder(), path))
+				: null;
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,14 +124,18 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		}
 		Set<String> names = new TreeSet<>(DockerFormat.texts(manifest.path(BackupPlan.SECRETS)));
 		names.removeAll(this.services.secrets().of(this.project.owner(), this.project.name()).keySet());
-		String lack = "the cluster has no secret " + String.join(", ", names) + " for " + this.project.name()
-				+ ": set each with 'dockermod secret set -p " + this.project.name() + " NAME'";
+		String lack = lackOfSecrets(names, this.project.name());
 		if (!names.isEmpty() && starts) {
 			throw DataHost.refusal("Nothing was restored, because " + lack);
 		}
 		if (!names.isEmpty()) {
 			warn.accept("The project cannot start yet, because " + lack + ".");
 		}
+	}
+
+	static String lackOfSecrets(Collection<String> names, String project) {
+		return "the cluster has no secret " + String.join(", ", names) + " for " + project
+				+ ": set each with 'dockermod secret set -p " + project + " NAME'";
 	}
 
 	void checkStart() {
@@ -148,15 +153,16 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	 * reported, because the data is whole, unless a placeholder is missing: its service
 	 * would start empty. The same holds for a dump that is not loaded. No rollback takes
 	 * the files back, so only the dumps, which need them, come later.
-	 * @param volumes the restored volumes
+	 * @param written names the restored volumes and folders
 	 * @return what starts it if the client has asked for that, and tells whether it runs
 	 */
-	BooleanSupplier prepare(boolean starts, List<String> volumes, DumpRestore dumps, RequestContext context,
+	BooleanSupplier prepare(boolean starts, RestoreJournal written, DumpRestore dumps, RequestContext context,
 			Consumer<String> warn, Consumer<String> fail) {
 		SavedProject project = this.project;
 		if (project == null) {
 			return () -> false;
 		}
+		List<String> volumes = written.volumes();
 		List<String> placeholders = this.containers.stream()
 			.filter((one) -> starts && one.anonymousVolumes().values().stream().anyMatch(volumes::contains))
 			.map((one) -> this.self.client().create(one.name(), placeholder(project, one, volumes)))
@@ -171,7 +177,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 				this.services.projectBackups().adopt(project, starts, warn.andThen(aboutFiles::add));
 			}
 			load(project, dumps, images, context);
-			return () -> starts && start(project, images, volumes, placeholders, context, warn, fail);
+			return () -> starts && start(project, images, written, placeholders, context, warn, fail);
 		}
 		catch (EngineException | DaemonError ex) {
 			if (!dumps.dumps().isEmpty()) {
@@ -231,11 +237,11 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		return images;
 	}
 
-	private boolean start(SavedProject project, Map<String, String> images, List<String> volumes,
+	private boolean start(SavedProject project, Map<String, String> images, RestoreJournal written,
 			List<String> placeholders, RequestContext context, Consumer<String> warn, Consumer<String> fail) {
 		try {
 			this.services.projectBackups().start(project, images, context, warn);
-			checkResult(project, volumes, placeholders, fail);
+			checkResult(project, written, placeholders, fail);
 			return true;
 		}
 		catch (EngineException | DaemonError ex) {
@@ -264,13 +270,20 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 	 * Reports the containers and volumes that the start has missed. The compose files
 	 * lack the profiles and replicas that somebody chose on the command line.
 	 */
-	private void checkResult(SavedProject project, List<String> volumes, List<String> placeholders,
+	private void checkResult(SavedProject project, RestoreJournal written, List<String> placeholders,
 			Consumer<String> fail) {
 		List<ContainerSummary> rows = this.services.projectBackups()
 			.containersOf(project)
 			.stream()
 			.filter((row) -> !placeholders.contains(row.id()))
 			.toList();
+		rows.forEach(
+				(row) -> this.services.restoreCheck()
+					.foldersElsewhere(row, ProjectBackups.nodeOf(row))
+					.filter((path) -> UnixPaths.isIn(path, written.folders()))
+					.forEach((path) -> fail.accept(row.name() + " has started on " + ProjectBackups.nodeOf(row)
+							+ ", and its " + path + " is restored on " + this.self.name()
+							+ ": change its affinities, or copy that folder.")));
 		for (SavedContainer container : this.containers) {
 			List<ContainerSummary> ofService = rows.stream()
 				.filter((row) -> row.label(Labels.SERVICE).equals(container.service()))
@@ -281,7 +294,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 						+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
 			}
 			container.anonymousVolumes().forEach((path, volume) -> {
-				if (volumes.contains(volume) && !ofService.isEmpty()
+				if (written.volumes().contains(volume) && !ofService.isEmpty()
 						&& ofService.stream().flatMap(ContainerSummary::volumes).noneMatch(volume::equals)) {
 					fail.accept("The service " + container.service() + " has not got its volume " + volume + " at "
 							+ path + ": mount it by this name.");

@@ -6,8 +6,9 @@
  * {@code HostRestore} unpacks into a volume of its helper, so a broken archive creates
  * nothing. {@code BackupJournals} ends a backup or a restore that has failed or crashed.
  * {@code DumpPlan} finds the databases that print their data, and {@code DumpRestore}
- * loads it. {@code ProjectCopy} turns a backup into that of another project, and
- * {@code BackupRecords} remembers how each backup has ended.
+ * loads it. {@code ExpectedData} finds what a backup lacks, and {@code RestoreCheck}
+ * keeps each service with its data. {@code ProjectCopy} turns a backup into that of
+ * another project, and {@code BackupRecords} remembers how each backup has ended.
  * <p>
  * The archive with its {@code manifest.json} and the labels
  * {@code dockermod.helper.stopped} and {@code dockermod.helper.restore} are stored

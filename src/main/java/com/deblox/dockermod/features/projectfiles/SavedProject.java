@@ -38,6 +38,16 @@ public record SavedProject(String name, String owner, ProjectLayout layout, Map<
 			.copyOf(DeployOptions.of(this.files).snapshotsOf(new ProjectId(this.name, this.owner, "")).values());
 	}
 
+	/**
+	 * Whether a path is among the files or snapshots of a project that has no folder on a
+	 * host.
+	 */
+	public boolean carries(String path) {
+		return !this.layout.hasFilesOnHost() && UnixPaths.isIn(path, List.of(this.layout
+			.folder())) && (DeployOptions.of(this.files).isInSnapshot(UnixPaths.relativize(this.layout.folder(), path))
+					|| this.files.keySet().stream().anyMatch((file) -> UnixPaths.isIn(pathOf(file), List.of(path))));
+	}
+
 	public String pathOf(String file) {
 		return UnixPaths.clean(this.layout.folder() + "/" + file);
 	}

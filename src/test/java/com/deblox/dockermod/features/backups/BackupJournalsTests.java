@@ -271,7 +271,7 @@ class BackupJournalsTests {
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
 			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
 					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(), mock(),
-					new BackupProperties(null, Duration.ofHours(1)));
+					new BackupProperties(null, Duration.ofHours(1)), mock());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {

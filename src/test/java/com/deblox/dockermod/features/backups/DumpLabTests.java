@@ -70,14 +70,16 @@ class DumpLabTests extends LabTests {
 					    image: postgres:17-alpine
 					    environment: {POSTGRES_PASSWORD: '${WORD:?}', POSTGRES_DB: bank}
 					    ports: ['15432:5432']
-					    volumes: ['data:/var/lib/postgresql/data']
+					    volumes: ['data:/var/lib/postgresql/data', 'exports:/exports']
 					    healthcheck: {test: pg_isready -h 127.0.0.1, interval: 500ms, start_period: 60s}
 					    labels:
 					%s
 					  web: {%s, volumes: ['./site.conf:/site.conf:ro'], environment: ['WORD=${WORD:?}']}
-					volumes: {data: {name: books-data}}
+					volumes: {data: {name: books-data}, exports: {}}
 					""".formatted(labels, IDLE), "--from-checkout");
-			sh("books-db-1", "pgbench -U postgres -i -q bank");
+			sh("books-db-1",
+					"pgbench -U postgres -i -q bank; echo report >/exports/file; echo '# own' >>$PGDATA/pg_hba.conf");
+			sql("books-db-1", "ALTER SYSTEM SET max_connections = 77");
 			MoveLab.onDaemon("node1", "exec -d books-db-1 sh -c",
 					"pgbench -U postgres -c 2 -R 50 -T 600 bank >/tmp/log 2>&1; echo ended >>/tmp/log");
 			await(30).until(() -> !sql("books-db-1", "SELECT count(*) FROM pgbench_history").equals("0"));
@@ -90,6 +92,9 @@ class DumpLabTests extends LabTests {
 			assertThat(sql("try-db-1",
 					"SELECT sum(delta) = (SELECT sum(abalance) FROM pgbench_accounts) FROM pgbench_history"))
 				.isEqualTo("t");
+			assertThat(sql("try-db-1", "SHOW max_connections")).isEqualTo("77");
+			assertThat(sh("try-db-1", "echo $(cat /exports/file; tail -1 $PGDATA/pg_hba.conf)"))
+				.isEqualTo("report # own");
 			assertThat(sh("try-web-1", "nc -w 2 db 5432 </dev/null && echo $WORD $(cat /site.conf)"))
 				.isEqualTo("the-word first");
 			String own = sh("try-web-1", "hostname -i");
@@ -101,7 +106,8 @@ class DumpLabTests extends LabTests {
 			assertThat(sh("books-db-1", "cat /tmp/log")).doesNotContain("ended", "abort", "error");
 			assertThat(dockermod(0, "projects").out()).containsPattern("books .* ago\n");
 			done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
-			assertThat(MoveLab.volumes("node1")).containsExactlyInAnyOrder("books-data", "books_dockermod-files");
+			assertThat(MoveLab.volumes("node1")).containsExactlyInAnyOrder("books-data", "books_exports",
+					"books_dockermod-files");
 		}
 		finally {
 			MoveLab.clear();
@@ -179,8 +185,8 @@ class DumpLabTests extends LabTests {
 				services:
 				  db: {%s, volumes: ['./conf:/d'], labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows'%s}}
 				""";
-		deploy(compose.formatted(IDLE, ""));
-		assertThat(dockermod(1, "backup", "books", "--stop", "-o", tar()).err()).contains("to one of [/d]");
+		deploy(compose.formatted(IDLE, ", dockermod.backup.replaces: /e"));
+		assertThat(dockermod(1, "backup", "books", "--stop", "-o", tar()).err()).contains("in one of [/d]");
 		Path books = MoveLab.project(this.folder, "books", compose.formatted(IDLE, ", dockermod.backup.replaces: /d"));
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", books.toString());
 		sh("books-db-1", "mkfifo /d/rows");
@@ -260,6 +266,7 @@ class DumpLabTests extends LabTests {
 				    healthcheck: {test: 'true', interval: 200ms}
 				    volumes: [/data, './conf:/conf']
 				    labels:
+				      dockermod.backup.replaces: /data
 				      dockermod.backup.dump: cat /data/rows | gzip
 				      dockermod.backup.load: gunzip | grep rows >/data/rows
 				  web:

@@ -1,0 +1,180 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.HostPaths;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import com.deblox.dockermod.features.secrets.SecretStore;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Finds the data that a project should have, and that its backup lacks. The hosts find
+ * data through the containers, so they miss that of a service whose containers are gone.
+ */
+record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHosts hosts, ProjectBackups projects,
+		BackupImages images, SecretStore secrets) {
+
+	/** Returns an error for each service whose data is missing, or can be. */
+	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
+		List<SavedContainer> saved = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.containers()))
+			.flatMap(List::stream)
+			.toList();
+		ContainerEntry member = saved.stream()
+			.flatMap((one) -> this.containers.byName(one.name()).stream())
+			.filter((one) -> plans.containsKey(one.node()) && order.name().equals(one.labels().get(Labels.PROJECT)))
+			.findFirst()
+			.orElse(null);
+		if (member == null || !order.kind().equals(MoveOrder.PROJECT)) {
+			return List.of();
+		}
+		// with --from, other hosts have further containers
+		List<String> replicas = Stream
+			.concat(saved.stream().map(SavedContainer::service),
+					this.containers.byProject(member.project())
+						.stream()
+						.filter((one) -> !plans.containsKey(one.node()))
+						.map((one) -> one.labels().getOrDefault(Labels.SERVICE, "")))
+			.toList();
+		ProjectId id = new ProjectId(order.name(), Objects.toString(member.owner(), ""), member.home().value());
+		Map<String, Integer> deployed = this.projects.lastDeployed(id);
+		SavedProject files = plans.values()
+			.stream()
+			.flatMap((plan) -> Stream.ofNullable(plan.project()))
+			.findFirst()
+			.orElseGet(() -> this.projects.stored(id));
+		ComposeModel model = (files != null) ? read(files, context) : null;
+		if (files == null || model == null) {
+			return findWithoutFiles(member, id, deployed.keySet(), replicas, plans.keySet());
+		}
+		List<String> covered = Stream
+			.concat(order.leave().stream(), plans.values().stream().flatMap((plan) -> plan.sources().keySet().stream()))
+			.toList();
+		List<String> errors = new ArrayList<>();
+		model.services().forEach((name, service) -> {
+			int count = Collections.frequency(replicas, name);
+			if (count >= ComposeModel.replicas(service)) {
+				return;
+			}
+			List<String> missing = new ArrayList<>(
+					(count > 0) ? List.of() : findUnsaved(model, service, files, covered));
+			// people prune the containers of finished jobs
+			if (!model.isNeeded(name, Dependency.COMPLETED) && (deployed.containsKey(name) ? deployed.get(name) > count
+					: hasAnonymousVolume(service, model.imageOf(name)))) {
+				missing.add("anonymous volumes");
+			}
+			if (!missing.isEmpty()) {
+				errors.add("The backup lacks " + String.join(", ", missing) + " of the service " + name + ", which has "
+						+ count + " of " + ComposeModel.replicas(service)
+						+ " containers. If its host is gone, restore an earlier backup. Otherwise, deploy the project with the services that it should have.");
+			}
+		});
+		return errors;
+	}
+
+	/**
+	 * Returns {@code null} if compose cannot read the files, which must not cost the
+	 * backup.
+	 */
+	private @Nullable ComposeModel read(SavedProject files, RequestContext context) {
+		try {
+			return new ComposeModel(files.name(), files.layout().folder(),
+					this.projects.parse(files, this.secrets.of(files.owner(), files.name()), context));
+		}
+		catch (EngineException ex) {
+			return null;
+		}
+	}
+
+	private static List<String> findUnsaved(ComposeModel model, JsonNode service, SavedProject files,
+			List<String> covered) {
+		List<String> sources = service.path("volumes")
+			.valueStream()
+			.map((mount) -> sourceOf(model, mount))
+			.filter((source) -> !source.isEmpty() && !files.carries(source))
+			.toList();
+		return (sources.isEmpty() && service.path("labels").has(Labels.DUMP)) ? List.of("the dump")
+				: sources.stream().filter((source) -> !UnixPaths.isIn(source, covered)).toList();
+	}
+
+	/** Returns the named volume or the folder with a mount's data, or an empty string. */
+	private static String sourceOf(ComposeModel model, JsonNode mount) {
+		String source = ComposeModel.text(mount.path("source"));
+		if (mount.path("type").asString("").equals("bind")) {
+			String path = UnixPaths.clean(source);
+			return (HostPaths.isOfHost(path)
+					|| (HostPaths.isOfSystem(path) && mount.path("read_only").asBoolean(false))) ? "" : path;
+		}
+		JsonNode volume = model.entry("volumes", source);
+		JsonNode options = volume.path("driver_opts");
+		return options.path("type").asString("").equals("tmpfs") ? "" : ComposeModel
+			.text(options.path("o").asString("").contains("bind") ? options.path("device") : volume.path("name"));
+	}
+
+	private boolean hasAnonymousVolume(JsonNode service, String image) {
+		List<String> targets = service.path("volumes")
+			.findValuesAsString("target")
+			.stream()
+			.map(UnixPaths::clean)
+			.toList();
+		return service.path("volumes")
+			.valueStream()
+			.anyMatch((mount) -> mount.path("type").asString("").equals("volume") && !mount.has("source"))
+				|| this.images.find(image)
+					.stream()
+					.flatMap((one) -> one.volumePaths().stream())
+					.anyMatch((path) -> !targets.contains(UnixPaths.clean(path)));
+	}
+
+	/**
+	 * Asks the last deploy and the labels of the remaining containers, which know no
+	 * mounts.
+	 */
+	private List<String> findWithoutFiles(ContainerEntry member, ProjectId id, Set<String> deployed,
+			List<String> replicas, Set<NodeName> nodes) {
+		Set<String> absent = new TreeSet<>(deployed);
+		Set<String> jobs = new TreeSet<>();
+		nodes.stream()
+			.flatMap((node) -> this.hosts.open(node, RequestContext.ofNode())
+				.listContainers("label", Labels.PROJECT + "=" + id.name())
+				.stream())
+			.filter((row) -> DataHost.owner(row).equals(id.owner()))
+			.flatMap((row) -> Dependency.allOf(row).stream())
+			.forEach((needed) -> (needed.condition().equals(Dependency.COMPLETED) ? jobs : absent)
+				.add(needed.service()));
+		absent.removeAll(jobs);
+		replicas.forEach(absent::remove);
+		// a home that only has another name still has the volumes
+		boolean isHomeGone = this.hosts.nodes().find(member.home()) == null
+				&& this.resources.nodesOfVolumes(member.project()).isEmpty();
+		return (absent.isEmpty() && !isHomeGone) ? List.of() : List.of("The backup can lack data, because "
+				+ (absent.isEmpty() ? "the project's home " + member.home() + " is gone"
+						: "the service " + String.join(", ", absent) + " has no container")
+				+ ", and the node cannot read the compose files. If data is lost, restore an earlier backup. Otherwise, deploy the project.");
+	}
+
+}

@@ -1,0 +1,186 @@
+package com.deblox.dockermod.features.backups;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import com.deblox.dockermod.lab.Docker;
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.Lab;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.OverlayLab;
+import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.deblox.dockermod.lab.OverlayLab.docker;
+import static com.deblox.dockermod.lab.OverlayLab.done;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * A complete backup has all data of its project, and the manual's nightly script keeps
+ * it.
+ */
+@Tag("release-variants")
+class CompleteBackupLabTests extends LabTests {
+
+	private static final String IDLE = "command: sleep 100000, stop_signal: KILL, healthcheck: {test: 'true', interval: 200ms}";
+
+	@TempDir
+	private Path folder;
+
+	@BeforeAll
+	static void needSandbox() {
+		assumeTrue(Lab.hasLandlock());
+	}
+
+	@AfterEach
+	void clean() {
+		repair();
+		MoveLab.clear();
+		Lab.NODES.forEach((node) -> await(30)
+			.until(() -> node1.send("DELETE", "/cluster/projects/wiki/files?node=" + node).status() == 204));
+	}
+
+	@Test
+	void dumpReplacesOnlyWhatIsKnownToBeTheDatabase() throws IOException {
+		done(Docker.run(lab.engineSocket("node1"), "FROM busybox\nENV PGDATA=/d/18/docker\nVOLUME /d", "build", "-q",
+				"-t", "nested", "-"));
+		try {
+			deploy("node1",
+					"""
+							x-dump: &dump {dockermod.backup.dump: echo rows, dockermod.backup.load: 'cat >/d/loaded'}
+							services:
+							  unknown: {image: busybox, IDLE, volumes: [/d, 'more:/d/more'], labels: *dump}
+							  file: {image: busybox, IDLE, volumes: ['file:/d'], labels: {<<: *dump, dockermod.backup.replaces: /d/app.db}}
+							  nested: {image: nested, IDLE, volumes: ['nested:/d', './certs:/d/certs'], labels: *dump}
+							volumes: {more: {}, file: {}, nested: {}}
+							""");
+			sh("unknown", "cd /d; touch attachment more/photo");
+			sh("file", "cd /d; echo SQLite format 3 >app.db; touch app.db-wal app.db-notes attachment");
+			sh("nested", "cd /d; mkdir -p 18/docker; touch 18/docker/table certs/key export");
+			dockermod(0, "backup", "wiki", "-o", tar());
+			sh("nested", "rm /d/certs/key");
+			MoveLab.clear();
+			await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
+			dockermod(0, "restore", tar(), "--start");
+			String files = "cd /d; echo $(find * -type f | sort)";
+			assertThat(sh("unknown", files)).isEqualTo("attachment loaded more/photo");
+			assertThat(sh("file", files)).isEqualTo("app.db-notes attachment loaded");
+			assertThat(sh("nested", files)).isEqualTo("certs/key export loaded");
+		}
+		finally {
+			removeContainers();
+			OverlayLab.tried("rmi -f nested");
+		}
+	}
+
+	@Test
+	void backupAfterTheLossOfTheDatabasesHostIsIncompleteAndTheNightlyScriptKeepsTheGoodOne() throws IOException {
+		deploy("node3", """
+				services:
+				  db: {image: busybox, IDLE, volumes: ['data:/data']}
+				  web: {image: busybox, IDLE, environment: ['constraint:node==node1']}
+				volumes: {data: {}}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""");
+		sh("db", "echo rows >/data/file");
+		MoveLab.onDaemon("node3", "volume create burns");
+		String page = Files.readString(Path.of("docs/backups.md"));
+		Files.writeString(this.folder.resolve("backup.sh"),
+				page.replaceFirst("(?s).*backup.sh <<'END'\n(.*?)\nEND\n.*", "$1").replace("/etc/dockermod/", "./"));
+		Files.writeString(this.folder.resolve("backup.env"), """
+				export RESTIC_REPOSITORY=$PWD/repository RESTIC_CACHE_DIR=$PWD/cache RESTIC_PASSWORD=test
+				export PATH=$PATH:%s DOCKERMOD_NODE=%s DOCKERMOD_TOKEN=%s
+				restic() { [ $1 != backup ] || set -- "$@" --time "$NOW"; command restic "$@"; }
+				""".formatted(Path.of("script").toAbsolutePath(), node1.uri(), node1.token()));
+		shell("restic init; NOW='2025-01-06 03:00:00' sh backup.sh");
+		breaks("kill-host", "node3");
+		await(60).until(() -> node1.stateOf("node3").equals("lost"));
+		try {
+			dockermod(0, "unregister", "node3");
+			for (String now : List.of("2025-01-06 09:00:00", "2025-06-01 03:00:00")) {
+				assertThat(shell("NOW='" + now + "' sh backup.sh 2>&1 || echo status $?"))
+					.contains("lacks wiki_data of the service db", "status 1")
+					.containsPattern("wiki +incomplete");
+			}
+			assertThat(dockermod(0, "problems").out()).containsPattern("backup-failed +wiki");
+			assertThat(shell("restic snapshots")).contains("/volume.burns.node3.tar");
+			shell(page.replaceFirst("(?s).*\n(restic dump [^>]*).*", "$1").replace("notes", "wiki") + ">wiki.tar");
+			dockermod(0, "projects", "remove", "wiki");
+			dockermod(0, "restore", tar(), "--start");
+			assertThat(sh("db", "cat /data/file")).isEqualTo("rows");
+			dockermod(0, "backup", "wiki", "--live", "-o", tar() + ".2");
+		}
+		finally {
+			lab.run("start-host", "node3");
+			await(60).until(() -> node1.send("POST", "/cluster/nodes/node3/register").status() < 300);
+		}
+	}
+
+	@Test
+	void removedContainerMakesABackupIncompleteOnlyIfItsDataIsMissing() throws IOException {
+		Path outside = this.folder.resolve("outside");
+		deploy("node2", """
+				services:
+				  stateless: {image: busybox, IDLE}
+				  named: {image: busybox, IDLE, volumes: ['data:/data']}
+				  folder: {image: busybox, IDLE, volumes: ['%s:/data']}
+				  anonymous: {image: busybox, IDLE, scale: 2, volumes: [/data]}
+				volumes: {data: {}}
+				""".formatted(outside));
+		docker("rm -f wiki-stateless-1 wiki-named-1");
+		dockermod(0, "backup", "wiki", "--live", "--dry-run");
+		docker("rm -f wiki-folder-1 wiki-anonymous-2");
+		assertThat(dockermod(4, "backup", "wiki", "--live", "-o", tar()).err())
+			.contains(outside + " of the service folder",
+					"anonymous volumes of the service anonymous, which has 1 of 2")
+			.doesNotContain("stateless", "service named");
+	}
+
+	@Test
+	void backupOfAUserWithoutComposeFilesNamesAMissingDependency() throws IOException {
+		Path wiki = MoveLab.project(this.folder, "wiki", """
+				services:
+				  db: {image: busybox, IDLE, volumes: [/data]}
+				  web: {image: busybox, IDLE, volumes: [/data], depends_on: [db]}
+				""".replace("IDLE", IDLE));
+		done(Person.of(node1, this.folder, "ann", "user")
+			.docker(node1, "compose", "--project-directory", wiki.toString(), "up", "-d"));
+		dockermod(0, "backup", "wiki", "--live", "--dry-run");
+		docker("rm -f wiki-db-1");
+		assertThat(dockermod(4, "backup", "wiki", "--live", "-o", tar()).err())
+			.contains("the service db has no container");
+	}
+
+	private String shell(String script) {
+		return Lab.execute(List.of("sh", "-ec", "cd \"$0\"; . ./backup.env; " + script, this.folder.toString()));
+	}
+
+	private void deploy(String home, String compose) throws IOException {
+		dockermod(0, "deploy", "--on", home, "--from-checkout", "--pull", "never", "--project-directory",
+				MoveLab.project(this.folder, "wiki", compose.replace("IDLE", IDLE)).toString());
+	}
+
+	private String tar() {
+		return this.folder.resolve("wiki.tar").toString();
+	}
+
+	private static String sh(String service, String script) {
+		String name = "wiki-" + service + "-1";
+		return MoveLab.onDaemon(MoveLab.hostOf(name), "exec " + name + " sh -c", script);
+	}
+
+	private static Dockermod dockermod(int status, String... words) {
+		Dockermod command = Dockermod.run(node1, words);
+		assertThat(command.status()).as(command.toString()).isEqualTo(status);
+		return command;
+	}
+
+}
