@@ -19,7 +19,8 @@ import com.deblox.dockermod.core.projects.Project;
 record DeployEndings(DeploySettlement settlement, DeployHistory history, DeployedFiles files, DeployImages images,
 		ProjectContainers containers) {
 
-	private static final DeploySettlement.Outcome NOTHING_TO_SETTLE = new DeploySettlement.Outcome(true, List.of());
+	private static final DeploySettlement.Outcome NOTHING_TO_SETTLE = new DeploySettlement.Outcome(
+			/* isOver= */ true, List.of());
 
 	/** Tries to end the interrupted deploys of a project before its next one. */
 	void settleEarlier(DeployCall call, RunOutput progress) {

@@ -111,7 +111,7 @@ final class DeployHolds {
 				this.places.owners(project, caller)
 					.map((owner) -> HoldScope.project(owner, project.name(), home))
 					.toList(),
-				false);
+				/* reservation= */ false);
 	}
 
 	ProjectChange changeOf(Deploy deploy) {

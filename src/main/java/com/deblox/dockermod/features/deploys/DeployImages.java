@@ -26,6 +26,7 @@ import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.updates.Registries;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -66,6 +67,10 @@ record DeployImages(Cluster cluster, Registries registries, ImageResolver names)
 	boolean isLocal(String image, RequestContext context) {
 		String tag = ImageReference.toTag(this.names.resolve(image, context.caller()));
 		return tag != null && this.registries.isLocal(tag, context);
+	}
+
+	static boolean allowsPull(JsonNode service) {
+		return service.has("image") && !List.of("never", "build").contains(service.path("pull_policy").asString(""));
 	}
 
 	/**

@@ -85,7 +85,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
 		JsonNode service = run.model().entry("services", step.service());
 		String policy = service.path("pull_policy").asString(run.order().images().pull());
-		if (!allowsPull(service) || run.order().images().built().contains(step.service())) {
+		if (!DeployImages.allowsPull(service) || run.order().images().built().contains(step.service())) {
 			return false;
 		}
 		if (image.isMissing()) {
@@ -103,10 +103,6 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 			return false;
 		}
 		return true;
-	}
-
-	static boolean allowsPull(JsonNode service) {
-		return service.has("image") && !List.of("never", "build").contains(service.path("pull_policy").asString(""));
 	}
 
 	/** Whether a {@code pull_policy} asks for an image that the cluster has. */

@@ -47,7 +47,7 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 	private void reportImage(String image, JsonNode settings) {
 		DeployOrder.Images wanted = this.plan.order().images();
 		boolean isBuilt = wanted.built().stream().map(this.plan.model()::imageOf).anyMatch(image::equals);
-		boolean isPulled = !wanted.pull().equals("never") && DeployPulls.allowsPull(settings);
+		boolean isPulled = !wanted.pull().equals("never") && DeployImages.allowsPull(settings);
 		if (!isBuilt && !isPulled && this.images.find(image, this.context).isMissing()) {
 			this.plan.findings()
 				.object("No available host has the image " + image

@@ -46,6 +46,11 @@ record Obstacle(String reason, String remedy) {
 				: findData(service, image).or(() -> findOther(service, image, replicas));
 	}
 
+	/** Finds the first obstacle of a service that has no containers yet. */
+	static Optional<Obstacle> findOfNew(JsonNode service, ImageDetails image) {
+		return find(service, image, List.of(), /* shares= */ false);
+	}
+
 	/**
 	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
 	 * not run both replicas.
@@ -166,7 +171,15 @@ record Obstacle(String reason, String remedy) {
 	 * @param isDown whether all replicas stop at once
 	 */
 	String describe(boolean isDown) {
-		return (isDown ? "It has downtime" : "Its old replicas stop first") + ", because " + this.reason
+		return isDown ? describeDowntime() : explain("Its old replicas stop first");
+	}
+
+	String describeDowntime() {
+		return explain("It has downtime");
+	}
+
+	private String explain(String effect) {
+		return effect + ", because " + this.reason
 				+ (this.remedy.isEmpty() ? "." : ". To avoid that, " + this.remedy + ".");
 	}
 

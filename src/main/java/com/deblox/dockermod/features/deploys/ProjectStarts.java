@@ -124,8 +124,8 @@ public final class ProjectStarts {
 
 	private DeployOrder read(ProjectId project, Map<String, String> images, RequestContext context) {
 		OpenedProject opened = this.projects.open(project, List.of(), context);
-		return this.orders.apply(project,
-				new ProjectDraft(opened.files(), opened.versions(), opened.onHost(), false, false), images, context);
+		return this.orders.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
+				/* recreate= */ false, /* accept= */ false), images, context);
 	}
 
 }

@@ -81,7 +81,7 @@ class ProjectsController {
 		StreamedResponse.send(request, response,
 				this.projects.awaitTurn(target(name, node, request),
 						rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)),
-				null, true);
+				null, /* endless= */ true);
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
@@ -148,7 +148,7 @@ class ProjectsController {
 	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()),
-				null, false);
+				null, /* endless= */ false);
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {

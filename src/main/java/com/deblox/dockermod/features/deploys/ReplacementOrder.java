@@ -59,9 +59,9 @@ record ReplacementOrder(ComposeModel model, Map<String, DeployStep> steps, Map<S
 		List<ContainerSummary> replicas = this.existing.getOrDefault(step.service(), List.of());
 		UpdateConfig config = UpdateConfig.of(service);
 		String clients = findClients(step.service());
-		boolean isDown = config.groupSize(false) >= step.containers();
+		boolean isDown = config.groupSize(Order.STOP_FIRST) >= step.containers();
 		Optional<String> obstacle = Obstacle.findHandover(this.model, step.service(), replicas)
-			.map((one) -> one.describe(true))
+			.map(Obstacle::describeDowntime)
 			.or(() -> Obstacle.find(service, image, replicas, shares).map((one) -> one.describe(isDown)));
 		// Docker gives a new container the address that has just become free, as after
 		// compose's own recreate

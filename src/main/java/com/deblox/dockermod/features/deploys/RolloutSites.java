@@ -72,7 +72,7 @@ final class RolloutSites {
 			JsonNode service = this.model.entry("services", name);
 			return this.routes.shareAddress(domains, ComposeModel.text(service.path("labels").path(Labels.DOMAIN)))
 					&& !service.has("container_name")
-					&& Obstacle.find(service, this.fresh.plannedImage(name), List.of(), false).isEmpty();
+					&& Obstacle.findOfNew(service, this.fresh.plannedImage(name)).isEmpty();
 		}).findFirst().map((name) -> new Renamed(replicas, name, expectSuccessors(dropped)));
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -125,10 +126,12 @@ final class ServiceRollout {
 
 	private void replace(List<ContainerDetails> replicas, boolean startsFirst) {
 		UpdateConfig config = UpdateConfig.of(this.service);
+		// a step has no order if no replica runs, and then all can change at once
+		int size = this.step.limited() ? 1
+				: config.groupSize(Objects.requireNonNullElse(this.step.order(), DeployStep.Order.START_FIRST));
 		boolean isFirst = true;
 		for (List<ContainerDetails> group : replicas.stream()
-			.gather(Gatherers.windowFixed(Math.min(replicas.size() + 1,
-					this.step.limited() ? 1 : config.groupSize(startsFirst || this.step.order() == null))))
+			.gather(Gatherers.windowFixed(Math.min(replicas.size() + 1, size)))
 			.toList()) {
 			this.client.pause(isFirst ? Duration.ZERO : config.delay());
 			isFirst = false;

@@ -44,7 +44,8 @@ record UpdateConfig(DeployStep.@Nullable Order order, int parallelism, Duration 
 	 * Returns how many replicas to replace at once. The default is all if the new ones
 	 * start first, and otherwise one.
 	 */
-	int groupSize(boolean startsFirst) {
+	int groupSize(DeployStep.Order chosen) {
+		boolean startsFirst = chosen == DeployStep.Order.START_FIRST;
 		return (this.parallelism > 0) ? this.parallelism
 				: (this.parallelism == 0 || startsFirst) ? Integer.MAX_VALUE : 1;
 	}
