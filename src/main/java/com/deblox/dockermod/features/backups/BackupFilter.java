@@ -24,7 +24,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -92,8 +92,7 @@ public final class BackupFilter implements EngineFilter {
 				.checkFreeOf(ProjectChange.Kind.RESTORE, ProjectChange.of(ProjectChange.Kind.BACKUP, request.context(),
 						plan.scopes(services.scopes(), List.of())));
 		}
-		return plan.summary(host, services.placement()::isShared, services.images(), services.projectBackups(), toStop,
-				held);
+		return plan.summary(host, services.placement()::isShared, services.images(), services.catalog(), toStop, held);
 	}
 
 	private EngineResponse backup(EngineRequest request) {
@@ -127,14 +126,14 @@ public final class BackupFilter implements EngineFilter {
 
 	/** The services that the filter needs. */
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
-			ToolContainers toolContainers, Projects projects, ProjectBackups projectBackups, BackupImages images,
-			Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots, SecretStore secrets,
-			BackupProperties properties, RestoreCheck restoreCheck) {
+			ToolContainers toolContainers, Projects projects, ProjectCatalog catalog, ProjectBackups projectBackups,
+			BackupImages images, Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots,
+			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck) {
 
 		/** An older node asks for no dumps, because it would not list them all. */
 		BackupPlan plan(EngineRequest request) {
 			return BackupPlan.of(self(), orderOf(request), request.flag(BackupTrailer.DUMPS), this.projects,
-					this.projectBackups);
+					this.catalog);
 		}
 
 		DataHost self() {

@@ -19,7 +19,7 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
 import com.deblox.dockermod.core.index.VolumeStorage;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -71,7 +71,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	 */
 	static final String COPY = ".copy";
 
-	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectBackups files) {
+	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
 		MoveSelection selection = MoveSelection.ofBackup(self, order);
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));
@@ -196,10 +196,10 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return manifest;
 	}
 
-	Summary summary(DataHost self, Predicate<String> isShared, BackupImages images, ProjectBackups projects,
+	Summary summary(DataHost self, Predicate<String> isShared, BackupImages images, ProjectCatalog projects,
 			List<ContainerDetails> toStop, List<HoldScope> holds) {
 		SavedProject project = this.selection.isProject()
-				? projects.save(this.selection.order().name(), this.selection.owner()) : null;
+				? projects.filesOf(this.selection.order().name(), this.selection.owner()) : null;
 		Map<String, String> sources = new TreeMap<>();
 		volumes().forEach((volume) -> sources.put(volume.name(), HostVolumes.hasProjectFiles(volume) ? Summary.READ_ONLY
 				: HostVolumes.isShared(volume) ? VolumeStorage.of(volume.json()).toString() : self.name().value()));

@@ -15,7 +15,8 @@ import org.springframework.util.function.SingletonSupplier;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(BackupProperties.class)
 @Import({ BackupSubjects.class, BackupsController.class, BackupFilter.Services.class, BackupImages.class,
-		BackupJournals.class, Backups.class, ExpectedData.class, RestoreCheck.class, Restores.class })
+		BackupJournals.class, Backups.class, ExpectedData.class, RestoreCheck.class, Restores.class,
+		ProjectBackups.class })
 class BackupsConfiguration {
 
 	@Bean

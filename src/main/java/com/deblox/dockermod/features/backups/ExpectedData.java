@@ -19,7 +19,7 @@ import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HostPaths;
@@ -34,8 +34,8 @@ import tools.jackson.databind.JsonNode;
  * Finds the data that a project should have, and that its backup lacks. The hosts find
  * data through the containers, so they miss that of a service whose containers are gone.
  */
-record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHosts hosts, ProjectBackups projects,
-		BackupImages images, SecretStore secrets) {
+record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHosts hosts, ProjectCatalog catalog,
+		ProjectBackups projects, BackupImages images, SecretStore secrets) {
 
 	/** Returns an error for each service whose data is missing, or can be. */
 	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
@@ -61,12 +61,12 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 						.map((one) -> one.labels().getOrDefault(Labels.SERVICE, "")))
 			.toList();
 		ProjectId id = new ProjectId(order.name(), Objects.toString(member.owner(), ""), member.home().value());
-		Map<String, Integer> deployed = this.projects.lastDeployed(id);
+		Map<String, Integer> deployed = this.catalog.lastDeployed(id);
 		SavedProject files = plans.values()
 			.stream()
 			.flatMap((plan) -> Stream.ofNullable(plan.project()))
 			.findFirst()
-			.orElseGet(() -> this.projects.stored(id));
+			.orElseGet(() -> this.catalog.stored(id));
 		ComposeModel model = (files != null) ? read(files, context) : null;
 		if (files == null || model == null) {
 			return findWithoutFiles(member, id, deployed.keySet(), replicas, plans.keySet());

@@ -253,7 +253,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 			.open(trees.entrySet().stream().flatMap((tree) -> Stream.of(tree.getKey(), tree.getValue())).toList(),
 					"regroup")
 			.text();
-		this.services.projectBackups().forgetCopy(this.name);
+		this.services.catalog().forget(this.name);
 		shareSecrets(caller, warn);
 	}
 

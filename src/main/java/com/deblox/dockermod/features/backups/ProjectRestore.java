@@ -26,7 +26,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -212,7 +212,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 					.findFirst()
 					.orElseThrow(() -> DataHost.refusal("The compose files do not start " + had.name()));
 				dumps.load(dump, row.id(),
-						this.services.hosts().open(ProjectBackups.nodeOf(row), RequestContext.ofNode()));
+						this.services.hosts().open(ProjectCatalog.nodeOf(row), RequestContext.ofNode()));
 			}));
 	}
 
@@ -279,9 +279,9 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			.toList();
 		rows.forEach(
 				(row) -> this.services.restoreCheck()
-					.foldersElsewhere(row, ProjectBackups.nodeOf(row))
+					.foldersElsewhere(row, ProjectCatalog.nodeOf(row))
 					.filter((path) -> UnixPaths.isIn(path, written.folders()))
-					.forEach((path) -> fail.accept(row.name() + " has started on " + ProjectBackups.nodeOf(row)
+					.forEach((path) -> fail.accept(row.name() + " has started on " + ProjectCatalog.nodeOf(row)
 							+ ", and its " + path + " is restored on " + this.self.name()
 							+ ": change its affinities, or copy that folder.")));
 		for (SavedContainer container : this.containers) {

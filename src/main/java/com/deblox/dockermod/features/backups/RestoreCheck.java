@@ -28,7 +28,6 @@ import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.placement.PullPolicy;
 import com.deblox.dockermod.features.compose.ComposeModel;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;

@@ -223,8 +223,10 @@ final class DeployRollback {
 				this.unwell.add(one.name() + ", which has ended meanwhile");
 				return;
 			}
-			this.retirement.resume(new Retirement.Retiree(one.id(), one.name(), true, null),
-					findByName(one).orElseThrow().overlaps(), (id) -> start(one, one.name(), false));
+			this.retirement.resume(
+					new Retirement.Retiree(one.id(), one.name(), /* runs= */ true, null),
+					findByName(one).orElseThrow().overlaps(),
+					(id) -> start(one, one.name(), /* mustBeWell= */ false));
 		}
 	}
 
@@ -269,7 +271,7 @@ final class DeployRollback {
 			.withoutReplicas(created.stream().filter(ContainerDetails::isWell).toList(),
 					() -> Concurrently.forEach(created, (one) -> attempt(one.name(), () -> {
 						this.retirement.retire(one.id());
-						this.client.remove(one.id(), true);
+						this.client.remove(one.id(), /* withVolumes= */ true);
 						this.removed.add(one.id());
 						this.progress.print(one.name(), "Removed the new one");
 					})));

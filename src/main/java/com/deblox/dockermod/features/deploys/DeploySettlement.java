@@ -62,7 +62,7 @@ record DeploySettlement(ProjectContainers containers, DeployHistory history, Dep
 			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress, occasion);
 		}
 		catch (DaemonError | EngineException ex) {
-			return new Outcome(false, List.of(deploy.project().name() + ": " + ex.getMessage()));
+			return new Outcome(/* isOver= */ false, List.of(deploy.project().name() + ": " + ex.getMessage()));
 		}
 	}
 

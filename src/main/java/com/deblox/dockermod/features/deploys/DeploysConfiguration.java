@@ -5,6 +5,7 @@ import java.time.Clock;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.server.security.RoleRights;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,7 +14,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({ ProjectsController.class, BlobsController.class, DeploySnapshots.class, FolderMounts.class,
 		SnapshotUpkeep.class, ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class,
-		ProjectBackups.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
+		ProjectCatalog.class, ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class,
 		DeployImages.class, DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class,
 		Rollouts.class, WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class,
 		DeployTurns.class, DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class,

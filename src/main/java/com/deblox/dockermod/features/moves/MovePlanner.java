@@ -35,7 +35,7 @@ import com.deblox.dockermod.core.placement.PortFilter;
 import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.recreation.TakenNames;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -52,7 +52,7 @@ import org.springframework.util.unit.DataSize;
  * @param index shows the parts of a project on other hosts
  * @param isShared whether all hosts share a folder
  */
-record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectBackups files,
+record MovePlanner(DataHosts hosts, Placement placement, ContainerIndex index, Projects projects, ProjectCatalog files,
 		Deploys deploys, SiteRoutes routes, Predicate<String> isShared) {
 
 	private static final int MEASURE_SECONDS = 15;

@@ -7,10 +7,11 @@ import com.deblox.dockermod.core.placement.Placement;
 import com.deblox.dockermod.core.placement.PlacementProperties;
 import com.deblox.dockermod.core.projects.Deploys;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.server.security.RoleRights;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,7 +30,7 @@ class MovesConfiguration {
 
 	@Bean
 	MovePlanner movePlanner(DataHosts hosts, Placement placement, ContainerIndex index, PlacementProperties properties,
-			Projects projects, ProjectBackups files, Deploys deploys, SiteRoutes routes) {
+			Projects projects, ProjectCatalog files, Deploys deploys, SiteRoutes routes) {
 		return new MovePlanner(hosts, placement, index, projects, files, deploys, routes, properties::isShared);
 	}
 

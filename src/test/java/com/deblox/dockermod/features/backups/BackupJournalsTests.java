@@ -29,7 +29,6 @@ import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.holds.TestHolds;
-import com.deblox.dockermod.features.deploys.ProjectBackups;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -42,9 +41,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.util.function.ThrowingSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.function.ThrowingSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -269,9 +269,9 @@ class BackupJournalsTests {
 				return null;
 			}).given(projects).start(any(), any(), any(), any());
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
-			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), projects, images, this.node.holds,
-					this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(), mock(),
-					new BackupProperties(null, Duration.ofHours(1)), mock());
+			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), mock(), projects, images,
+					this.node.holds, this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(),
+					mock(), new BackupProperties(null, Duration.ofHours(1)), mock());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {

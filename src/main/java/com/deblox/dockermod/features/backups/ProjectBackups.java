@@ -1,14 +1,11 @@
-package com.deblox.dockermod.features.deploys;
+package com.deblox.dockermod.features.backups;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -16,7 +13,8 @@ import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
-import com.deblox.dockermod.features.projectfiles.OpenedProject;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -30,120 +28,32 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives a backup the compose files of a project on this host, and makes this host the
- * home of a project that a restore brings back. Only administrators reach it.
+ * Makes this host the home of a project that a restore brings back, and starts it. Only
+ * administrators reach it.
  */
-public final class ProjectBackups {
+final class ProjectBackups {
 
 	private final NodeName self;
 
-	private final Projects projects;
+	private final ProjectCatalog catalog;
 
 	private final ProjectStarts starter;
-
-	private final ProjectContainers containers;
-
-	private final ProjectPlaces places;
 
 	private final ProjectFiles files;
 
 	private final ProjectStore store;
 
-	private final DeployHistory history;
-
-	ProjectBackups(NodeName self, Projects projects, ProjectStarts starter, ProjectContainers containers,
-			ProjectPlaces places, ProjectFiles files, ProjectStore store, DeployHistory history) {
-		this.history = history;
+	ProjectBackups(NodeName self, ProjectCatalog catalog, ProjectStarts starter, ProjectFiles files,
+			ProjectStore store) {
 		this.self = self;
-		this.projects = projects;
+		this.catalog = catalog;
 		this.starter = starter;
-		this.containers = containers;
-		this.places = places;
 		this.files = files;
 		this.store = store;
 	}
 
-	/**
-	 * Returns the files of a project, or {@code null} if neither the cluster nor this
-	 * host has them. A user's project never gets those of the administrators' project
-	 * with the same name.
-	 * @param owner the owner of its containers, or an empty string
-	 */
-	public @Nullable SavedProject save(String name, String owner) {
-		ProjectId project = new ProjectId(name, owner, this.places.homeOfPart(name, this.self));
-		if (!owner.isEmpty()) {
-			return saved(find(project, Set.of()));
-		}
-		this.projects.followFailover(project, RequestContext.ofNode());
-		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
-				: null;
-		return (onHost != null) ? onHost : saved(this.store.find(project));
-	}
-
-	/** Returns the cluster's copy of the files at a home, which can be gone. */
-	public @Nullable SavedProject stored(ProjectId project) {
-		return saved(this.store.find(project));
-	}
-
-	/**
-	 * Returns the services that the last deploy has left, each with the number of its
-	 * replicas that had anonymous volumes.
-	 */
-	public Map<String, Integer> lastDeployed(ProjectId project) {
-		Map<String, Integer> services = new TreeMap<>();
-		this.history.of(project).stream().findFirst().ifPresent((last) -> {
-			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
-				.forEach((name) -> services.put(name, 0));
-			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
-		});
-		return services;
-	}
-
-	/**
-	 * Returns the paths of the files that compose reads for an administrator's project.
-	 */
-	public List<String> pathsOf(String name) {
-		SavedProject saved = save(name, "");
-		return (saved != null) ? saved.files().keySet().stream().map(saved::pathOf).toList() : List.of();
-	}
-
-	private static @Nullable SavedProject saved(@Nullable StoredProject stored) {
-		return (stored != null)
-				? new SavedProject(stored.project().name(), stored.project().owner(), stored.layout(), stored.files())
-				: null;
-	}
-
-	private @Nullable SavedProject readFolder(ProjectId project, RequestContext context) {
-		ProjectLayout layout = this.files.layout(project, this.containers.list(project, context));
-		try {
-			OpenedProject opened = this.files.open(project, layout, List.of(), context);
-			return opened.onHost() ? new SavedProject(project.name(), "", layout, opened.files()) : null;
-		}
-		catch (EngineException ex) {
-			// the backup still gets a file that is too large or no text, because it
-			// archives the whole folder
-			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
-				throw ex;
-			}
-			return null;
-		}
-	}
-
-	/**
-	 * Finds the stored files of a project: those of its home, or else the newest of any
-	 * home that is not in {@code others}.
-	 */
-	private @Nullable StoredProject find(ProjectId project, Set<String> others) {
-		return this.store.of(project.owner())
-			.stream()
-			.filter((stored) -> stored.project().name().equals(project.name())
-					&& !others.contains(stored.project().node()))
-			.min(Comparator.comparing((stored) -> !stored.project().equals(project)))
-			.orElse(null);
-	}
-
 	/** Refuses a project that this host could not start after its restore. */
-	public void checkStart(SavedProject saved) {
+	void checkStart(SavedProject saved) {
 		ProjectId project = here(saved);
 		if (!saved.owner().isEmpty()) {
 			throw refusal(
@@ -151,18 +61,18 @@ public final class ProjectBackups {
 							+ "restore it without --start, and ask the owner to run 'dockermod projects apply "
 							+ saved.name() + "'");
 		}
-		List<String> hosts = this.places.hosts(saved.name(), RequestContext.ofNode().caller());
+		List<String> hosts = this.catalog.hostsOf(saved.name());
 		if (!hosts.isEmpty()) {
 			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
 					+ ": remove them, unregister a host that is gone for good, or restore without --start");
 		}
-		Set<String> others = this.places.otherHomes(project);
+		Set<String> others = this.catalog.otherHomes(project);
 		if (!others.isEmpty()) {
 			throw refusal(saved.name() + " still has volumes on " + String.join(", ", new TreeSet<>(others))
 					+ ", and would start without them on " + this.self
 					+ ": to restore it beside them, name that node after the file");
 		}
-		Map<String, String> files = merge(saved, find(project, others));
+		Map<String, String> files = merge(saved, this.catalog.find(project, others));
 		ProjectDraft.check(files);
 		this.store.checkRoom(project, saved.layout(), files, List.of());
 		this.starter.checkInstalled();
@@ -177,10 +87,10 @@ public final class ProjectBackups {
 	 * has a home elsewhere. The files of the backup replace those of the cluster if the
 	 * restore starts the project, or if the project has them in its folder.
 	 */
-	public void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
+	void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
 		ProjectId project = here(saved);
-		Set<String> others = this.places.otherHomes(project);
-		StoredProject stored = find(project, others);
+		Set<String> others = this.catalog.otherHomes(project);
+		StoredProject stored = this.catalog.find(project, others);
 		boolean moves = stored != null && !stored.project().equals(project);
 		if (!starts && (!others.isEmpty() || (!moves && saved.layout().hasFilesOnHost()))) {
 			return;
@@ -194,7 +104,7 @@ public final class ProjectBackups {
 							: ". It keeps them. Those of the backup are in its manifest.json."));
 		}
 		if (stored != null && moves) {
-			this.projects.moved(stored.project(), this.self);
+			this.catalog.moveHere(stored.project());
 		}
 		if (prefersSaved
 				&& !this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller())) {
@@ -231,7 +141,7 @@ public final class ProjectBackups {
 	 * @param warn gets the warnings of the check, such as of a variable without a value
 	 * @throws EngineException if they do not
 	 */
-	public void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
+	void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
 		this.starter.start(here(saved), images, context, warn);
 	}
 
@@ -239,13 +149,13 @@ public final class ProjectBackups {
 	 * Starts only some services of an adopted project, and lets the caller work on their
 	 * containers. After a failure, the project has no containers.
 	 */
-	public void startOnly(SavedProject saved, Set<String> services, Map<String, String> images, RequestContext context,
+	void startOnly(SavedProject saved, Set<String> services, Map<String, String> images, RequestContext context,
 			Consumer<List<ContainerSummary>> work) {
 		this.starter.startOnly(here(saved), services, images, context, work);
 	}
 
 	/** Lets compose read a saved project, with placeholders for some secrets. */
-	public ObjectNode parse(SavedProject saved, Map<String, Secret> secrets, RequestContext context) {
+	ObjectNode parse(SavedProject saved, Map<String, Secret> secrets, RequestContext context) {
 		return this.starter.parse(here(saved), saved, secrets, context);
 	}
 
@@ -254,7 +164,7 @@ public final class ProjectBackups {
 	 * @param marker the file by which the files of an earlier copy are known
 	 * @throws EngineException if a project of that name has other files
 	 */
-	public ProjectLayout layoutOfCopy(String name, String marker) {
+	ProjectLayout layoutOfCopy(String name, String marker) {
 		ProjectId project = new ProjectId(name, "", this.self.value());
 		if (this.store.of("")
 			.stream()
@@ -264,28 +174,9 @@ public final class ProjectBackups {
 		return this.files.layout(project, Map.of()).withoutFiles();
 	}
 
-	/** Deletes the files and the history of an earlier copy. */
-	public void forgetCopy(String name) {
-		RequestContext context = RequestContext.ofNode();
-		this.store.of("")
-			.stream()
-			.map(StoredProject::project)
-			.filter((project) -> project.name().equals(name))
-			.forEach((project) -> this.projects.deleteFiles(new Projects.Target(name, project.node(), context)));
-	}
-
-	/** Returns the host of a container that this class has listed. */
-	public static NodeName nodeOf(ContainerSummary row) {
-		return ProjectContainers.nodeOf(row);
-	}
-
 	/** Asks the daemons for the containers of an adopted project. */
-	public List<ContainerSummary> containersOf(SavedProject saved) {
-		return this.containers.list(here(saved), RequestContext.ofNode())
-			.values()
-			.stream()
-			.flatMap(List::stream)
-			.toList();
+	List<ContainerSummary> containersOf(SavedProject saved) {
+		return this.catalog.containersOf(here(saved));
 	}
 
 	/**

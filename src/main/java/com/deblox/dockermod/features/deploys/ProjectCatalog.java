@@ -1,0 +1,172 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.projectfiles.OpenedProject;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells other features where a project is, and which files it has. It checks no role, so
+ * only administrators may reach it.
+ */
+public final class ProjectCatalog {
+
+	private final NodeName self;
+
+	private final Projects projects;
+
+	private final ProjectContainers containers;
+
+	private final ProjectPlaces places;
+
+	private final ProjectFiles files;
+
+	private final ProjectStore store;
+
+	private final DeployHistory history;
+
+	ProjectCatalog(NodeName self, Projects projects, ProjectContainers containers, ProjectPlaces places,
+			ProjectFiles files, ProjectStore store, DeployHistory history) {
+		this.self = self;
+		this.projects = projects;
+		this.containers = containers;
+		this.places = places;
+		this.files = files;
+		this.store = store;
+		this.history = history;
+	}
+
+	/**
+	 * Returns the files of a project, or {@code null} if neither the cluster nor this
+	 * host has them. A user's project never gets those of the administrators' project
+	 * with the same name.
+	 * @param owner the owner of its containers, or an empty string
+	 */
+	public @Nullable SavedProject filesOf(String name, String owner) {
+		ProjectId project = new ProjectId(name, owner, this.places.homeOfPart(name, this.self));
+		if (!owner.isEmpty()) {
+			return saved(find(project, Set.of()));
+		}
+		this.projects.followFailover(project, RequestContext.ofNode());
+		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
+				: null;
+		return (onHost != null) ? onHost : saved(this.store.find(project));
+	}
+
+	/** Returns the cluster's copy of the files at a home, which can be gone. */
+	public @Nullable SavedProject stored(ProjectId project) {
+		return saved(this.store.find(project));
+	}
+
+	/**
+	 * Returns the services that the last deploy has left, each with the number of its
+	 * replicas that had anonymous volumes.
+	 */
+	public Map<String, Integer> lastDeployed(ProjectId project) {
+		Map<String, Integer> services = new TreeMap<>();
+		this.history.of(project).stream().findFirst().ifPresent((last) -> {
+			Stream.concat(last.images().keySet().stream(), last.waiting().stream())
+				.forEach((name) -> services.put(name, 0));
+			last.described().services().forEach((name, service) -> services.put(name, service.volumes().size()));
+		});
+		return services;
+	}
+
+	/**
+	 * Returns the paths of the files that compose reads for an administrator's project.
+	 */
+	public List<String> pathsOf(String name) {
+		SavedProject saved = filesOf(name, "");
+		return (saved != null) ? saved.files().keySet().stream().map(saved::pathOf).toList() : List.of();
+	}
+
+	private static @Nullable SavedProject saved(@Nullable StoredProject stored) {
+		return (stored != null)
+				? new SavedProject(stored.project().name(), stored.project().owner(), stored.layout(), stored.files())
+				: null;
+	}
+
+	private @Nullable SavedProject readFolder(ProjectId project, RequestContext context) {
+		ProjectLayout layout = this.files.layout(project, this.containers.list(project, context));
+		try {
+			OpenedProject opened = this.files.open(project, layout, List.of(), context);
+			return opened.onHost() ? new SavedProject(project.name(), "", layout, opened.files()) : null;
+		}
+		catch (EngineException ex) {
+			// a backup still gets a file that is too large or no text, because it
+			// archives the whole folder
+			if (ex.errorCode() != ErrorCode.TOO_LARGE && ex.errorCode() != ErrorCode.CONFLICT) {
+				throw ex;
+			}
+			return null;
+		}
+	}
+
+	/**
+	 * Finds the stored files of a project: those of its home, or else the newest of any
+	 * home that is not in {@code others}.
+	 */
+	public @Nullable StoredProject find(ProjectId project, Set<String> others) {
+		return this.store.of(project.owner())
+			.stream()
+			.filter((stored) -> stored.project().name().equals(project.name())
+					&& !others.contains(stored.project().node()))
+			.min(Comparator.comparing((stored) -> !stored.project().equals(project)))
+			.orElse(null);
+	}
+
+	/** Returns the host of a container that this class has listed. */
+	public static NodeName nodeOf(ContainerSummary row) {
+		return ProjectContainers.nodeOf(row);
+	}
+
+	/** Asks the daemons for the containers of a project. */
+	public List<ContainerSummary> containersOf(ProjectId project) {
+		return ProjectContainers.rowsOf(this.containers.list(project, RequestContext.ofNode()));
+	}
+
+	/** Returns the hosts that have containers of any project with a name, sorted. */
+	public List<String> hostsOf(String name) {
+		return this.places.hosts(name, RequestContext.ofNode().caller());
+	}
+
+	/** Returns the other homes at which a project's name has containers or volumes. */
+	public Set<String> otherHomes(ProjectId project) {
+		return this.places.otherHomes(project);
+	}
+
+	/** Makes this host the home of a project's stored files and of its history. */
+	public void moveHere(ProjectId project) {
+		this.projects.moved(project, this.self);
+	}
+
+	/**
+	 * Deletes the stored files and the history of the administrators' projects with a
+	 * name.
+	 */
+	public void forget(String name) {
+		RequestContext context = RequestContext.ofNode();
+		this.store.of("")
+			.stream()
+			.map(StoredProject::project)
+			.filter((project) -> project.name().equals(name))
+			.forEach((project) -> this.projects.deleteFiles(new Projects.Target(name, project.node(), context)));
+	}
+
+}
