@@ -16,6 +16,8 @@ public final class AwaitilityDefaults implements BeforeAllCallback {
 		// the threads of a killed member throw exceptions
 		Awaitility.doNotCatchUncaughtExceptionsByDefault();
 		Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
+		// the default waits 100 ms before each check, also before the first one
+		Awaitility.setDefaultPollInterval((polls, previous) -> Duration.ofMillis(Math.min(10L * polls, 100)));
 	}
 
 }
