@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.time.Duration;
 
 import com.deblox.dockermod.base.settings.WrongSettingException;
+import com.deblox.dockermod.features.helpers.HelperCommand;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -21,6 +22,10 @@ record BackupProperties(@Nullable Duration maxAge, @DefaultValue("2h") Duration 
 	BackupProperties {
 		check("max-age", maxAge);
 		check("dump-time", dumpTime);
+	}
+
+	HelperCommand.Limit dumpLimit() {
+		return new HelperCommand.Limit(this.dumpTime, "dockermod.backups.dump-time");
 	}
 
 	private static void check(String name, @Nullable Duration time) {

@@ -82,7 +82,7 @@ final class DumpFiles {
 	}
 
 	private void follow(HelperCommand command, Runnable onAbort) {
-		command.within(this.services.properties().dumpTime()).onAbort(onAbort);
+		command.within(this.services.properties().dumpLimit()).onAbort(onAbort);
 		this.output = command;
 		if (this.isClosed) {
 			command.close();

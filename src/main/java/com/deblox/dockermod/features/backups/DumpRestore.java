@@ -1,6 +1,5 @@
 package com.deblox.dockermod.features.backups;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -94,7 +93,7 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 			throw DataHost.refusal(container.name() + " has started on " + host.name()
 					+ ", where its folders can have data: name that node after the file");
 		}
-		Duration limit = this.services.properties().dumpTime();
+		HelperCommand.Limit limit = this.services.properties().dumpLimit();
 		try (HelperCommand pieces = this.unpacked.open(List.of(dump.tree()), "dump").within(limit)) {
 			new HelperCommand(host, id, true, Dump.words(command), "The load of the dump into " + container.name())
 				.within(limit)

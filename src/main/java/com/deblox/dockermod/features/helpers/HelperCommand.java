@@ -88,7 +88,7 @@ public final class HelperCommand extends ProducedStream {
 	private final @Nullable String title;
 
 	/** Takes the place of {@link #SILENCE}, if it is set. */
-	private volatile @Nullable Duration limit;
+	private volatile @Nullable Limit limit;
 
 	HelperCommand(DataHost host, String container, boolean hasInput, List<String> arguments) {
 		this(host, container, hasInput, arguments, null);
@@ -133,7 +133,7 @@ public final class HelperCommand extends ProducedStream {
 	}
 
 	/** Lets the command be silent, and aborts it after some time in all. */
-	public HelperCommand within(Duration limit) {
+	public HelperCommand within(Limit limit) {
 		this.limit = limit;
 		return this;
 	}
@@ -143,11 +143,11 @@ public final class HelperCommand extends ProducedStream {
 		try {
 			while (!this.closed.await(WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
 				this.host.check().run();
-				Duration limit = this.limit;
-				if (limit != null && System.nanoTime() - began > limit.toNanos()) {
+				Limit limit = this.limit;
+				if (limit != null && System.nanoTime() - began > limit.time().toNanos()) {
 					throw new EngineException(ErrorCode.TIMEOUT, this.host.name(),
-							Objects.requireNonNullElse(this.title, "The load of a dump") + " has not ended after "
-									+ limit.toMinutes() + " minutes: raise dockermod.backups.dump-time on "
+							Objects.requireNonNullElse(this.title, "The copy") + " has not ended after "
+									+ limit.time().toMinutes() + " minutes: raise " + limit.setting() + " on "
 									+ this.host.name() + " if it needs longer");
 				}
 				if (limit == null && System.nanoTime() - this.lastByte > SILENCE.toNanos()) {
@@ -321,6 +321,10 @@ public final class HelperCommand extends ProducedStream {
 	public void close() {
 		this.closed.countDown();
 		this.response.close();
+	}
+
+	/** The longest time for a command, and the setting that raises it. */
+	public record Limit(Duration time, String setting) {
 	}
 
 }
