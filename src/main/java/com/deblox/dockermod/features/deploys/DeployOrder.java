@@ -6,9 +6,14 @@ import java.util.Set;
 
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.FolderChange;
+import com.deblox.dockermod.features.projectfiles.FolderUse;
 import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -18,11 +23,9 @@ import tools.jackson.databind.node.MissingNode;
  * rollback.
  *
  * @param layout where the project will be
- * @param sent what a deploy or a rollback replaces, or {@code null} for an apply, whose
- * client has opened the project
  * @param rollbackTo the number of the deploy whose files these are, or {@code null}
  */
-record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, @Nullable SentFiles sent,
+record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, Files files,
 		@Nullable Long rollbackTo, Extras extras) {
 
 	static DeployOrder apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
@@ -38,7 +41,9 @@ record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Imag
 			@Nullable Long rollbackTo) {
 		JsonNode none = MissingNode.getInstance();
 		return new DeployOrder(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
-				Images.missing(pinned, none), null, rollbackTo, Extras.of(none));
+				Images.missing(pinned, none),
+				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
+				Extras.of(none));
 	}
 
 	/**
@@ -48,9 +53,36 @@ record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Imag
 		return this.draft.onHost();
 	}
 
-	/** Returns the host's texts that a deploy or a rollback replaces. */
-	Map<String, String> replacedTexts(ComposeModel model) {
-		return (this.sent != null) ? this.sent.replaced(model) : Map.of();
+	DeployOptions options() {
+		return this.files.wanted().options();
+	}
+
+	FolderChange change(ComposeModel model) {
+		Set<String> services = model.services().keySet();
+		List<String> texts = services.stream()
+			.flatMap((service) -> model.versions(service, this.draft.files()).keySet().stream())
+			.distinct()
+			.toList();
+		FolderUse use = new FolderUse(model.folder(), services.stream().flatMap(model::sourcesOf).toList(),
+				model.writtenPaths(), texts);
+		return new FolderChange(this.origin, this.files.wanted(), this.files.last(), this.files.host(), use,
+				model::isSecret);
+	}
+
+	/**
+	 * The sides of a {@link FolderChange}. An apply has only the first, because its
+	 * client has seen the others.
+	 *
+	 * @param findings those of the search for the folder and its settings
+	 */
+	record Files(ProjectTree wanted, ProjectTree last, Map<String, String> host, Findings findings) {
+
+		/** Leaves out the texts, which can hold secrets. */
+		@Override
+		public String toString() {
+			return this.wanted.toString();
+		}
+
 	}
 
 	/**
@@ -59,13 +91,16 @@ record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Imag
 	 * @param commit the git commit of the client's folder, or an empty string
 	 * @param sparesData whether an unchanged database keeps its image
 	 * @param skipped the jobs that do not run
+	 * @param model the digests of the settings, as the client's compose has read them
+	 * @param data the folders that the client takes for data, and does not send
 	 */
-	record Extras(String commit, boolean sparesData, List<String> skipped) {
+	record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data) {
 
 		static Extras of(JsonNode request) {
 			String commit = request.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
-					request.at("/options/sparesData").asBoolean(false), DockerFormat.texts(request.path("skip")));
+					request.at("/options/sparesData").asBoolean(false), DockerFormat.texts(request.path("skip")),
+					request.at("/options/model"), request.at("/options/data"));
 		}
 
 	}

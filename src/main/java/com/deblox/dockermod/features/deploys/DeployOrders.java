@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -22,7 +23,10 @@ import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +36,7 @@ import tools.jackson.databind.JsonNode;
  * belong. A project keeps its folder, because relative paths lead to its data.
  */
 record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHistory history, DeployImages images,
-		DeploySnapshots snapshots) {
+		Snapshots snapshots) {
 
 	private static final List<String> OF_DEPLOY = List.of("files", "options", "folder", "pull", "built", "logins",
 			"recreate", "accept");
@@ -64,11 +68,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		Map<String, String> before = (stored != null && !ProjectDraft.flag(json, "recreate")) ? stored.files()
 				: Map.of();
 		DeployOptions options = DeployOptions.of(texts).keepModes(texts, before);
-		Findings findings = new Findings();
-		Place place = locate(project, texts, json, findings, context);
+
+		Place place = locate(project, stored, texts, json, context);
 		// the owners in the own folder count, because a rollback writes them
-		options = (options.snapshots().isEmpty() || place.isSame()) ? options
-				: this.snapshots.keepLike(project, options, before);
+		options = (options.snapshots().isEmpty() || (place.kind() == Kind.OF_CLIENT)) ? options
+				: keepLike(project, options, before);
 		texts.put(DeployOptions.FILE, options.toJson());
 		ProjectDraft.check(texts);
 		String pull = json.path("pull").asString("always");
@@ -76,11 +80,28 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			throw BadRequests
 				.badRequest("The field \"pull\" is " + BadRequests.shown(pull) + ": use always, missing or never");
 		}
-		return order(project, texts, json, place, findings,
+		return order(place, texts, json,
 				new DeployOrder.Images(pull,
 						json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()),
 						Map.of(), json.path("logins")),
 				null, context);
+	}
+
+	/**
+	 * Keeps each stored snapshot from which the new one differs only in owner and umask,
+	 * as {@link DeployOptions#keepModes} does.
+	 */
+	private DeployOptions keepLike(ProjectId project, DeployOptions options, Map<String, String> stored) {
+		Map<String, String> ids = new TreeMap<>(options.snapshots());
+		Map<String, SnapshotId> before = DeployOptions.of(stored).snapshotsOf(project);
+		options.snapshotsOf(project).forEach((path, snapshot) -> {
+			SnapshotId had = before.getOrDefault(path, snapshot);
+			Snapshot index = had.equals(snapshot) ? null : this.snapshots.findIndex(had);
+			if (index != null && index.isLike(this.snapshots.index(snapshot))) {
+				ids.put(path, had.index());
+			}
+		});
+		return options.withSnapshots(ids);
 	}
 
 	/**
@@ -115,47 +136,48 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 					"The cluster has no " + ((to != null) ? "deploy " + BadRequests.shown(to) : "earlier deploy")
 							+ " of " + project.name() + ": 'dockermod rollback --list " + project.name()
 							+ "' shows those that it has"));
-		Findings findings = new Findings();
-		return order(project, earlier.files(), json, locate(project, earlier.files(), json, findings, context),
-				findings, DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier,
-				context);
+
+		Place place = locate(project, this.files.stored(project), earlier.files(), json, context);
+		return order(place, earlier.files(), json,
+				DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);
 	}
 
-	private DeployOrder order(ProjectId project, Map<String, String> sent, JsonNode json, Place place,
-			Findings findings, DeployOrder.Images images, @Nullable Deploy earlier, RequestContext context) {
-		StoredProject stored = this.files.stored(project);
-		Map<String, String> texts = complete(project, place, sent, (earlier != null) ? null : json, findings, context);
-		DeployOptions options = DeployOptions.of(texts);
+	private DeployOrder order(Place place, Map<String, String> sent, JsonNode json, DeployOrder.Images images,
+			@Nullable Deploy earlier, RequestContext context) {
+		ProjectTree wanted = ProjectTree.of(complete(place, sent, (earlier != null) ? null : json, context));
+		DeployOptions options = wanted.options();
 		ProjectLayout layout = new ProjectLayout(place.folder(), options.composeFiles(), options.envFiles());
 		if (earlier != null && options.composeFiles().isEmpty()) {
 			ProjectLayout named = earlier.layout().hasFilesOnHost() ? earlier.layout() : place.known();
 			layout = new ProjectLayout(place.folder(), named.composeFiles(), named.envFiles());
 		}
-		boolean onHost = place.onHost();
-		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
-		Map<String, String> there = onHost ? readFolder(project, layout, texts, kept, context) : Map.of();
-		return new DeployOrder(
-				(earlier != null) ? Origin.HISTORY : place.isSame() ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER,
-				new ProjectDraft(texts, ProjectDraft.versionsOf(onHost ? there : kept), onHost,
-						ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept")),
-				onHost ? layout : layout.withoutFiles(), images,
-				new SentFiles(texts, there, lastWritten(stored, there), place.isSame(), findings,
-						(earlier != null) ? null : json.path("options")),
-				Optional.ofNullable(earlier).map(Deploy::number).orElse(null), DeployOrder.Extras.of(json));
+		boolean onHost = place.kind() != Kind.IN_CLUSTER;
+		List<String> names = Stream.concat(wanted.texts().keySet().stream(), place.kept().keySet().stream())
+			.distinct()
+			.toList();
+		Map<String, String> there = onHost ? read(place, names, context) : Map.of();
+		Origin origin = (earlier != null) ? Origin.HISTORY
+				: (place.kind() == Kind.OF_CLIENT) ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
+		ProjectDraft draft = new ProjectDraft(wanted.texts(), ProjectDraft.versionsOf(onHost ? there : place.kept()),
+				onHost, ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept"));
+		DeployOrder.Files sides = new DeployOrder.Files(wanted, ProjectTree.of(lastWritten(place.stored(), there)),
+				there, place.findings());
+		return new DeployOrder(origin, draft, onHost ? layout : layout.withoutFiles(), images, sides,
+				(earlier != null) ? earlier.number() : null, DeployOrder.Extras.of(json));
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
-	private Place locate(ProjectId project, Map<String, String> texts, JsonNode json, Findings findings,
+	private Place locate(ProjectId project, @Nullable StoredProject stored, Map<String, String> texts, JsonNode json,
 			RequestContext context) {
+		Findings findings = new Findings();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		ProjectLayout known = this.files.layout(project, existing);
 		String folder = UnixPaths.clean(json.path("folder").asString(""));
 		boolean isHere = this.files.isHome(project)
 				&& hasSameFiles(folder, DeployOptions.of(texts).composeFiles(), texts, context);
 		boolean hasMoved = ProjectDraft.flag(json.path("options"), "moved");
-		if (isHere && (hasMoved || folder.equals(known.folder())
-				|| (existing.isEmpty() && this.files.stored(project) == null))) {
-			return new Place(known, folder, true, true);
+		if (isHere && (hasMoved || folder.equals(known.folder()) || (existing.isEmpty() && stored == null))) {
+			return new Place(project, stored, known, folder, Kind.OF_CLIENT, findings);
 		}
 		if (hasMoved) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -170,41 +192,42 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 					+ ", and this deploy comes from " + folder
 					+ ": add --folder-moved if the project is there now, or --from-checkout to keep its folder.");
 		}
-		return new Place(known, known.folder(), false, this.files.open(project, known, List.of(), context).onHost());
+		Kind kind = this.files.open(project, known, List.of(), context).onHost() ? Kind.ON_HOST : Kind.IN_CLUSTER;
+		return new Place(project, stored, known, known.folder(), kind, findings);
 	}
 
 	/**
 	 * Adds what a client cannot know of the folder on the host.
 	 * @param request that of a deploy, or {@code null} for a rollback
 	 */
-	private Map<String, String> complete(ProjectId project, Place place, Map<String, String> sent,
-			@Nullable JsonNode request, Findings findings, RequestContext context) {
+	private Map<String, String> complete(Place place, Map<String, String> sent, @Nullable JsonNode request,
+			RequestContext context) {
 		if (!sent.containsKey(DeployOptions.FILE)) {
 			return sent;
 		}
-		if (place.isSame()) {
+		if (place.kind() == Kind.OF_CLIENT) {
 			return DeployOptions.of(sent).inOwnFolder().addTo(sent);
 		}
-		StoredProject stored = this.files.stored(project);
+		boolean onHost = place.kind() == Kind.ON_HOST;
 		DeployOptions options = DeployOptions.of(sent);
-		DeployOptions seen = DeployOptions.of((stored != null && place.onHost()) ? stored.files() : Map.of());
+		DeployOptions seen = DeployOptions.of(onHost ? place.kept() : Map.of());
 		Map<String, String> texts = new LinkedHashMap<>(sent);
 		List<String> composeFiles = new ArrayList<>(options.composeFiles());
-		HostSettings settings = new HostSettings(place.folder() + " on " + project.node(),
-				(names) -> place.onHost() ? readNewest(project, place.folder(), names, context) : Map.of(), findings);
+		HostSettings settings = new HostSettings(place.folder() + " on " + place.project().node(),
+				(names) -> onHost ? readNewest(place, names, context) : Map.of(), place.findings());
 		List<String> ofHost = (request == null) ? settings.take(options.ofHost(), texts)
 				: settings.addTo(texts, composeFiles, request.at("/options/searched")
-					.asBoolean(place.known().composeFiles().stream().anyMatch(HostSettings.OVERRIDES::contains)),
+					.asBoolean(place.known().composeFiles().stream().anyMatch(ProjectLayout.OVERRIDES::contains)),
 						request.at("/options/dotEnv").asBoolean(options.envFiles().isEmpty()));
 		if (request == null) {
 			options.unsent().forEach((name, digest) -> {
 				if (!digest.equals(seen.unsent().get(name))) {
-					findings.warn("The cluster has no copy of " + name + ", so it is not rolled back.");
+					place.findings().warn("The cluster has no copy of " + name + ", so it is not rolled back.");
 				}
 			});
 		}
 		else {
-			settings.checkNew(ofHost, stored, place.known());
+			settings.checkNew(ofHost, place.stored(), place.known());
 		}
 		texts.put(DeployOptions.FILE,
 				options.withHost(composeFiles, ofHost, seen, ((request == null) ? options : seen).home()).toJson());
@@ -215,12 +238,10 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	/**
 	 * Prefers the cluster's copy if the folder is out of reach, or has missed a deploy.
 	 */
-	private Map<String, String> readNewest(ProjectId project, String folder, Collection<String> names,
-			RequestContext context) {
-		StoredProject stored = this.files.stored(project);
-		Map<String, String> kept = (stored != null) ? stored.files() : Map.of();
-		Map<String, String> texts = new HashMap<>(
-				this.files.isHome(project) ? this.files.readOnHost(folder, names, context) : kept);
+	private Map<String, String> readNewest(Place place, Collection<String> names, RequestContext context) {
+		StoredProject stored = place.stored();
+		Map<String, String> kept = place.kept();
+		Map<String, String> texts = new HashMap<>(read(place, names, context));
 		texts.keySet().retainAll(names);
 		texts.replaceAll((name, text) -> (stored != null && stored.supersedes(name, text))
 				? kept.getOrDefault(name, text) : text);
@@ -228,10 +249,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	}
 
 	/** A substitute of the home takes the cluster's copy for the folder. */
-	private Map<String, String> readFolder(ProjectId project, ProjectLayout layout, Map<String, String> texts,
-			Map<String, String> kept, RequestContext context) {
-		return !this.files.isHome(project) ? kept : this.files.readOnHost(layout.folder(),
-				Stream.concat(texts.keySet().stream(), kept.keySet().stream()).distinct().toList(), context);
+	private Map<String, String> read(Place place, Collection<String> names, RequestContext context) {
+		return this.files.isHome(place.project()) ? this.files.readOnHost(place.folder(), names, context)
+				: place.kept();
 	}
 
 	/** The folder can still have texts from before a deploy that ran without its host. */
@@ -262,10 +282,24 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	 *
 	 * @param known the location of the project so far
 	 * @param folder its folder from now on
-	 * @param isSame whether the client works in this folder
-	 * @param onHost whether this folder has the files
 	 */
-	private record Place(ProjectLayout known, String folder, boolean isSame, boolean onHost) {
+	private record Place(ProjectId project, @Nullable StoredProject stored, ProjectLayout known, String folder,
+			Kind kind, Findings findings) {
+
+		Map<String, String> kept() {
+			return (this.stored != null) ? this.stored.files() : Map.of();
+		}
+
+	}
+
+	/**
+	 * Who has the files: only the cluster, a folder of the host, or the client's own
+	 * there.
+	 */
+	private enum Kind {
+
+		IN_CLUSTER, ON_HOST, OF_CLIENT
+
 	}
 
 }

@@ -43,13 +43,14 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 		}
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
 		Map<String, Map<String, String>> versions = new TreeMap<>();
+		Map<String, String> replaced = (last != null) ? Map.of() : order.change(model).replacedTexts();
 		Set<String> outdated = new HashSet<>();
 		model.services().forEach((name, service) -> {
 			// refuse an invalid update_config before the run starts
 			UpdateConfig.of(service);
 			Map<String, String> now = model.versions(name, files);
 			Map<String, String> before = (last != null) ? last.versions().getOrDefault(name, Map.of())
-					: model.versions(name, order.replacedTexts(model));
+					: model.versions(name, replaced);
 			// an apply can lack files of a mounted folder, so an added or a removed file
 			// counts only between two deploys
 			boolean isComplete = !order.origin().isApply() && last != null

@@ -3,12 +3,8 @@ package com.deblox.dockermod.features.deploys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.Snapshot;
 import com.deblox.dockermod.base.docker.SnapshotLimit;
@@ -18,9 +14,10 @@ import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
-import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.snapshots.SnapshotId;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
@@ -29,24 +26,7 @@ import com.deblox.dockermod.features.snapshots.Snapshots;
 /**
  * Checks the snapshots of a deploy before anything changes.
  */
-record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFiles files, FolderMounts folder) {
-
-	/**
-	 * Keeps each stored snapshot from which the new one differs only in owner and umask,
-	 * as {@link DeployOptions#keepModes} does.
-	 */
-	DeployOptions keepLike(ProjectId project, DeployOptions options, Map<String, String> stored) {
-		Map<String, String> ids = new TreeMap<>(options.snapshots());
-		Map<String, SnapshotId> before = DeployOptions.of(stored).snapshotsOf(project);
-		options.snapshotsOf(project).forEach((path, snapshot) -> {
-			SnapshotId had = before.getOrDefault(path, snapshot);
-			Snapshot index = had.equals(snapshot) ? null : this.snapshots.findIndex(had);
-			if (index != null && index.isLike(this.snapshots.index(snapshot))) {
-				ids.put(path, had.index());
-			}
-		});
-		return options.withSnapshots(ids);
-	}
+record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFiles files, ProjectFolders folders) {
 
 	/**
 	 * Refuses or objects, and returns the services whose mounts the deploy changes in the
@@ -54,21 +34,16 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	 */
 	Set<String> check(ProjectId project, DeployOrder order, ComposeModel model, Findings findings) {
 		StoredProject stored = this.files.stored(project);
-		Map<String, String> texts = (stored != null) ? stored.files() : Map.of();
-		Map<String, String> before = DeployOptions.of(texts).snapshots();
-		DeployOptions options = DeployOptions.of(order.draft().files());
-		List<String> changed = Stream.concat(options.snapshots().keySet().stream(), before.keySet().stream())
-			.distinct()
-			.filter((path) -> !Objects.equals(options.snapshots().get(path), before.get(path)))
-			.toList();
+		ProjectTree before = (stored != null) ? ProjectTree.of(stored.files()) : ProjectTree.EMPTY;
+		List<String> changed = order.files().wanted().changedSnapshots(before).toList();
 		if (!changed.isEmpty() && order.rollbackTo() == null) {
-			checkLimit(project, options);
+			checkLimit(project, order.options());
 		}
 		for (String path : changed) {
 			if (order.savesInFolder()) {
 				checkOnHost(project, order, path, findings);
 			}
-			if ((before.containsKey(path) || texts.containsKey(path))
+			if ((before.options().snapshots().containsKey(path) || before.texts().containsKey(path))
 					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
 				findings.object("The file " + path
 						+ " has changed, so its service would start again with this copy, and lose what it has written there: "
@@ -78,15 +53,19 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 		if (!order.origin().isApply() && !order.savesInFolder()) {
 			checkDropped(project, model, findings);
 		}
-		return findOutdated(project, order, model, texts, findings);
+		return findOutdated(project, order, model, before, findings);
 	}
 
-	private Set<String> findOutdated(ProjectId project, DeployOrder order, ComposeModel model,
-			Map<String, String> stored, Findings findings) {
-		List<String> paths = new ArrayList<>(this.folder.check(project, order, model, findings));
+	private Set<String> findOutdated(ProjectId project, DeployOrder order, ComposeModel model, ProjectTree before,
+			Findings findings) {
+		List<String> paths = new ArrayList<>();
+		if (order.savesInFolder()) {
+			this.folders.preview(project, order.change(model), findings)
+				.forEach((path) -> paths.add(UnixPaths.resolve(model.folder(), path)));
+		}
 		// a container keeps the folder that a build has deleted
-		Map<String, String> inodes = DeployOptions.of(order.draft().files()).inodes();
-		DeployOptions.of(stored).inodes().forEach((path, inode) -> {
+		Map<String, String> inodes = order.options().inodes();
+		before.options().inodes().forEach((path, inode) -> {
 			if (!inodes.getOrDefault(path, inode).equals(inode)) {
 				paths.add(UnixPaths.resolve(model.folder(), path));
 			}
@@ -110,7 +89,7 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 					+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
 		}
 		if (order.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
-				&& DeployOptions.of(order.draft().files()).snapshots().containsKey(path)) {
+				&& order.options().snapshots().containsKey(path)) {
 			findings.object("A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
 					+ " has it, because no deploy writes above the project's folder: copy " + path
 					+ " there yourself.");
@@ -154,18 +133,6 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 				throw new EngineException(ErrorCode.TOO_LARGE, null,
 						"The project mounts too much, because " + limit.explain());
 			}
-		}
-	}
-
-	/**
-	 * Gives the snapshots of a run their second copy. An apply in a folder of the host
-	 * does not use them.
-	 */
-	void secure(DeployPlan plan, Consumer<String> output) {
-		List<SnapshotId> all = List
-			.copyOf(DeployOptions.of(plan.order().draft().files()).snapshotsOf(plan.project()).values());
-		if (!all.isEmpty() && plan.order().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
-			output.accept("Only one node has the mounted files, until another one is back.");
 		}
 	}
 

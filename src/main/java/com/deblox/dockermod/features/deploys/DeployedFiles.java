@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -18,44 +17,53 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.FailedChange;
 import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.FolderChange;
+import com.deblox.dockermod.features.projectfiles.FolderUse;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
+import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Saves the files of a deploy, and gives the former ones back after a failure.
  */
 record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes, ProjectContainers containers,
-		DeployHistory history, DeploySnapshots snapshots, FolderMounts folder) {
+		DeployHistory history, Snapshots snapshots, ProjectFolders folders) {
 
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
 		.withZone(ZoneOffset.UTC);
 
 	/** Reads what {@link #save} would replace, for the journal. */
 	Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
-		SentFiles sent = plan.order().sent();
+		FolderChange change = plan.order().change(plan.model());
 		boolean writes = plan.order().savesInFolder() && this.files.isHome(plan.project());
-		if (sent != null) {
-			return new Deploy.FormerFiles(false, this.store.find(plan.project()),
-					writes ? sent.replaced(plan.model()) : Map.of());
+		boolean isApply = change.origin().isApply();
+		if (writes && isApply) {
+			List<String> mounted = plan.goal()
+				.files()
+				.keySet()
+				.stream()
+				.filter(change.use().texts()::contains)
+				.toList();
+			change = change.withHost(this.files.readOnHost(plan.layout().folder(), mounted, context));
 		}
-		Goal goal = plan.goal();
-		Map<String, String> mounted = new TreeMap<>(this.files.readOnHost(plan.layout().folder(), goal.files()
-			.keySet()
-			.stream()
-			.filter((name) -> writes && goal.versions().values().stream().anyMatch((used) -> used.containsKey(name)))
-			.toList(), context));
-		mounted.entrySet().removeAll(goal.files().entrySet());
-		return new Deploy.FormerFiles(true, null, mounted);
+		return new Deploy.FormerFiles(isApply, isApply ? null : this.store.find(plan.project()),
+				writes ? change.replacedTexts() : Map.of());
 	}
 
 	/** Returns a name for the kept copies that no other deploy has. */
@@ -74,11 +82,13 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 				output);
 	}
 
-	private void save(DeployPlan plan, String change, RequestContext context, Consumer<String> output) {
+	private void save(DeployPlan plan, String copies, RequestContext context, Consumer<String> output) {
 		ComposeModel model = plan.model();
-		SentFiles sent = plan.order().sent();
-		this.snapshots.secure(plan, output);
-		this.folder.save(plan, change).forEach(output);
+		FolderChange change = plan.order().change(plan.model());
+		secure(plan, output);
+		if (plan.order().savesInFolder()) {
+			this.folders.swap(plan.project(), change, plan.findings(), copies).forEach(output);
+		}
 		this.volumes.fill(plan.project(),
 				model.files()
 					.stream()
@@ -86,9 +96,19 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 					.toList(),
 				context);
 		this.files
-			.save(plan.project(), plan.layout(), plan.order().draft(), mounted(plan, context), model::isSecret,
-					(sent != null) ? sent.left(model) : Set.of(), change, context)
+			.save(plan.project(), plan.layout(), plan.order().draft(), mounted(plan, context), change, copies, context)
 			.forEach(output);
+	}
+
+	/**
+	 * Gives the snapshots of a run their second copy. An apply in a folder of the host
+	 * does not use them.
+	 */
+	private void secure(DeployPlan plan, Consumer<String> output) {
+		List<SnapshotId> all = List.copyOf(plan.order().options().snapshotsOf(plan.project()).values());
+		if (!all.isEmpty() && plan.order().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
+			output.accept("Only one node has the mounted files, until another one is back.");
+		}
 	}
 
 	/** Records that the containers have the new files. */
@@ -125,7 +145,7 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 			return true;
 		}
 		Deploy.FormerFiles former = Objects.requireNonNullElse(journal.files(),
-				new Deploy.FormerFiles(true, null, Map.of()));
+				new Deploy.FormerFiles(/* applied= */ true, null, Map.of()));
 		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
 			this.store.revert(deploy.project(), deploy.files(), former.stored());
 		}
@@ -136,25 +156,36 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		if (!this.files.isHome(deploy.project())) {
 			return false;
 		}
+		FailedChange change = describeFailure(deploy, former, findReached(journal, containers), containers);
+		this.folders.rollBackTexts(change, nameOf(deploy), context).forEach(progress::print);
+		if (!former.applied()) {
+			this.folders.rollBackMounts(deploy.project(), change, nameOf(deploy), context).forEach(progress::print);
+		}
+		return true;
+	}
+
+	private FailedChange describeFailure(Deploy deploy, Deploy.FormerFiles former, List<ContainerDetails> old,
+			List<ContainerDetails> all) {
 		Map<String, String> last = this.history.of(deploy.project())
 			.stream()
 			.filter((other) -> other.number() < deploy.number())
 			.findFirst()
 			.map(Deploy::files)
 			.orElse(Map.of());
-		List<ContainerDetails> old = findReached(journal, containers);
-		Map<String, String> failed = new TreeMap<>(deploy.files());
-		failed.keySet().removeIf((name) -> !former.onHost().containsKey(name) && !isEdited(name, deploy, last, old));
-		Map<String, String> texts = new HashMap<>(last);
-		texts.putAll(former.onHost());
-		this.files.rollBack(deploy.layout(), failed, texts, nameOf(deploy), context).forEach(progress::print);
-		if (!former.applied()) {
-			((deploy.rollbackTo() == null && DeployOptions.of(deploy.files()).cameFromOwnFolder())
-					? this.folder.revert(deploy, last, old, containers, nameOf(deploy))
-					: this.folder.undo(deploy, nameOf(deploy), context))
-				.forEach(progress::print);
-		}
-		return true;
+		ProjectTree failed = ProjectTree.of(deploy.files());
+		Origin origin = (deploy.rollbackTo() != null) ? Origin.HISTORY
+				: failed.options().cameFromOwnFolder() ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
+		List<String> texts = old.stream()
+			.flatMap((one) -> deploy.versions().getOrDefault(one.label(Labels.SERVICE), Map.of()).keySet().stream())
+			.toList();
+		FolderUse use = new FolderUse(deploy.layout().folder(), sources(old, (mount) -> true),
+				sources(all, MountPoint::isWritable), texts);
+		return new FailedChange(origin, failed, ProjectTree.of(last), former.onHost(), use,
+				sources(old, (mount) -> !mount.isWritable()));
+	}
+
+	private static List<String> sources(List<ContainerDetails> containers, Predicate<MountPoint> filter) {
+		return containers.stream().flatMap(ContainerView::mounts).filter(filter).map(MountPoint::source).toList();
 	}
 
 	/** Whether a later deploy has written the folder, perhaps with the same texts. */
@@ -202,26 +233,6 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 		return containers.stream()
 			.filter((one) -> !journal.hasCreated(one) && services.contains(one.label(Labels.SERVICE)))
 			.toList();
-	}
-
-	/** Whether old containers mount a file that has changed since the last deploy. */
-	private static boolean isEdited(String name, Deploy deploy, Map<String, String> last, List<ContainerDetails> old) {
-		if (old.stream()
-			.noneMatch(
-					(one) -> deploy.versions().getOrDefault(one.label(Labels.SERVICE), Map.of()).containsKey(name))) {
-			return false;
-		}
-		if (last.containsKey(name)) {
-			return !last.get(name).equals(deploy.files().get(name));
-		}
-		// a file counts as new only in a folder that the last deploy has read on the host
-		return DeployOptions.of(last).cameFromOwnFolder() && DeployOptions.of(deploy.files()).cameFromOwnFolder()
-				&& deploy.rollbackTo() == null && !DeployOptions.of(last).isInSnapshot(name)
-				&& !UnixPaths.isIn(name, DeployOptions.of(last).unsent().keySet())
-				&& old.stream()
-					.flatMap(ContainerView::mounts)
-					.anyMatch((mount) -> !mount.isWritable()
-							&& (deploy.layout().folder() + "/" + name).startsWith(mount.source() + "/"));
 	}
 
 }

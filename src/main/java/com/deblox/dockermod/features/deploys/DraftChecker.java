@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -13,14 +12,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.networks.NodePorts;
 import com.deblox.dockermod.core.projects.LostReplicas;
@@ -29,15 +26,12 @@ import com.deblox.dockermod.features.compose.ComposeProgram;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.compose.ModelLoader;
 import com.deblox.dockermod.features.compose.Workspace;
-import com.deblox.dockermod.features.deploys.DeployStep.Action;
-import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
-import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +86,7 @@ final class DraftChecker {
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		DeployPlan plan;
+		Set<String> rewritten;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = loader(workspace, project, layout, context);
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
@@ -112,25 +107,24 @@ final class DraftChecker {
 			Goal goal = this.planner.goal(project, order, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
 			Findings findings = new Findings();
-			Set<String> rewritten = this.snapshots.check(project, order, model, findings);
+			rewritten = this.snapshots.check(project, order, model, findings);
 			goal.outdated().addAll(rewritten);
-			Optional.ofNullable(order.sent())
-				.ifPresent((sent) -> sent.compare(loader.asRead(), layout.folder(), findings));
+			// the settings that only the host has explain a difference
+			if (order.options().ofHost().isEmpty()) {
+				FolderChecks.compare(loader.asRead(), order.extras().model(), layout.folder(), findings);
+			}
 			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
 			plan.findings().warnings().addAll(loader.warnings());
-			plan.steps()
-				.stream()
-				.filter((step) -> step.is(Action.WAIT) && rewritten.contains(step.service())
-						&& order.origin().isRemote())
-				.forEach((step) -> findings.object("The service " + step.service()
-						+ " must wait, and its old container would get the new mounted files: leave them as they were, or deploy when all hosts are back."));
+
 		}
-		check(project, order, plan, context);
+		check(plan, rewritten, context);
 		return plan;
 	}
 
-	private void check(ProjectId project, DeployOrder order, DeployPlan plan, RequestContext context)
+	private void check(DeployPlan plan, Set<String> rewritten, RequestContext context)
 			throws IOException, InterruptedException {
+		ProjectId project = plan.project();
+		DeployOrder order = plan.order();
 		ProjectDraft draft = order.draft();
 		ProjectLayout layout = order.layout();
 		Map<String, List<ContainerSummary>> existing = plan.containers();
@@ -143,20 +137,13 @@ final class DraftChecker {
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
 				plan.findings());
 		new MissingData(this.files, project, plan).report(order, context);
-		checkOutside(project, order, plan.findings(), context);
-		FolderMounts.checkMoved(project, plan);
-		checkFolder(project, order, plan.findings());
+		new FolderChecks(this.files).report(plan, rewritten, context);
 		EnvReferences references = new EnvReferences(draft.files());
-		checkEnvFiles(references, order, plan.findings());
-		SentFiles sent = order.sent();
-		if (sent != null) {
-			sent.check(project, plan.model(), plan.findings());
-			checkWaitingFiles(project, plan, sent);
-		}
-		else {
+		if (order.origin().isApply()) {
+			checkEnvFiles(references, order, plan.findings());
 			checkVariables(project, draft, plan, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
-		if (order.rollbackTo() == null && (sent != null || draft.files().containsKey(DeployOptions.FILE))) {
+		if (order.rollbackTo() == null && order.files().wanted().isComplete()) {
 			new LostValues(this.containers, this.secrets, project, plan).report(this.files.stored(project),
 					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
@@ -192,53 +179,6 @@ final class DraftChecker {
 			.toList();
 	}
 
-	/**
-	 * Objects if the folder on the host and the cluster's copy can differ, because of an
-	 * outage of that host.
-	 */
-	private void checkFolder(ProjectId project, DeployOrder order, Findings findings) {
-		StoredProject stored = this.files.stored(project);
-		ProjectDraft draft = order.draft();
-		String folder = order.layout().folder() + " on " + project.node();
-		if (draft.onHost() && stored == null && !this.files.isHome(project)) {
-			findings
-				.object("Somebody has started the project from " + folder + ", which is unavailable, and the cluster "
-						+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
-		}
-		if (draft.onHost() && stored != null && stored.inFolder() != null && !order.origin().isRemote()) {
-			stored.files().forEach((name, text) -> {
-				String newer = Sha256.hex(text);
-				if (!draft.files().getOrDefault(name, text).equals(text)
-						&& !draft.versions().getOrDefault(name, newer).equals(newer)) {
-					findings.object("While " + project.node() + " was unavailable, " + stored.by()
-							+ " deployed another " + name + " than that in " + order.layout().folder()
-							+ ", and this would undo it: bring that file up to date.");
-				}
-			});
-		}
-	}
-
-	/**
-	 * Objects if the folder would get new files for a service that keeps its old
-	 * container.
-	 */
-	private void checkWaitingFiles(ProjectId project, DeployPlan plan, SentFiles sent) {
-		Map<String, String> replaced = this.files.isHome(project) ? sent.replaced(plan.model()) : Map.of();
-		plan.steps()
-			.stream()
-			.filter((step) -> step.is(Action.WAIT))
-			.forEach(
-					(step) -> plan.model()
-						.versions(step.service(), replaced)
-						.keySet()
-						.stream()
-						.filter(replaced::containsKey)
-						.forEach((name) -> plan.findings()
-							.object("The service " + step.service()
-									+ " must wait, and its old container would get the new " + name
-									+ ": leave that file as it was, or deploy when all hosts are back.")));
-	}
-
 	/** Loads the model of some files, without a check. */
 	ComposeModel read(ProjectId project, ProjectLayout layout, Map<String, String> texts, RequestContext context)
 			throws IOException, InterruptedException {
@@ -267,11 +207,11 @@ final class DraftChecker {
 	 */
 	private static void checkEnvFiles(EnvReferences references, DeployOrder order, Findings findings) {
 		ProjectDraft draft = order.draft();
-		Set<String> outside = DeployOptions.of(draft.files()).outside().keySet();
+		Set<String> outside = order.options().outside().keySet();
 		for (String name : references.envFiles()) {
-			// do not warn of a file that the node or the command has looked for
-			if (!draft.files().containsKey(name) && !outside.contains(name) && order.origin().isApply()
-					&& !(draft.onHost() && ProjectDraft.isName(name))) {
+			// do not warn of a file that the node has looked for
+			if (!draft.files().containsKey(name) && !outside.contains(name)
+					&& !(order.savesInFolder() && ProjectDraft.isName(name))) {
 				findings.warn("The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}
@@ -331,23 +271,6 @@ final class DraftChecker {
 				throw ex;
 			}
 			return null;
-		}
-	}
-
-	/**
-	 * Objects if a file above the folder differs from the one that the host has there.
-	 */
-	private void checkOutside(ProjectId project, DeployOrder order, Findings findings, RequestContext context) {
-		if (order.savesInFolder() && this.files.isHome(project)) {
-			Map<String, String> sent = DeployOptions.of(order.draft().files()).outside();
-			this.files.readOutside(order.layout(), sent, context).forEach((name, text) -> {
-				String path = UnixPaths.resolve(order.layout().folder(), name);
-				if (!text.equals(sent.get(name))) {
-					findings.object("The file " + path + " on " + project.node()
-							+ " would not count, because this deploy has another " + name
-							+ ": deploy with the text that the host has.");
-				}
-			});
 		}
 	}
 

@@ -13,8 +13,8 @@ import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.EnvReferences;
 import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
-import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 record HostSettings(String place, Function<Collection<String>, Map<String, String>> reader, Findings findings) {
 
-	/** Compose reads only the first of these that exists. */
-	static final List<String> OVERRIDES = List.of("compose.override.yml", "compose.override.yaml",
-			"docker-compose.override.yml", "docker-compose.override.yaml");
-
 	/**
 	 * Adds the files that only the host has, and returns their names.
 	 * @param composeFiles gets the override file
@@ -41,8 +37,8 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 			boolean wantsDotEnv) {
 		List<String> added = new ArrayList<>();
 		if (wantsOverride && composeFiles.size() == 1) {
-			Map<String, String> found = this.reader.apply(OVERRIDES);
-			added.addAll(take(OVERRIDES.stream()
+			Map<String, String> found = this.reader.apply(ProjectLayout.OVERRIDES);
+			added.addAll(take(ProjectLayout.OVERRIDES.stream()
 				.filter(found::containsKey)
 				.limit(1)
 				.filter((name) -> !texts.containsKey(name))
@@ -72,7 +68,9 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 	void checkNew(List<String> added, @Nullable StoredProject stored, ProjectLayout known) {
 		Map<String, String> last = (stored != null) ? stored.files() : Map.of();
 		DeployOptions options = DeployOptions.of(last);
-		for (String name : added.stream().filter((one) -> one.equals(".env") || OVERRIDES.contains(one)).toList()) {
+		for (String name : added.stream()
+			.filter((one) -> one.equals(".env") || ProjectLayout.OVERRIDES.contains(one))
+			.toList()) {
 			if (name.equals(".env") ? (stored != null && !last.containsKey(name))
 					: !known.composeFiles().contains(name)) {
 				this.findings.object("The file " + name + " in " + this.place
@@ -90,7 +88,7 @@ record HostSettings(String place, Function<Collection<String>, Map<String, Strin
 	List<String> take(Collection<String> names, Map<String, String> texts) {
 		List<String> taken = new ArrayList<>();
 		new TreeMap<>(this.reader.apply(names)).forEach((name, text) -> {
-			if (text.contains(ProjectFiles.UNREADABLE)) {
+			if (text.contains(ProjectTree.UNREADABLE)) {
 				this.findings.object("The file " + name + " in " + this.place
 						+ " would not count, because it is too large, no text, or a link out of that folder: replace it with a text file.");
 			}

@@ -32,7 +32,7 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 		if (!order.origin().isApply()) {
 			reportHidden();
 		}
-		DeployOptions options = DeployOptions.of(order.draft().files());
+		DeployOptions options = order.options();
 		List<Bind> binds = new ArrayList<>();
 		this.plan.model()
 			.services()
@@ -68,11 +68,10 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 	 * that the host lacks.
 	 */
 	private void reportUnsent(DeployOrder order, RequestContext context) {
-		List<String> names = Optional.ofNullable(order.sent())
-			.filter((sent) -> !sent.isSameFolder())
-			.map(SentFiles::request)
-			.stream()
-			.flatMap((options) -> options.path("data").valueStream())
+		List<String> names = order.extras()
+			.data()
+			.valueStream()
+			.filter((name) -> order.origin().isRemote())
 			.map((name) -> name.asString(""))
 			.filter((name) -> !UnixPaths.isIn(name, List.of("..")))
 			.toList();

@@ -18,16 +18,16 @@ import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes all changes of a deploy in a project's folder on the host. It first copies each
- * file that it replaces or removes below {@link #KEPT}, where it never replaces anything.
+ * Edits the texts in a project's folder on the host. It first copies each file that it
+ * replaces or removes below {@link #KEPT}, where it never replaces anything.
  *
  * @param path the absolute path of the folder
  * @param copies the folder below {@link #KEPT} that belongs to this change. A repeated
  * attempt has the same one, so it does not fill the disk
  */
-public record FolderWriter(HostFolders.Folder folder, String path, String copies) {
+record FolderWriter(HostFolders.Folder folder, String path, String copies) {
 
-	public static final String KEPT = ".dockermod-kept";
+	static final String KEPT = ".dockermod-kept";
 
 	static final long PRIVATE = 0b110_000_000;
 

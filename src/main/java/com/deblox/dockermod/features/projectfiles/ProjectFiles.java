@@ -7,12 +7,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +23,7 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.files.HostFolders;
+import com.deblox.dockermod.features.projectfiles.FolderPlan.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +40,6 @@ public final class ProjectFiles {
 
 	/** Words of a compose file that may name another file which compose needs. */
 	private static final Pattern MENTIONED = Pattern.compile("(.*\\.env[\\w.-]*|.*\\.ya?ml)");
-
-	/**
-	 * The text that stands for a file which is too large or binary. It equals no sent
-	 * file, because a draft cannot contain this character.
-	 */
-	public static final String UNREADABLE = "\0";
 
 	private final ProjectStore store;
 
@@ -186,7 +178,8 @@ public final class ProjectFiles {
 		try (HostFolders.Folder folder = names.isEmpty() ? null : this.folders.open(path, context)) {
 			for (String name : names) {
 				Map<String, String> one = new HashMap<>();
-				files.putAll((folder == null || tryRead(folder, name, one)) ? one : Map.of(name, UNREADABLE));
+				files.putAll(
+						(folder == null || tryRead(folder, name, one)) ? one : Map.of(name, ProjectTree.UNREADABLE));
 			}
 		}
 		return files;
@@ -203,7 +196,7 @@ public final class ProjectFiles {
 			return readOnHost(UnixPaths.parent(path), List.of(path.substring(path.lastIndexOf('/') + 1)), context)
 				.values()
 				.stream()
-				.filter((there) -> !there.equals(UNREADABLE))
+				.filter((there) -> !there.equals(ProjectTree.UNREADABLE))
 				.findAny()
 				.orElse(text);
 		});
@@ -212,28 +205,6 @@ public final class ProjectFiles {
 
 	public @Nullable StoredProject stored(ProjectId project) {
 		return this.store.find(project);
-	}
-
-	/**
-	 * Takes back the files of a failed deploy in the folder on the host, except those
-	 * that somebody has changed since.
-	 * @param former the texts to bring back. A failed file without one is removed
-	 * @param change names the deploy among the kept copies
-	 * @return the output lines for the client
-	 */
-	public List<String> rollBack(ProjectLayout layout, Map<String, String> failed, Map<String, String> former,
-			String change, RequestContext context) {
-		Map<String, String> current = new TreeMap<>(readOnHost(layout.folder(), failed.keySet(), context));
-		current.entrySet().retainAll(failed.entrySet());
-		current.entrySet().removeAll(former.entrySet());
-		Map<String, String> texts = new TreeMap<>(former);
-		texts.keySet().retainAll(current.keySet());
-		Set<String> added = new TreeSet<>(current.keySet());
-		added.removeAll(texts.keySet());
-		try (HostFolders.Folder folder = current.isEmpty() ? null : this.folders.open(layout.folder(), context)) {
-			return (folder == null) ? List.of() : new FolderWriter(folder, layout.folder(), change + "-failed")
-				.change(current, texts, added, (name) -> FolderWriter.PRIVATE, "Rolled back");
-		}
 	}
 
 	/** Returns those of some names that a folder of the host lacks. */
@@ -275,11 +246,10 @@ public final class ProjectFiles {
 
 	/**
 	 * Saves a draft, and returns output lines for the client.
-	 * @param left the files that stay as they are in the folder on the host
-	 * @param change names the deploy among the kept copies
+	 * @param copies names the deploy among the kept copies
 	 */
 	public List<String> save(ProjectId project, ProjectLayout layout, ProjectDraft draft, List<MountedFile> mounted,
-			Predicate<String> isSecret, Set<String> left, String change, RequestContext context) {
+			FolderChange change, String copies, RequestContext context) {
 		StoredProject stored = this.store.find(project);
 		if (!layout.hasFilesOnHost() || !isHome(project)) {
 			return saveInCluster(project, layout, draft, mounted, context);
@@ -290,24 +260,19 @@ public final class ProjectFiles {
 						project.node() + " no longer has the folder " + layout.folder() + ": open the project again");
 			}
 			Map<String, String> current = new HashMap<>();
-			draft.files()
-				.keySet()
-				.stream()
-				.filter((name) -> !left.contains(name))
-				.forEach((name) -> read(folder, name, current));
+			// the folder can have changed since the preview, so its texts are read again
+			List<String> names = change.texts(Verdict.SAME, Verdict.CHANGE, Verdict.OVERWRITE);
+			names.forEach((name) -> read(folder, name, current));
 			Map<String, String> seen = new HashMap<>(current);
 			seen.entrySet().removeIf((file) -> stored != null && stored.supersedes(file.getKey(), file.getValue()));
 			draft.checkAgainst(seen);
 			this.store.checkRoom(project, layout, draft.files(), mounted);
 			Map<String, String> changed = new LinkedHashMap<>(draft.files());
+			changed.keySet().retainAll(names);
+			changed.remove(DeployOptions.FILE);
 			changed.entrySet().removeAll(current.entrySet());
-			changed.keySet().removeIf((name) -> name.equals(DeployOptions.FILE) || left.contains(name));
-			Map<String, DeployOptions.Mode> modes = DeployOptions.of(draft.files()).modes();
-			List<String> lines = new FolderWriter(folder, layout.folder(), change).change(current, changed, Set.of(),
-					(name) -> Optional.ofNullable(modes.get(name))
-						.map((own) -> own.mode() & DeployOptions.PERMISSIONS)
-						.orElse(isSecret.test(name) ? FolderWriter.PRIVATE : DeployOptions.READABLE),
-					"Saved");
+			List<String> lines = new FolderWriter(folder, layout.folder(), copies).change(current, changed, Set.of(),
+					change::modeOf, "Saved");
 			Map<String, String> before = new HashMap<>(current);
 			// a rollback must empty a new .env, because the file stays in the folder, and
 			// compose always reads it

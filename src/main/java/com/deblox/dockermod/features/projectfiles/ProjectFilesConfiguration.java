@@ -12,7 +12,8 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ProjectFolderProperties.class)
-@Import({ VolumeWriter.class, UnusedCopies.class, FileVolumes.class, FileSupplyFilter.class, HostTree.Opener.class })
+@Import({ VolumeWriter.class, UnusedCopies.class, FileVolumes.class, FileSupplyFilter.class, HostTree.Opener.class,
+		ProjectFolders.class })
 class ProjectFilesConfiguration {
 
 	@Bean

@@ -18,6 +18,10 @@ import tools.jackson.databind.JsonNode;
  */
 public record ProjectLayout(String folder, List<String> composeFiles, List<String> envFiles) {
 
+	/** Compose reads only the first override file that exists. */
+	public static final List<String> OVERRIDES = List.of("compose.override.yml", "compose.override.yaml",
+			"docker-compose.override.yml", "docker-compose.override.yaml");
+
 	/** Returns the layout of a project whose files are not on its host. */
 	public static ProjectLayout of(String folder) {
 		return new ProjectLayout(UnixPaths.clean(folder), List.of(), List.of());

@@ -8,6 +8,9 @@
  * that a container still mounts. A folder on the host stays the source of truth, because
  * the next {@code docker compose up} there would otherwise revert a change from the web
  * UI.
+ * <p>
+ * {@code FolderPlan} decides what a deploy overwrites in that folder, and what its
+ * rollback takes back.
  */
 @ApplicationModule(id = "projectfiles",
 		allowedDependencies = { "bytes", "client", "docker", "engine", "files", "formats", "labels", "linux",

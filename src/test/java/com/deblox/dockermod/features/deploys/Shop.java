@@ -23,11 +23,13 @@ import com.deblox.dockermod.core.traffic.NoTraffic;
 import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
+import com.deblox.dockermod.features.snapshots.Snapshots;
 import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -83,18 +85,18 @@ final class Shop {
 		DeployImages images = new DeployImages(cluster, mock(), (name, caller) -> name);
 		DeployPlanner planner = new DeployPlanner(new NetworkChanges(compose, containers, hosts), containers, images,
 				this.history, hosts, new DeployAdmission(mock(), mock(), mock()));
-		FolderMounts folders = new FolderMounts(host.tree.snapshots(), files, host.tree.opener());
-		DeploySnapshots snapshots = new DeploySnapshots(host.tree.snapshots(),
-				new SnapshotProperties(100, DataSize.ofMegabytes(1)), files, folders);
+		Snapshots blobs = host.tree.snapshots();
+		ProjectFolders folders = new ProjectFolders(files, host.folders(), host.tree.opener(), blobs);
+		DeploySnapshots snapshots = new DeploySnapshots(blobs, new SnapshotProperties(100, DataSize.ofMegabytes(1)),
+				files, folders);
 		DraftChecker checker = new DraftChecker(DeployHost.program(), containers, places, files, hosts, mock(), planner,
 				(project, home, context) -> List.of(), snapshots,
 				new SecretStore(new MemoryMap<Secret>().map, DeployHost.NAME, Clock.systemUTC()));
-		DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, snapshots,
-				folders);
+		DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, blobs, folders);
 		DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
 		DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 		ComposeRuns runs = new ComposeRuns();
-		this.orders = new DeployOrders(containers, files, this.history, images, snapshots);
+		this.orders = new DeployOrders(containers, files, this.history, images, blobs);
 		this.checks = new DeployChecks(new CallReader(this.orders, this.history, containers), checker, files,
 				containers, images, this.history, List.of());
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);

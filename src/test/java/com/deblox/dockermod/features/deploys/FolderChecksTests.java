@@ -1,20 +1,22 @@
 package com.deblox.dockermod.features.deploys;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.formats.ModelDigest;
-import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
 import com.deblox.dockermod.features.projectfiles.Findings;
-import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.FolderChange;
+import com.deblox.dockermod.features.projectfiles.FolderUse;
+import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +24,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A deploy replaces no data, and no text that only the host has.
  */
-class SentFilesTests {
+class FolderChecksTests {
 
-	private final ComposeModel model = new ComposeModel("shop", "/srv", JsonMapper.shared().readValue("""
-			{"services": {"web": {"volumes": [{"type": "bind", "source": "/srv/acme.json"},
-			                                  {"type": "bind", "source": "/srv/conf", "read_only": true}]}}}
-			""", ObjectNode.class));
+	private static final FolderUse USE = new FolderUse("/srv", List.of("/srv/acme.json", "/srv/conf"),
+			List.of("/srv/acme.json"), List.of("acme.json", "conf/a", "conf/site.pem"));
 
 	@ParameterizedTest
 	@CsvSource({ "acme.json, new, stored, true, false", "acme.json, stored, written, false, false",
@@ -35,17 +35,18 @@ class SentFilesTests {
 			"conf/a, stored, edited, true, true" })
 	void fileOnTheHostIsReplacedWithoutAnObjectionOnlyIfTheClusterHasPutItThere(String name, String sent, String onHost,
 			boolean isReplaced, boolean isObjected) {
-		SentFiles files = new SentFiles(Map.of(name, sent), Map.of(name, onHost), Map.of(name, "stored"), false,
-				new Findings(), MissingNode.getInstance());
-		assertThat(files.replaced(this.model).containsKey(name)).isEqualTo(isReplaced);
+		FolderChange files = new FolderChange(Origin.OTHER_FOLDER, ProjectTree.of(Map.of(name, sent)),
+				ProjectTree.of(Map.of(name, "stored")), Map.of(name, onHost), USE, (file) -> false);
+		assertThat(files.replacedTexts().containsKey(name)).isEqualTo(isReplaced);
 		assertThat(objections(files)).hasSize(isObjected ? 1 : 0);
 	}
 
 	@Test
 	void rollbackLeavesAFileThatOnlyTheHostHasChanged() {
 		Map<String, String> old = Map.of("conf/site.pem", "old");
-		SentFiles files = new SentFiles(old, Map.of("conf/site.pem", "renewed"), old, false, new Findings(), null);
-		assertThat(files.replaced(this.model)).isEmpty();
+		FolderChange files = new FolderChange(Origin.HISTORY, ProjectTree.of(old), ProjectTree.of(old),
+				Map.of("conf/site.pem", "renewed"), USE, (file) -> false);
+		assertThat(files.replacedTexts()).isEmpty();
 		assertThat(objections(files)).isEmpty();
 	}
 
@@ -58,8 +59,7 @@ class SentFilesTests {
 		read.apply(ofClient)
 			.forEach((name, text) -> request.withObjectProperty("model").put(name, ModelDigest.of(text, "/app")));
 		Findings findings = new Findings();
-		new SentFiles(Map.of(), Map.of(), Map.of(), false, findings, request).compare(read.apply(ofNode), "/srv",
-				findings);
+		FolderChecks.compare(read.apply(ofNode), request.path("model"), "/srv", findings);
 		assertThat(findings.objections()).hasSize(objections).allMatch((text) -> text.contains(" web.environment "));
 	}
 
@@ -73,9 +73,9 @@ class SentFilesTests {
 			.user()).isEqualTo(user);
 	}
 
-	private Set<String> objections(SentFiles files) {
+	private Set<String> objections(FolderChange files) {
 		Findings findings = new Findings();
-		files.check(new ProjectId("shop", "", "node1"), this.model, findings);
+		files.reportTexts("node1", findings);
 		return findings.objections();
 	}
 
