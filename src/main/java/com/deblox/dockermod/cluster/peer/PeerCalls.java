@@ -27,6 +27,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.core.IExecutorService;
 import com.hazelcast.core.MemberLeftException;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.spi.exception.TargetNotMemberException;
@@ -144,7 +145,8 @@ public final class PeerCalls implements MeterBinder {
 	private Future<PeerReply> submit(PeerExecutor executor, Member member, Node node, EngineRequest request) {
 		PeerTask task = new PeerTask(node.name(), request);
 		try {
-			return this.hazelcast.getExecutorService(executor.executorName()).submitToMember(task, member);
+			IExecutorService service = this.hazelcast.getExecutorService(executor.executorName());
+			return service.submitToMember(task, member);
 		}
 		catch (RejectedExecutionException | HazelcastException | HazelcastInstanceNotActiveException ex) {
 			throw toEngineException(node, ex);
