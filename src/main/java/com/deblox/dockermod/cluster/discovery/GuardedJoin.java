@@ -17,6 +17,9 @@ import com.deblox.dockermod.cluster.transport.PacketBuffers;
 import com.deblox.dockermod.cluster.transport.RefusedHandshakeException;
 import com.deblox.dockermod.cluster.transport.StreamPort;
 import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.MembershipAdapter;
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.EndpointConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
@@ -38,15 +41,19 @@ import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.util.ByteArrayProcessor;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts this node's Hazelcast member, and decides which nodes form a cluster. A node
- * without the secret cannot connect. A node of another wire generation or of another
- * minor version of Hazelcast is refused. It exits with the reason, which both nodes log.
- * This class uses internal classes of Hazelcast, since there is no public interface for
- * these checks.
+ * without the secret cannot connect. A node of another wire generation, of another minor
+ * version of Hazelcast, or before the {@link OldestRelease} is refused. It exits with the
+ * reason, which both nodes log. This class uses internal classes of Hazelcast, since
+ * there is no public interface for these checks.
  */
 public final class GuardedJoin extends DefaultNodeContext {
+
+	private static final Logger logger = LoggerFactory.getLogger(GuardedJoin.class);
 
 	/**
 	 * The time in which a node that one member refused can still join another. A running
@@ -66,7 +73,8 @@ public final class GuardedJoin extends DefaultNodeContext {
 	 * Starts the member, and joins the present members.
 	 * @param streams the port for streams, which this method opens beside the member's
 	 * port and publishes to the other members
-	 * @throws TemporaryStartException if the other members refuse this node
+	 * @throws TemporaryStartException if the other members refuse this node, or if one of
+	 * them is too old
 	 */
 	public HazelcastInstance start(Config config, StreamPort streams) {
 		EndpointConfig members = Objects
@@ -74,14 +82,52 @@ public final class GuardedJoin extends DefaultNodeContext {
 		int memberPort = ((ServerSocketEndpointConfig) members).getPort();
 		int streamPort = streams.open(MemberNetwork.boundAddress(config), Math.max(0, memberPort - 1));
 		config.getMemberAttributeConfig().setAttribute(HazelcastSettings.STREAM_PORT, Integer.toString(streamPort));
+		HazelcastInstance member = join(config);
+		member.getCluster().addMembershipListener(new MembershipAdapter() {
+			@Override
+			public void memberAdded(MembershipEvent event) {
+				String refusal = findTooOld(event.getCluster());
+				if (refusal != null) {
+					logger.error("This node leaves the cluster: {}", refusal);
+					// the shutdown waits for Hazelcast's threads
+					Thread.ofPlatform().daemon().name("member-leave").start(member::shutdown);
+				}
+			}
+		});
+		String refusal = findTooOld(member.getCluster());
+		if (refusal != null) {
+			member.shutdown();
+			throw notLetIn(refusal, null);
+		}
+		return member;
+	}
+
+	private HazelcastInstance join(Config config) {
 		try {
 			return HazelcastInstanceFactory.newHazelcastInstance(config, config.getInstanceName(), this);
 		}
 		catch (IllegalStateException ex) {
 			String refusal = this.refusal;
-			throw (refusal != null)
-					? new TemporaryStartException("This node was not let into the cluster: " + refusal, ex) : ex;
+			throw (refusal != null) ? notLetIn(refusal, ex) : ex;
 		}
+	}
+
+	private static TemporaryStartException notLetIn(String refusal, @Nullable Exception cause) {
+		return new TemporaryStartException("This node was not let into the cluster: " + refusal, cause);
+	}
+
+	/**
+	 * Only the oldest member can refuse or remove another one. If it runs an earlier
+	 * release, it accepts nodes that are too old for this one, which must then leave.
+	 */
+	private static @Nullable String findTooOld(Cluster cluster) {
+		String self = cluster.getLocalMember().getAttribute(HazelcastSettings.NODE_NAME);
+		return cluster.getMembers()
+			.stream()
+			.map((member) -> OldestRelease.findRefusal(member.getAddress(), member.getAttributes(), self))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
 	}
 
 	@Override
@@ -185,6 +231,13 @@ public final class GuardedJoin extends DefaultNodeContext {
 				throw new VersionMismatchException(name + " at " + message.getAddress() + " runs Hazelcast "
 						+ message.getMemberVersion() + ", and this cluster "
 						+ this.node.getClusterService().getClusterVersion() + ": " + MemberConnections.DO_NOT_MIX);
+			}
+			if (message instanceof JoinRequest request) {
+				String refusal = OldestRelease.findRefusal(request.getAddress(), request.getAttributes(),
+						this.node.getLocalMember().getAttribute(HazelcastSettings.NODE_NAME));
+				if (refusal != null) {
+					throw new VersionMismatchException(refusal);
+				}
 			}
 		}
 

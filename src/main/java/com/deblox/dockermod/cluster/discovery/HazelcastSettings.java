@@ -12,6 +12,7 @@ import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MergePolicyConfig;
 import com.hazelcast.spi.merge.DiscardMergePolicy;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -24,6 +25,9 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 
 	/** The member attribute with the port at which a node accepts streams. */
 	public static final String STREAM_PORT = "dockermod.streams";
+
+	/** The member attribute with the node's capabilities, separated by commas. */
+	public static final String CAPABILITIES = "dockermod.capabilities";
 
 	/**
 	 * The longest time without a heartbeat before a member is lost. After a network
@@ -58,8 +62,7 @@ public final class HazelcastSettings implements HazelcastConfigCustomizer {
 			Map.entry("hazelcast.tcp.join.previously.joined.member.address.retention.seconds", "0"),
 			Map.entry("hazelcast.socket.connect.timeout.seconds", "1"),
 			Map.entry("hazelcast.wait.seconds.before.join", "1"),
-			// members report their running calls to each other four times in this time,
-			// and older nodes need a report every 10 s
+			// members report their running calls to each other four times in this time
 			Map.entry("hazelcast.operation.call.timeout.millis", "20000"),
 			// a network split can lose the last message of a migration, and its partition
 			// stays locked until this timeout

@@ -3,9 +3,7 @@
  * opens private members, and a node works without them, only slower.
  * <p>
  * Small clusters keep the faster heartbeats, because they would save little, and a pause
- * of a node could count as a loss sooner. The interval of Hazelcast's list of running
- * calls must not grow: a node of the first release ends a call of which it has heard
- * nothing for 10 s.
+ * of a node could count as a loss sooner.
  */
 @ApplicationModule(id = "hazelcast", allowedDependencies = {})
 @NullMarked

@@ -12,8 +12,7 @@ import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the cluster at one moment. An <em>older</em> member lacks
- * {@link Capability#SHARDS}.
+ * The members of the cluster at one moment.
  *
  * @param all all members, in the order in which they joined
  * @param refused the ids of the members that are known not to serve, because of an
@@ -35,10 +34,6 @@ public record Members(Member self, Set<Member> all, Set<UUID> refused) {
 
 	@Nullable Member find(UUID id) {
 		return this.all.stream().filter((member) -> member.getUuid().equals(id)).findAny().orElse(null);
-	}
-
-	public static boolean isOlder(Member member) {
-		return !Capability.of(member, null).contains(Capability.SHARDS);
 	}
 
 	public static NodeName nameOf(Member member) {
@@ -80,33 +75,26 @@ public record Members(Member self, Set<Member> all, Set<UUID> refused) {
 			.collect(Collectors.toSet());
 	}
 
-	/**
-	 * Returns the other members in the order in which they joined, without the older
-	 * ones.
-	 */
+	/** Returns the other members in the order in which they joined. */
 	public List<Member> peers() {
-		return this.all.stream().filter((member) -> !member.equals(this.self) && !isOlder(member)).toList();
-	}
-
-	public List<Member> older() {
-		return this.all.stream().filter(Members::isOlder).toList();
+		return this.all.stream().filter((member) -> !member.equals(this.self)).toList();
 	}
 
 	/**
 	 * Whether this member does the work that one member does for the whole cluster: it
-	 * joined first, among those that are not older.
+	 * joined first.
 	 */
 	public boolean isFirst() {
-		return this.all.stream().filter((member) -> !isOlder(member)).findFirst().filter(this.self::equals).isPresent();
+		return this.all.stream().findFirst().filter(this.self::equals).isPresent();
 	}
 
 	/**
 	 * Whether this member does the cluster-wide work that changes other hosts: it joined
-	 * first, among those that serve and are not older.
+	 * first, among those that serve.
 	 */
 	public boolean isFirstServing() {
 		return this.all.stream()
-			.filter((member) -> !isOlder(member) && !isRefused(member))
+			.filter((member) -> !isRefused(member))
 			.findFirst()
 			.filter(this.self::equals)
 			.isPresent();

@@ -25,6 +25,7 @@ import com.hazelcast.partition.PartitionLostListener;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -111,7 +112,7 @@ public final class Membership
 	 * Adds a listener for the times at which events of Hazelcast's maps can be missing.
 	 * @param listener runs on this class's thread
 	 */
-	public void onRepaired(Runnable listener) {
+	void onRepaired(Runnable listener) {
 		this.repairListeners.add(listener);
 	}
 

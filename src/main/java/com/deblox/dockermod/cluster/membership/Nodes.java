@@ -210,15 +210,11 @@ public final class Nodes {
 		return (node != null) ? this.members.get(node.member()) : null;
 	}
 
-	/**
-	 * Returns the sorted names of the members that lack a capability. A released build
-	 * can count as an earlier one until its record has arrived.
-	 */
+	/** Returns the sorted names of the members that lack a capability. */
 	public List<NodeName> lacking(Capability capability) {
 		return this.members.values()
 			.stream()
-			.filter((member) -> !Capability.of(member, this.records.get(Members.nameOf(member).value()))
-				.contains(capability))
+			.filter((member) -> !Capability.of(member).contains(capability))
 			.map(Members::nameOf)
 			.sorted()
 			.toList();
@@ -230,7 +226,7 @@ public final class Nodes {
 	 */
 	public boolean lackedLast(NodeName name, Capability capability) {
 		Member last = this.lastMembers.get(name.value());
-		return last != null && !Capability.of(last, this.records.get(name.value())).contains(capability);
+		return last != null && !Capability.of(last).contains(capability);
 	}
 
 	/** Gets the address at which a member accepts streams from other nodes. */
@@ -378,8 +374,7 @@ public final class Nodes {
 		NodeState state = lost ? NodeState.LOST : (node.engineUp() ? NodeState.UP : NodeState.ENGINE_DOWN);
 		return new Node(node.name(), state, lost ? lostSince(node) : node.since(), entry.registered(), entry.draining(),
 				node.address(), node.labels(), node.engine(), node.version(), node.tracking(), node.leaving(),
-				node.page(), lost ? null : node.disk(),
-				(member != null) ? Capability.of(member, node) : Capability.ALL);
+				node.page(), lost ? null : node.disk(), (member != null) ? Capability.of(member) : Capability.ALL);
 	}
 
 }

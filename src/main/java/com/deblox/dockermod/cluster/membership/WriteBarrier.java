@@ -1,7 +1,9 @@
 package com.deblox.dockermod.cluster.membership;
 
+import java.io.Reader;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,8 +12,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.ExecutorConfig;
@@ -43,8 +43,6 @@ public final class WriteBarrier {
 
 	private final String map;
 
-	private final Predicate<Member> isAwaited;
-
 	/**
 	 * The changed keys. Each change stores a new object, so that a later change of a key
 	 * can be told apart.
@@ -56,17 +54,9 @@ public final class WriteBarrier {
 	 * call for the same map.
 	 */
 	public WriteBarrier(HazelcastInstance hazelcast, TaskHandlers handlers, MirroredMap<?> map) {
-		this(hazelcast, map.shared().getName(), (member) -> true);
-		handlers.register(Reader.class, this.map, map::reload);
-	}
-
-	/**
-	 * Creates a barrier that waits only for the members that {@code isAwaited} selects.
-	 */
-	public WriteBarrier(HazelcastInstance hazelcast, String map, Predicate<Member> isAwaited) {
 		this.hazelcast = hazelcast;
-		this.map = map;
-		this.isAwaited = isAwaited;
+		this.map = map.shared().getName();
+		handlers.register(Reader.class, this.map, map::reload);
 	}
 
 	static ExecutorConfig executor() {
@@ -86,25 +76,13 @@ public final class WriteBarrier {
 	 * two seconds even if a node does not answer.
 	 */
 	public void await() {
-		await(System.nanoTime() + PATIENCE.toNanos());
-	}
-
-	/**
-	 * Like {@link #await()}, with a deadline that is a value of
-	 * {@link System#nanoTime()}.
-	 */
-	public void await(long end) {
+		long end = System.nanoTime() + PATIENCE.toNanos();
 		Map<String, Object> changes = Map.copyOf(this.unseen);
 		if (changes.isEmpty()) {
 			return;
 		}
 		try {
-			Member self = this.hazelcast.getCluster().getLocalMember();
-			Set<Member> others = this.hazelcast.getCluster()
-				.getMembers()
-				.stream()
-				.filter((member) -> !member.equals(self) && this.isAwaited.test(member))
-				.collect(Collectors.toSet());
+			List<Member> others = Members.of(this.hazelcast).peers();
 			this.hazelcast.getExecutorService(EXECUTOR)
 				.submitToMembers(new MirrorUpdate(this.map, changes.keySet()), others)
 				.forEach((member, reply) -> await(member, reply, end));
@@ -132,7 +110,7 @@ public final class WriteBarrier {
 	 * Updates the copy of a map for the barrier of another node.
 	 */
 	@FunctionalInterface
-	public interface Reader {
+	interface Reader {
 
 		/** Reads some entries of the shared map again. May block. */
 		void read(Set<String> keys);

@@ -119,7 +119,6 @@ public final class MemberViews implements EngineFilter {
 			.withStreaming(StreamOptions.ANSWER);
 		try (EngineResponse response = this.streams.executeAt(new NodeName(peer.name()),
 				new InetSocketAddress(peer.host(), peer.streamPort()), request, TIMEOUT, TIMEOUT)) {
-			// an older node passes the request to its daemon, which answers 404
 			if (!response.isError()) {
 				MemberView view = JsonMapper.shared().readValue(response.readBody(), MemberView.class);
 				if (own.compatibility().equals(view.compatibility())) {

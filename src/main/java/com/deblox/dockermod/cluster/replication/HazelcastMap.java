@@ -17,18 +17,17 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.Members;
-import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.partition.PartitionService;
+import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 
 /**
  * Keeps the shards in Hazelcast's own map, too. A node that starts reads this map if no
- * peer can send the shards, and {@linkplain OlderNodes older nodes} know no other. One
- * thread writes in the background, because a member that hangs blocks its part of the
- * map.
+ * peer can send the shards. One thread writes in the background, because a member that
+ * hangs blocks its part of the map.
  */
 final class HazelcastMap<V> {
 
@@ -50,10 +49,6 @@ final class HazelcastMap<V> {
 	private final Shards<V> shards;
 
 	private final ShardWriter<V> writes;
-
-	private final OlderNodes<V> olderNodes;
-
-	private final WriteBarrier barrier;
 
 	private final BatchDelay delay;
 
@@ -82,16 +77,14 @@ final class HazelcastMap<V> {
 		this.map = channel.hazelcast().getMap(channel.map());
 		this.shards = shards;
 		this.writes = writes;
-		this.barrier = new WriteBarrier(channel.hazelcast(), channel.map(), Members::isOlder);
 		this.worker = channel.worker("write the shared map", this::run);
-		this.olderNodes = new OlderNodes<>(channel, shards, writes, this.worker::wake);
 	}
 
 	/** Reads the shards that this node does not have. Blocks. */
 	void fill() {
 		Set<NodeName> known = this.shards.nodes();
 		Map<NodeName, List<EntryChange<V>>> found = new HashMap<>();
-		(known.isEmpty() ? this.map.entrySet() : this.map.entrySet(Predicates.not(OlderNodes.of(known))))
+		(known.isEmpty() ? this.map.entrySet() : this.map.entrySet(Predicates.not(entriesOf(known))))
 			.forEach((entry) -> found.computeIfAbsent(this.shards.nodeOf(entry.getValue()), (node) -> new ArrayList<>())
 				.add(new EntryChange<>(entry.getKey(), entry.getValue())));
 		found.forEach(
@@ -99,12 +92,7 @@ final class HazelcastMap<V> {
 	}
 
 	void start() {
-		this.writes.onOwnChange((keys) -> {
-			if (this.olderNodes.arePresent()) {
-				this.barrier.written(keys);
-			}
-			this.worker.wake();
-		});
+		this.writes.onOwnChange((keys) -> this.worker.wake());
 		this.map.addPartitionLostListener((event) -> {
 			this.lostPartitions.add(event.getPartitionId());
 			this.worker.wake();
@@ -112,11 +100,9 @@ final class HazelcastMap<V> {
 		this.channel.hazelcast().getLifecycleService().addLifecycleListener((event) -> {
 			if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
 				// Hazelcast has discarded the map of this side
-				this.olderNodes.readSoon();
 				compareSoon();
 			}
 		});
-		this.olderNodes.start();
 		this.worker.start();
 	}
 
@@ -131,16 +117,6 @@ final class HazelcastMap<V> {
 		if (this.isFirst && this.lostNodes.addAll(wasFirst ? changed : lost)) {
 			this.worker.wake();
 		}
-		if (this.olderNodes.follow(members)) {
-			compareSoon();
-		}
-	}
-
-	void readOlderNodesSoon() {
-		if (this.olderNodes.arePresent()) {
-			this.olderNodes.readSoon();
-			compareSoon();
-		}
 	}
 
 	private void compareSoon() {
@@ -149,7 +125,7 @@ final class HazelcastMap<V> {
 		this.worker.wake();
 	}
 
-	/** Writes this node's edits of the shard of a lost or an older node. */
+	/** Writes this node's edits of the shard of a lost node. */
 	void write(List<EntryChange<V>> edits) {
 		edits.forEach((edit) -> this.edits.put(edit.key(), edit));
 		if (!edits.isEmpty()) {
@@ -157,24 +133,7 @@ final class HazelcastMap<V> {
 		}
 	}
 
-	/**
-	 * Waits until the older nodes have this node's shard, or until {@code end}, a value
-	 * of {@link System#nanoTime()}.
-	 */
-	void awaitOlderNodes(long end) throws InterruptedException {
-		if (this.olderNodes.arePresent()) {
-			ShardVersion wanted = this.shards.version(this.shards.self);
-			synchronized (this) {
-				while (wanted.isAfter(this.written) && end - System.nanoTime() > 0) {
-					TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-				}
-			}
-			this.barrier.await(end);
-		}
-	}
-
 	private void run() throws InterruptedException {
-		this.olderNodes.run();
 		if (this.writes.isClaimed()) {
 			writeOwn();
 		}
@@ -191,28 +150,27 @@ final class HazelcastMap<V> {
 		restoreLostPartitions();
 		writeLostShards();
 		Duration pause = PAUSE.plus(this.delay.current().multipliedBy(DELAYS));
-		if (!this.olderNodes.arePresent() && this.hurry.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+		if (this.hurry.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
 			this.hurry.drainPermits();
 		}
 	}
 
 	private void writeOwn() {
 		if (this.isUnknown.getAndSet(false)) {
-			setWritten(ShardVersion.NONE);
+			this.written = ShardVersion.NONE;
 		}
 		Delta<V> delta = this.shards.since(this.shards.self, this.written);
 		store(delta.isWhole() ? differences(delta) : delta.changes());
-		setWritten(delta.to());
+		this.written = delta.to();
 	}
 
-	private synchronized void setWritten(ShardVersion version) {
-		this.written = version;
-		notifyAll();
+	private Predicate<String, V> entriesOf(Set<NodeName> nodes) {
+		return Predicates.in(NODE, nodes.stream().map(NodeName::value).toArray(String[]::new));
 	}
 
 	private List<EntryChange<V>> differences(Delta<V> shard) {
 		Map<String, V> there = new HashMap<>();
-		this.map.entrySet(OlderNodes.of(Set.of(shard.node())))
+		this.map.entrySet(entriesOf(Set.of(shard.node())))
 			.forEach((entry) -> there.put(entry.getKey(), this.shards.complete(entry.getKey(), entry.getValue())));
 		List<EntryChange<V>> differences = new ArrayList<>(shard.changes());
 		differences.removeIf((entry) -> entry.equals(new EntryChange<>(entry.key(), there.remove(entry.key()))));
@@ -237,7 +195,7 @@ final class HazelcastMap<V> {
 			}
 		}
 		if (!deleted.isEmpty()) {
-			// the processor of IMap.removeAll, which older nodes have, too
+			// the processor of IMap.removeAll
 			this.channel.hazelcast()
 				.getMap(this.channel.map())
 				.executeOnKeys(deleted, EntryRemovingProcessor.ENTRY_REMOVING_PROCESSOR);

@@ -93,11 +93,6 @@ final class Replication<V> implements AutoCloseable {
 		this.worker.wake();
 	}
 
-	/** Events of Hazelcast's maps can be missing. Does not block. */
-	void repairSoon() {
-		this.hazelcastMap.readOlderNodesSoon();
-	}
-
 	private synchronized void follow() {
 		if (this.isClosed) {
 			return;
@@ -126,20 +121,16 @@ final class Replication<V> implements AutoCloseable {
 		this.hazelcastMap.follow(members, lost.keySet(), changed);
 	}
 
-	/**
-	 * Settles the edits of the shards whose nodes send nothing: the lost and the older
-	 * ones.
-	 */
+	/** Settles the edits of the shards of lost nodes, and returns their versions. */
 	private Map<NodeName, ShardVersion> settle(Members members) {
 		Map<NodeName, ShardVersion> lost = new HashMap<>();
 		for (NodeName node : this.shards.nodes()) {
-			Member member = members.of(node);
-			if (node.equals(this.shards.self) || (member != null && !Members.isOlder(member))) {
+			if (node.equals(this.shards.self) || members.of(node) != null) {
 				continue;
 			}
-			this.hazelcastMap.write(this.writes.settle(node, member == null));
+			this.hazelcastMap.write(this.writes.settle(node));
 			ShardVersion version = this.shards.version(node);
-			if (member == null && !version.equals(ShardVersion.NONE)) {
+			if (!version.equals(ShardVersion.NONE)) {
 				lost.put(node, version);
 			}
 		}
@@ -189,7 +180,6 @@ final class Replication<V> implements AutoCloseable {
 		}
 		try {
 			this.peers.values().forEach((peer) -> peer.hurry(version));
-			this.hazelcastMap.awaitOlderNodes(start + patience.toNanos());
 			for (ShardSender<V> peer : this.peers.values()) {
 				peer.await(version, start, patience);
 			}

@@ -74,7 +74,7 @@ final class ShardReceiver<V> {
 	}
 
 	private void settle(NodeName lost) {
-		if (!this.writes.settle(lost, true).isEmpty()) {
+		if (!this.writes.settle(lost).isEmpty()) {
 			this.lostShardChanged.run();
 		}
 	}

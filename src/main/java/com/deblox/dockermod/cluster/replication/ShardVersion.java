@@ -11,7 +11,7 @@ import java.util.Comparator;
  */
 record ShardVersion(long number, long series) implements Comparable<ShardVersion> {
 
-	/** The version of a shard that is empty, or that an older node has written. */
+	/** The version of a shard that is empty, or that was read from Hazelcast's map. */
 	static final ShardVersion NONE = new ShardVersion(0, 0);
 
 	private static final Comparator<ShardVersion> ORDER = Comparator.comparingLong(ShardVersion::number)

@@ -95,7 +95,7 @@ final class ShardWriter<V> {
 	void restore(NodeName lost, List<EntryChange<V>> changes) {
 		synchronized (this.shards) {
 			write(lost, changes);
-			settle(lost, true);
+			settle(lost);
 			this.shards.of(lost).added.clear();
 		}
 	}
@@ -133,22 +133,16 @@ final class ShardWriter<V> {
 	}
 
 	/**
-	 * Finalizes the edits of a shard whose node will not confirm them.
-	 * @param isLost whether the other nodes get them as a new version. Nodes that make
-	 * the same edits compute the same version
+	 * Finalizes the edits of a lost node's shard. The other nodes get them as a new
+	 * version, and nodes that make the same edits compute the same version.
 	 */
-	List<EntryChange<V>> settle(NodeName node, boolean isLost) {
+	List<EntryChange<V>> settle(NodeName node) {
 		synchronized (this.shards) {
 			Shard<V> shard = this.shards.of(node);
-			if (isLost) {
-				write(node,
-						shard.added.values()
-							.stream()
-							.filter((edit) -> !shard.entries.containsKey(edit.key()))
-							.toList());
-			}
+			write(node,
+					shard.added.values().stream().filter((edit) -> !shard.entries.containsKey(edit.key())).toList());
 			List<EntryChange<V>> edits = edits(node);
-			if (isLost && !edits.isEmpty()) {
+			if (!edits.isEmpty()) {
 				// the same number, so that a last change of the node itself comes later
 				ShardVersion last = shard.log.version();
 				long series = last.series() + 1 + Integer.toUnsignedLong(shard.edits.keySet().hashCode());

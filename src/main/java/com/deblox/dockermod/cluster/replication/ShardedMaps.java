@@ -6,7 +6,6 @@ import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.HostNotices;
-import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
 import com.hazelcast.core.HazelcastInstance;
@@ -22,18 +21,14 @@ public final class ShardedMaps implements AutoCloseable {
 
 	private final Nodes nodes;
 
-	private final Membership membership;
-
 	private final HostNotices notices;
 
 	private final List<Replication<?>> opened = new CopyOnWriteArrayList<>();
 
-	ShardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, Membership membership,
-			HostNotices notices) {
+	ShardedMaps(HazelcastInstance hazelcast, TaskHandlers handlers, Nodes nodes, HostNotices notices) {
 		this.hazelcast = hazelcast;
 		this.handlers = handlers;
 		this.nodes = nodes;
-		this.membership = membership;
 		this.notices = notices;
 	}
 
@@ -54,7 +49,6 @@ public final class ShardedMaps implements AutoCloseable {
 				new Shards<>(this.nodes.self(), node, sharing), this.nodes::isForgotten);
 		this.opened.add(replication);
 		this.nodes.addListener(replication::nodesChanged);
-		this.membership.onRepaired(replication::repairSoon);
 		try {
 			return replication.start();
 		}

@@ -7,7 +7,7 @@ import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
 
 /**
- * Several events of one node in one message. Older nodes cannot read it.
+ * Several events of one node in one message.
  *
  * @param messages the events, in order
  */

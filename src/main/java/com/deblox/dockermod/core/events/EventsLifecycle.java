@@ -8,13 +8,13 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.ContainerOwners;
 import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
-import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.SendThrottle;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TopicConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
+
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -70,7 +70,7 @@ final class EventsLifecycle implements SmartLifecycle, RelocationListener {
 	}
 
 	private void send(List<EventMessage> messages) {
-		if (messages.size() > 1 && Members.of(this.hazelcast).older().isEmpty()) {
+		if (messages.size() > 1) {
 			this.topic.publish(new EventBatch(messages));
 		}
 		else {

@@ -33,8 +33,7 @@ public record OverlayHost(String rights, String wireGuard, boolean encrypts, int
 	public static final String NETWORKS = "networks";
 
 	/**
-	 * Reads the response of a host, or returns {@code null} if it did not answer, or its
-	 * node is older.
+	 * Reads the response of a host, or returns {@code null} if it did not answer.
 	 */
 	public static @Nullable OverlayHost of(NodeResponse response) {
 		JsonNode json = response.json();

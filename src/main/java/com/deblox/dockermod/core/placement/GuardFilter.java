@@ -52,8 +52,7 @@ final class GuardFilter implements PlacementFilter {
 		if (!this.needsGuard || (hasGuard != null && hasGuard.asBoolean())) {
 			return null;
 		}
-		return (hasGuard != null) ? ReschedulePolicy.NO_GUARD
-				: "it did not answer, or runs an older DockerMod, which has no guard";
+		return (hasGuard != null) ? ReschedulePolicy.NO_GUARD : "it did not answer";
 	}
 
 }

@@ -131,7 +131,7 @@ final class OverlayHostFilter implements PlacementFilter {
 			Map<NodeName, Overlay> copies = network.getValue();
 			if (!copies.containsKey(node.name())) {
 				Overlay overlay = copies.values().iterator().next();
-				String reason = (host != null) ? host.refuse(overlay) : "it did not answer, or runs an older DockerMod";
+				String reason = (host != null) ? host.refuse(overlay) : "it did not answer";
 				reason = (copies.size() >= overlay.slices()) ? "other hosts have all its addresses" : reason;
 				if (this.resources.nodes(ResourceEntry.Kind.NETWORK, network.getKey()).contains(node.name())
 						&& !this.resources.overlays(network.getKey()).containsKey(node.name())) {

@@ -14,7 +14,6 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.labels.ReschedulePolicy;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -288,23 +287,11 @@ public final class Placement implements MeterBinder {
 				unclaimed(volumes, locality), List.of(), ties.service());
 	}
 
-	/**
-	 * An older node would neither honor the reschedule policy, nor tell the copies apart.
-	 * It would also serve a domain without its password.
-	 */
+	/** An older node would serve a domain without its password. */
 	private void checkVersions(CreateOrder order) {
-		// a failover continues: an older node refuses the container, and the next one
-		// takes it
-		boolean isNew = ReschedulePolicy.askedIn(order.spec()) != null && !order.caller().equals(Caller.NODE);
-		List<NodeName> older = isNew ? this.nodes.lacking(Capability.FAILOVER) : List.of();
-		if (!older.isEmpty()) {
-			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(),
-					older.getFirst() + " has an older version of DockerMod, which has no failover: upgrade "
-							+ older.getFirst() + " first, or leave out the reschedule policy");
-		}
 		boolean hasMiddlewares = !order.spec().path("Labels").path(Labels.MIDDLEWARES).asString("").isBlank();
-		older = (hasMiddlewares && !order.caller().equals(Caller.NODE)) ? this.nodes.lacking(Capability.MIDDLEWARES)
-				: List.of();
+		List<NodeName> older = (hasMiddlewares && !order.caller().equals(Caller.NODE))
+				? this.nodes.lacking(Capability.MIDDLEWARES) : List.of();
 		if (!older.isEmpty()) {
 			throw NodeCalls.older(older.getFirst(), "ignores the label " + Labels.MIDDLEWARES);
 		}

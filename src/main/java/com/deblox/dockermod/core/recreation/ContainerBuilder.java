@@ -153,8 +153,7 @@ public record ContainerBuilder(EngineClient client) {
 	 * Gives a new container the parts of its record that its create does not show.
 	 * @param id the container, which has its files by now
 	 * @param files the files that its client once copied
-	 * @return {@code false} if the container has no record: its node is older, or cannot
-	 * store it
+	 * @return {@code false} if the container has no record: its node cannot store it
 	 */
 	public boolean complete(String id, CreateRecord record, CopiedFiles files) {
 		try {

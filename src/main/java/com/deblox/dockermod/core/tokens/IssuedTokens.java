@@ -12,13 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeCalls;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.deblox.dockermod.server.security.CertificateAuthority;
@@ -31,6 +28,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.util.Assert;
 
 /**
@@ -63,8 +61,6 @@ public final class IssuedTokens implements TokenRegister {
 
 	private final RevocationFile file;
 
-	private final Supplier<List<NodeName>> olderNodes;
-
 	private final Clock clock;
 
 	/**
@@ -78,12 +74,11 @@ public final class IssuedTokens implements TokenRegister {
 	private final AtomicBoolean savePending = new AtomicBoolean();
 
 	IssuedTokens(SignedTokens signer, MirroredMap<TokenRecord> records, WriteBarrier barrier, RevocationFile file,
-			Supplier<List<NodeName>> olderNodes, Clock clock) {
+			Clock clock) {
 		this.signer = signer;
 		this.records = records;
 		this.barrier = barrier;
 		this.file = file;
-		this.olderNodes = olderNodes;
 		this.clock = clock;
 		file.read().forEach((record) -> this.revoked.put(record.id(), record));
 		records.addListener((id, before, now) -> learn(now));
@@ -107,8 +102,7 @@ public final class IssuedTokens implements TokenRegister {
 	 * @param life the time for which the token is valid, at most {@value #MOST_DAYS} days
 	 * @param renewable whether its holder can renew it
 	 * @return the token, which is stored nowhere
-	 * @throws EngineException if a name is not allowed, if there are too many tokens, or
-	 * if an older node would misread the token
+	 * @throws EngineException if a name is not allowed, or if there are too many tokens
 	 */
 	public Issued issue(Caller person, Duration life, boolean renewable) {
 		return register(plan(person, life, renewable), null);
@@ -119,12 +113,6 @@ public final class IssuedTokens implements TokenRegister {
 		Assert.isTrue(life.toSeconds() > 0 && life.compareTo(Duration.ofDays(MOST_DAYS)) <= 0, "No such life");
 		Assert.isNull(person.share(), "Only a share makes a reader");
 		TokenNames.check(person);
-		if (person.defaultGroup() != null) {
-			requireNoOlderNode("ignores the default group of a token");
-		}
-		if (renewable) {
-			requireNoOlderNode("knows no renewable tokens");
-		}
 		if (size() >= MOST_TOKENS) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "There are " + MOST_TOKENS
 					+ " tokens, the most that the cluster remembers: wait until some have expired");
@@ -174,13 +162,6 @@ public final class IssuedTokens implements TokenRegister {
 	/** Signs a token without a record. */
 	Issued sign(SignedToken token) {
 		return new Issued(this.signer.sign(token), token);
-	}
-
-	void requireNoOlderNode(String lack) {
-		List<NodeName> older = this.olderNodes.get();
-		if (!older.isEmpty()) {
-			throw new EngineException(ErrorCode.CONFLICT, null, NodeCalls.older(older.getFirst(), lack).getMessage());
-		}
 	}
 
 	int size() {

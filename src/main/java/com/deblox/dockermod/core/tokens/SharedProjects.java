@@ -42,7 +42,7 @@ public final class SharedProjects {
 	 * @param authority the certificate authority of this token's secret, if that is known
 	 * @param life the time for which the share is valid, unless the token expires earlier
 	 * @return the token of the reader
-	 * @throws EngineException if there are too many shares, or if a node is older
+	 * @throws EngineException if there are too many shares
 	 */
 	public synchronized IssuedTokens.Issued issue(Caller caller, @Nullable SignedToken own,
 			@Nullable CertificateAuthority authority, Caller.Share project, Duration life) {
@@ -60,7 +60,6 @@ public final class SharedProjects {
 					+ "\" of \"" + BadRequests.shown(project.owner())
 					+ "\": use names of at most 128 letters, digits, '.', '_' and '-'");
 		}
-		this.tokens.requireNoOlderNode("knows no shared projects");
 		requireRoom(caller);
 		String name = (own != null) ? caller.name() : ADMINISTRATORS;
 		Instant issued = this.tokens.nextIssue(name);

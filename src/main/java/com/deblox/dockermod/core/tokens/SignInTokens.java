@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 
 import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.server.security.SignedToken;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,6 @@ public final class SignInTokens {
 	 * @param life the time for which it is valid
 	 * @param formerId the id of the token that it renews, or {@code null}. With the same
 	 * id, a docker context keeps its key
-	 * @throws EngineException if an older node would misread the token
 	 */
 	public IssuedTokens.Issued issue(Caller person, Duration life, @Nullable String formerId) {
 		String digits = (formerId != null) ? formerId.substring(formerId.indexOf(MARK) + MARK.length())
@@ -39,12 +37,8 @@ public final class SignInTokens {
 	/**
 	 * Builds the claims of a sign-in token.
 	 * @param digits tell this token from others
-	 * @throws EngineException if an older node would misread the claims
 	 */
 	public SignedToken describe(Caller person, String digits, Instant issued, Instant expires) {
-		if (person.defaultGroup() != null) {
-			this.tokens.requireNoOlderNode("ignores the default group of a person");
-		}
 		// no token may outlive the revocation of its name
 		Instant last = issued.plus(Duration.ofDays(IssuedTokens.MOST_DAYS));
 		return new SignedToken(person.name() + MARK + digits, person, issued, expires.isAfter(last) ? last : expires);

@@ -3,15 +3,14 @@ package com.deblox.dockermod.core.tokens;
 import java.time.Clock;
 
 import com.deblox.dockermod.base.storage.StateFiles;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Membership;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.cluster.membership.TaskHandlers;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.deblox.dockermod.server.security.ProviderTokens;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -37,10 +36,9 @@ class TokensConfiguration {
 	/** Writes the revoked tokens of the file into the shared map at the start. */
 	@Bean(initMethod = "restore")
 	IssuedTokens issuedTokens(SignedTokens signer, MirroredMap<TokenRecord> tokenRecords, HazelcastInstance hazelcast,
-			TaskHandlers handlers, Membership membership, Nodes nodes, StateFiles files, Clock clock) {
+			TaskHandlers handlers, Membership membership, StateFiles files, Clock clock) {
 		IssuedTokens tokens = new IssuedTokens(signer, tokenRecords,
-				new WriteBarrier(hazelcast, handlers, tokenRecords), new RevocationFile(files.inCache(FILE)),
-				() -> nodes.lacking(Capability.TEAM_TOKENS), clock);
+				new WriteBarrier(hazelcast, handlers, tokenRecords), new RevocationFile(files.inCache(FILE)), clock);
 		membership.maintain(tokenRecords, (token) -> true, tokens::restore);
 		return tokens;
 	}

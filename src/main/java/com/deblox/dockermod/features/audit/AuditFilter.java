@@ -31,7 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AuditFilter implements EngineFilter, AutoCloseable {
 
-	/** An older node passes this path on to its daemon, which answers 404. */
 	static final DockerPath PATH = DockerPath.of("audit", "records");
 
 	/** The parameter that limits the records in the answer, in characters. */

@@ -119,12 +119,10 @@ public final class ClusterAudit {
 		}
 	}
 
-	/** A node that knows the operation reports each failure as an exception. */
 	private static String reason(NodeResponse response) {
 		NodeName node = response.node();
 		if (!(response instanceof NodeResponse.Failed failed)) {
-			return node + " has an older version of DockerMod, which stores no audit records: "
-					+ "look into its log, and upgrade it";
+			return response.errorMessage();
 		}
 		return switch (failed.failure().errorCode()) {
 			case TIMEOUT -> node + " has not answered within " + TIME.toSeconds() + " s: search again later";

@@ -3,12 +3,11 @@ package com.deblox.dockermod.features.builds;
 import java.nio.file.Path;
 
 import com.deblox.dockermod.base.storage.StateFiles;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.images.ImageIndex;
 import com.deblox.dockermod.core.rights.ImageResolver;
 import com.deblox.dockermod.core.rights.UserImageNames;
 import com.deblox.dockermod.core.routing.Cluster;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -36,8 +35,8 @@ class BuildsConfiguration {
 	}
 
 	@Bean
-	UserBuilds userBuilds(Cluster cluster, UserImageNames names, Nodes nodes) {
-		return new UserBuilds(cluster, names, () -> nodes.lacking(Capability.USER_BUILDS));
+	UserBuilds userBuilds(Cluster cluster, UserImageNames names) {
+		return new UserBuilds(cluster, names);
 	}
 
 }

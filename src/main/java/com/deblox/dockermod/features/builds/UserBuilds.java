@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
@@ -46,12 +45,9 @@ public final class UserBuilds {
 
 	private final UserImageNames names;
 
-	private final Supplier<List<NodeName>> olderNodes;
-
-	UserBuilds(Cluster cluster, UserImageNames names, Supplier<List<NodeName>> olderNodes) {
+	UserBuilds(Cluster cluster, UserImageNames names) {
 		this.cluster = cluster;
 		this.names = names;
-		this.olderNodes = olderNodes;
 	}
 
 	/**
@@ -81,11 +77,6 @@ public final class UserBuilds {
 		if (!this.names.areBuildsAllowed()) {
 			throw new EngineException(ErrorCode.FORBIDDEN, null,
 					"Users may not build images in this cluster: ask an administrator to set dockermod.users.builds to true");
-		}
-		List<NodeName> older = this.olderNodes.get();
-		if (!older.isEmpty()) {
-			throw new EngineException(ErrorCode.NOT_SUPPORTED, older.getFirst(), older.getFirst()
-					+ " has an older DockerMod, which would show your images to all users: ask an administrator to upgrade it");
 		}
 		List<NodeName> candidates = candidates(request.caller().name());
 		NodeName running = findRunning(candidates, request);
@@ -143,10 +134,8 @@ public final class UserBuilds {
 		if (!this.names.areBuildsAllowed()) {
 			return List.of();
 		}
-		List<NodeName> nodes = new ArrayList<>(candidates(""));
-		nodes.removeAll(this.olderNodes.get());
+		List<NodeName> nodes = candidates("");
 		List<Finding> problems = new ArrayList<>();
-		this.olderNodes.get().forEach((node) -> problems.add(cannotRun(node, "it has an older DockerMod: upgrade it")));
 		EngineRequest trial = EngineRequest.of("POST", BuildsFilter.PREPARE, RequestContext.ofNode(),
 				Deadline.in(TRIAL));
 		for (NodeResponse response : this.cluster.executeOn(nodes, trial)) {

@@ -11,7 +11,6 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.server.rest.ApiController;
@@ -19,12 +18,13 @@ import com.deblox.dockermod.server.rest.ObservedRequests;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /**
  * Serves the last hour of hosts and containers, from the nodes that keep it.
@@ -60,19 +60,13 @@ class HistoryController {
 					part.setAll(history);
 				}
 				else {
-					part.put("notice", reason(this.cluster.node(String.valueOf(one.node())), one));
+					part.put("notice", one.errorMessage());
 				}
 			}
 			response.setContentType("application/json");
 			response.setHeader("Cache-Control", "no-store");
 			response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(answer));
 		}
-	}
-
-	static String reason(Node node, NodeResponse response) {
-		return node.lacks(Capability.HISTORY)
-				? node.name() + " has an older version of DockerMod, which keeps no history: upgrade it"
-				: response.errorMessage();
 	}
 
 }

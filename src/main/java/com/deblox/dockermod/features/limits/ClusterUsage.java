@@ -134,10 +134,7 @@ public final class ClusterUsage {
 		return this.limits.countsEverybody();
 	}
 
-	/**
-	 * Whether a member has other limits than this node. A member of an older version has
-	 * none.
-	 */
+	/** Whether a member has other limits than this node. */
 	boolean differs(Member member) {
 		return !this.limits.digest().equals(Objects.requireNonNullElse(member.getAttribute(ATTRIBUTE), ""));
 	}

@@ -24,6 +24,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.SerializationService;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,9 +57,11 @@ public final class TestMembers {
 
 	public static HazelcastInstance start(String name, @Nullable HazelcastInstance seed, ClusterSecret secret,
 			HazelcastConfigCustomizer... customizers) {
-		List<Integer> known = (seed != null) ? List.of(seed.getCluster().getLocalMember().getAddress().getPort())
-				: List.of();
-		return start(name, 0, known, secret, customizers);
+		return start(name, 0, portOf(seed), secret, customizers);
+	}
+
+	public static List<Integer> portOf(@Nullable HazelcastInstance seed) {
+		return (seed != null) ? List.of(seed.getCluster().getLocalMember().getAddress().getPort()) : List.of();
 	}
 
 	/**
@@ -69,6 +72,22 @@ public final class TestMembers {
 	 * @param customizers the configuration of other packages
 	 */
 	public static HazelcastInstance start(String name, int port, List<Integer> known, ClusterSecret secret,
+			HazelcastConfigCustomizer... customizers) {
+		return start(new GuardedJoin(connections(secret)), config(name, port, known, secret, customizers), secret);
+	}
+
+	public static HazelcastInstance start(GuardedJoin join, Config config, ClusterSecret secret) {
+		StreamPort streams = new StreamPort(secret, WATCH, new RefusedConnections());
+		HazelcastInstance member = join.start(config, streams);
+		member.getUserContext().put(StreamPort.class.getName(), streams);
+		return member;
+	}
+
+	public static MemberConnections connections(ClusterSecret secret) {
+		return new MemberConnections(secret, WATCH, new RefusedConnections(), Clock.systemUTC());
+	}
+
+	public static Config config(String name, int port, List<Integer> known, ClusterSecret secret,
 			HazelcastConfigCustomizer... customizers) {
 		Config config = new Config();
 		config.setProperty("hazelcast.wait.seconds.before.join", "0");
@@ -88,12 +107,7 @@ public final class TestMembers {
 		for (HazelcastConfigCustomizer customizer : customizers) {
 			customizer.customize(config);
 		}
-		StreamPort streams = new StreamPort(secret, WATCH, new RefusedConnections());
-		HazelcastInstance member = new GuardedJoin(
-				new MemberConnections(secret, WATCH, new RefusedConnections(), Clock.systemUTC()))
-			.start(config, streams);
-		member.getUserContext().put(StreamPort.class.getName(), streams);
-		return member;
+		return config;
 	}
 
 	/**

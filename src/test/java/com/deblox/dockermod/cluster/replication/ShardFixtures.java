@@ -7,6 +7,7 @@ import com.deblox.dockermod.cluster.membership.Members;
 import com.deblox.dockermod.cluster.membership.TestNode;
 import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -22,7 +23,7 @@ public final class ShardFixtures {
 	}
 
 	public static ShardedMaps maps(TestNode node) {
-		return new ShardedMaps(node.hazelcast, node.handlers, node.nodes, node.membership, node.notices);
+		return new ShardedMaps(node.hazelcast, node.handlers, node.nodes, node.notices);
 	}
 
 	/** A map on members that neither come nor go. */

@@ -39,7 +39,6 @@ final class ShardHost implements AutoCloseable {
 				new ShardChannel(this.node.hazelcast, this.node.handlers, MAP, this.node.notices::members), this.shards,
 				this.node.nodes::isForgotten);
 		this.node.nodes.addListener(this.replication::nodesChanged);
-		this.node.membership.onRepaired(this.replication::repairSoon);
 		this.map = this.replication.start();
 		this.map.ownKeys().forEach((key) -> this.own.put(key, Objects.requireNonNull(this.map.get(key))));
 	}

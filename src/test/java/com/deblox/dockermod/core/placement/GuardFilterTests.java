@@ -51,18 +51,6 @@ class GuardFilterTests {
 		assertThat(this.cluster.asked()).noneMatch((request) -> request.contains("guard"));
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "on-node-failure-or-split", "on-node-failure" })
-	void candidatesWhenAnOlderNodeIsAMemberNameIt(String policy) {
-		Nodes nodes = spy(this.cluster.nodeA.nodes);
-		assertThat(nodes.lacking(Capability.FAILOVER)).isEmpty();
-		willReturn(List.of(RoutingCluster.C)).given(nodes).lacking(Capability.FAILOVER);
-		Placement placement = this.cluster.placement(nodes);
-		assertThatThrownBy(() -> candidates(placement, policy)).hasMessageContainingAll("c has an older version",
-				"upgrade c first");
-		assertThat(candidates(placement, "off")).contains(RoutingCluster.A);
-	}
-
 	@Test
 	void candidatesWhenAMemberWouldIgnoreMiddlewaresNameIt() {
 		Nodes nodes = spy(this.cluster.nodeA.nodes);

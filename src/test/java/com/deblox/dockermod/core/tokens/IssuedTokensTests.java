@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
 import com.deblox.dockermod.cluster.membership.TestNode;
@@ -45,8 +44,6 @@ class IssuedTokensTests {
 
 	private String map;
 
-	private List<NodeName> older = List.of();
-
 	private IssuedTokens one;
 
 	private IssuedTokens other;
@@ -76,7 +73,7 @@ class IssuedTokensTests {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(node.hazelcast, this.map);
 		return new IssuedTokens(SecurityFixtures.signedTokens(), records,
 				new WriteBarrier(node.hazelcast, node.handlers, records), new RevocationFile(new DurableFile(file)),
-				() -> this.older, clock);
+				clock);
 	}
 
 	private static List<String> ids(List<TokenRecord> records) {
@@ -181,20 +178,6 @@ class IssuedTokensTests {
 	void issueWhenTimeIsWrongIsRefused(int days) {
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> this.one.issue(ALICE, days))
 			.withMessageContaining("use 1 to 90");
-	}
-
-	@Test
-	void issueWhenNodeIsOlderRefusesWhatItWouldMisread() {
-		SignedToken own = this.one.issue(ALICE, 1).token();
-		this.older = List.of(new NodeName("old-host"));
-		Caller withDefault = new Caller("bob", Caller.Role.USER, Set.of("dev"), "dev", null);
-		List<Runnable> refused = List.of(() -> this.one.issue(withDefault, 1),
-				() -> this.one.issue(ALICE, Duration.ofDays(1), true), () -> share(own, 1),
-				() -> new SignInTokens(this.one).issue(withDefault, Duration.ofHours(1), null));
-		assertThat(refused)
-			.allSatisfy((issue) -> assertThatExceptionOfType(EngineException.class).isThrownBy(issue::run)
-				.withMessageEndingWith("upgrade old-host first"));
-		assertThat(this.one.admits(this.one.issue(ALICE, 1).token())).isTrue();
 	}
 
 	private IssuedTokens after(Duration time) {

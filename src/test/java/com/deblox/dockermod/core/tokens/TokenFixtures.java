@@ -1,7 +1,6 @@
 package com.deblox.dockermod.core.tokens;
 
 import java.time.Clock;
-import java.util.List;
 
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.MirroredMap;
@@ -9,6 +8,7 @@ import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.membership.WriteBarrier;
 import com.deblox.dockermod.server.security.SignedTokens;
 import com.hazelcast.core.HazelcastInstance;
+
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 
 /**
@@ -26,7 +26,7 @@ public final class TokenFixtures {
 	public static IssuedTokens on(HazelcastInstance hazelcast, SignedTokens signer) {
 		MirroredMap<TokenRecord> records = new MirroredMap<>(hazelcast, "issued-tokens");
 		return new IssuedTokens(signer, records, new WriteBarrier(hazelcast, TestTasks.handlers(hazelcast), records),
-				new RevocationFile(new DurableFile(null)), List::of, Clock.systemUTC());
+				new RevocationFile(new DurableFile(null)), Clock.systemUTC());
 	}
 
 }

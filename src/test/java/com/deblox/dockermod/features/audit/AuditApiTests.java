@@ -35,14 +35,6 @@ class AuditApiTests extends ServedApi {
 	}
 
 	@Test
-	void searchWhenANodeIsOlderNamesIt() {
-		this.node.engine.answers(404, "{\"message\": \"page not found\"}");
-		JsonNode answer = json(get("/cluster/audit"));
-		assertThat(answer.path("complete").asBoolean()).isFalse();
-		assertThat(answer.at("/nodes/0/error").asString()).startsWith("node1 has an older version of DockerMod");
-	}
-
-	@Test
 	void searchWhenANodeHangsNamesIt() {
 		this.node.engine.answers((request) -> {
 			throw EngineException.timeout(new NodeName("node1"), Duration.ofSeconds(15), request.id());

@@ -1,17 +1,13 @@
 package com.deblox.dockermod.features.builds;
 
-import java.util.List;
-
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.core.rights.RightsFixtures;
 import com.deblox.dockermod.core.routing.Cluster;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,20 +30,11 @@ class UserBuildsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "build", "session", "grpc" })
 	void buildWithoutTheSettingIsForbidden(String path) {
-		UserBuilds builds = new UserBuilds(this.cluster, RightsFixtures.imageNames(false), List::of);
+		UserBuilds builds = new UserBuilds(this.cluster, RightsFixtures.imageNames(false));
 		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> builds.execute(request(path)))
 			.withMessageContaining("dockermod.users.builds")
 			.matches((ex) -> ex.errorCode() == ErrorCode.FORBIDDEN);
 		assertThat(builds.findProblems()).isEmpty();
-		verifyNoInteractions(this.cluster);
-	}
-
-	@Test
-	void buildBesideAnOlderNodeNamesIt() {
-		UserBuilds builds = new UserBuilds(this.cluster, RightsFixtures.imageNames(true),
-				() -> List.of(new NodeName("old")));
-		assertThatExceptionOfType(EngineException.class).isThrownBy(() -> builds.execute(request("build")))
-			.withMessageStartingWith("old has an older DockerMod");
 		verifyNoInteractions(this.cluster);
 	}
 

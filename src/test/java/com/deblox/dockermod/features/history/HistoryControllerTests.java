@@ -1,13 +1,6 @@
 package com.deblox.dockermod.features.history;
 
-import java.util.Map;
-
-import com.deblox.dockermod.base.engine.NodeResponse;
-import com.deblox.dockermod.cluster.membership.Capability;
-import com.deblox.dockermod.cluster.membership.Node;
-import com.deblox.dockermod.cluster.membership.NodeFixtures;
 import com.deblox.dockermod.frontends.api.ServedApi;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,13 +19,6 @@ class HistoryControllerTests extends ServedApi {
 	void readHasPartOfEachNodeOrWhyItLacks(int status, String body, String expected) {
 		this.node.engine.answers(status, body);
 		assertThat(get("/cluster/history").body()).contains("\"dockerInstance\":\"node1\"", expected);
-	}
-
-	@Test
-	void reasonWhenNodeKeepsNoHistoryAsksForAnUpgrade() {
-		Node old = NodeFixtures.lacking("old", Capability.HISTORY);
-		assertThat(HistoryController.reason(old, new NodeResponse.Answered(old.name(), 404, Map.of(), new byte[0])))
-			.startsWith("old has an older version of DockerMod, which keeps no history");
 	}
 
 }
