@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +91,11 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 		lab.run("stop", node.name());
 		start(node);
 		awaitCluster();
+	}
+
+	/** Stops all nodes, and starts them with today's build. */
+	public void upgradeAll() {
+		restartAll(node1, List.of());
 	}
 
 	void rollBack(LabNode node, Path old) {
@@ -187,7 +193,11 @@ public abstract class AbstractUpgradeLabTests extends LabTests {
 			.run(Stream.concat(Stream.of(verb, SPECIAL_HOSTS.get(i)), Stream.of(options)).toArray(String[]::new)));
 	}
 
-	private static void clear() {
+	private void clear() {
+		for (int i = 1; i <= this.round; i++) {
+			node1.send("DELETE", "/cluster/secrets/round" + i + "?project=vault");
+			node1.send("DELETE", "/cluster/domains/round" + i + ".test/grant");
+		}
 		UpgradeRecords.StoredProjects.deleteAll(node1);
 		Person.revokeAll(node1);
 		FailoverLab.clear();

@@ -194,7 +194,7 @@ class MixedBuildsLabTests extends LabTests {
 		return lab.run("logs", node, "-n20000");
 	}
 
-	private static boolean runs(String node) {
+	static boolean runs(String node) {
 		try {
 			lab.nodePid(node);
 			return true;

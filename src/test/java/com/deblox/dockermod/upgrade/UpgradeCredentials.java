@@ -111,11 +111,6 @@ final class UpgradeCredentials {
 				.forEach((name, reader) -> eventually(() -> assertThat(names(reader, via)).containsExactly(name)));
 		}
 
-		/** A node that knows no shares must not take a reader for a user. */
-		void checkReadersAreRefused(LabNode old) {
-			assertThat(this.readers.values()).map((reader) -> me(reader, old).status()).containsOnly(401);
-		}
-
 		private static List<String> names(Person person, LabNode via) {
 			return ok(person.send(via, "GET", "/cluster/containers", null)).path("containers")
 				.valueStream()

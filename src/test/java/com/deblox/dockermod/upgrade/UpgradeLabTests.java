@@ -7,7 +7,7 @@ import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of the latest release keeps all its features and data during an upgrade. */
-class UpgradeLabTests extends AbstractRollingUpgradeLabTests {
+class UpgradeLabTests extends AbstractFeatureUpgradeLabTests {
 
 	@Test
 	void upgradeWhenDoneNodeByNodeKeepsEveryFeatureAndAllData() throws IOException, InterruptedException {

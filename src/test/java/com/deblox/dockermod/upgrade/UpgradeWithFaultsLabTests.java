@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
+import com.deblox.dockermod.cluster.discovery.OldestRelease;
 import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Tag;
@@ -11,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A cluster of a release keeps all its features and data during an upgrade in which hosts
- * are lost, a node rolls back, and all nodes stop.
+ * A cluster of one of the two latest releases keeps all its features and data during an
+ * upgrade in which hosts are lost, a node rolls back, and all nodes stop.
  */
 @Tag("release-upgrade")
-class UpgradeWithFaultsLabTests extends AbstractRollingUpgradeLabTests {
+class UpgradeWithFaultsLabTests extends AbstractFeatureUpgradeLabTests {
 
 	static List<String> releases() throws IOException {
-		return List.of("53790888", "edc1c718", "d1d9fb84", Released.latest());
+		return List.of(OldestRelease.NAME, Released.latest());
 	}
 
 	@ParameterizedTest
@@ -45,6 +46,7 @@ class UpgradeWithFaultsLabTests extends AbstractRollingUpgradeLabTests {
 		failOver(node3);
 		restartAll(node1, features);
 		check(features);
+		checkCommand(old);
 		finish();
 	}
 

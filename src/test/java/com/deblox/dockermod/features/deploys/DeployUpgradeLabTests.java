@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A project of the last release keeps its containers, its files and its history, also
- * after a crash in a deploy. What an older node would misread is refused.
+ * A project of a release keeps its containers, its files and its history, also after a
+ * crash in a deploy. What an older node would misread is refused.
  */
 @Tag("release-upgrade")
 class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
@@ -46,7 +46,7 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		DeployLab.docker("exec", "shop-web-1", "sh", "-c", "echo written >/state");
 		JsonNode files = ann.send("GET", FILES).json().path("files");
 		List<String> containers = DeployLab.containers();
-		crashDuringADeploy(shop, checkout);
+		crashDuringADeploy(shop, SHOP, checkout);
 		upgrade(node1);
 		await(120).untilAsserted(() -> assertThat(DeployLab.containers()).isEqualTo(containers));
 		await(60).untilAsserted(() -> assertThat(shop.run("rollback", "shop", "--list")).containsPattern("1 .* ann ")
@@ -70,10 +70,48 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		shop.clean();
 	}
 
+	@Test
+	void snapshotsSecretsHoldsMiddlewaresAndBackupRecordsOpenFromTheDisks(@TempDir Path checkout)
+			throws IOException, InterruptedException {
+		install(build("55c2a311"));
+		String compose = "secrets: {KEY: {external: true}}\n" + SHOP.replace(", './state:/state'", "")
+				+ "    secrets: [KEY]\n";
+		LabNode ann = new LabNode("node1", node1.uri(), Person.of(node1, checkout, "ann", "user").token());
+		DeployLab shop = new DeployLab(checkout.resolve("shop"), ann);
+		assertThat(ann.send("PUT", "/cluster/secrets/KEY", "{\"value\": \"a\"}").status()).isEqualTo(200);
+		shop.write("compose.yaml", compose);
+		shop.write("site/page", "\0one");
+		shop.deploy("--on", "node1");
+		shop.write("site/page", "\0two");
+		shop.deploy();
+		node1.send("PUT", "/cluster/ingress/middlewares/office",
+				"{\"ipAllowList\": {\"sourceRange\": [\"192.0.2.1\"]}}");
+		assertThat(node1.send("POST", "/cluster/backups?live=true&empty=true", "{\"project\": \"shop\"}").status())
+			.isEqualTo(200);
+		JsonNode backup = await(60).until(() -> lastBackup(ann), JsonNode::isObject);
+		List<String> containers = DeployLab.containers();
+		crashDuringADeploy(shop, compose, checkout);
+
+		upgradeAll();
+		await(120).untilAsserted(() -> assertThat(DeployLab.containers()).isEqualTo(containers));
+		await(60).untilAsserted(
+				() -> assertThat(shop.run("rollback", "shop", "--list")).containsPattern("3 .* ann .*failed"));
+		assertThat(lastBackup(ann)).isEqualTo(backup);
+		assertThat(node1.send("GET", "/cluster/ingress").text()).contains("office", "ipAllowList");
+		assertThat(shop.deploy()).containsPattern("web +keep");
+		shop.run("rollback", "shop", "--to=1");
+		assertThat(DeployLab.docker("exec", "shop-web-1", "cat", "/site/page", "/run/secrets/KEY")).isEqualTo("\0onea");
+		shop.clean();
+	}
+
+	private static JsonNode lastBackup(LabNode owner) {
+		return owner.send("GET", "/cluster/projects").json().findPath("backup");
+	}
+
 	/** Leaves the journal of a deploy whose new container never gets healthy. */
-	private void crashDuringADeploy(DeployLab shop, Path output) throws IOException {
+	private void crashDuringADeploy(DeployLab shop, String compose, Path output) throws IOException {
 		shop.write("compose.yaml",
-				SHOP.replace("WEB", DeployLab.WEB.replace("1ms", "10m")) + "    environment: {V: bad}\n");
+				compose.replace("WEB", DeployLab.WEB.replace("1ms", "10m")) + "    environment: {V: bad}\n");
 		Process client = Dockermod.start(shop.node(), output.resolve("out"), output.resolve("err"), shop.words());
 		try {
 			await(120).until(() -> lab.docker("node1", "logs", "shop-web-1").output().contains("starting bad"));
@@ -82,7 +120,7 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 		finally {
 			client.destroyForcibly();
 		}
-		shop.write("compose.yaml", SHOP);
+		shop.write("compose.yaml", compose);
 	}
 
 }

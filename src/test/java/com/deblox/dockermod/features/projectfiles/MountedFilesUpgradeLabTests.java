@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * A release copied the files of a project from the web UI. Its nodes get no mounts that
- * they would leave empty.
+ * A release copied the files of a project from the web UI. The copies stay until the next
+ * deploy.
  */
 @Tag("release-upgrade")
 class MountedFilesUpgradeLabTests extends AbstractUpgradeLabTests {
@@ -23,31 +23,20 @@ class MountedFilesUpgradeLabTests extends AbstractUpgradeLabTests {
 
 	private static final String LEAVES = "environment: ['constraint:node==node3']";
 
-	private static final String OLDER = "node3 has an older version of DockerMod";
-
 	@Test
-	void filesAreCopiesUntilEachHostThatMayGetThemIsUpgraded() throws IOException, InterruptedException {
+	void filesAreCopiesUntilTheFirstDeployAfterTheUpgrade() throws IOException, InterruptedException {
 		assumeTrue(Lab.hasLandlock());
 		install(build("53790888"));
-		assertThat(send("spread", "up", LEAVES)).contains(DONE);
-		upgrade(node1);
-		upgrade(node2);
-		assertThat(send("spread", "check", LEAVES)).contains("\"keep\"");
-		assertThat(send("spread", "up", LEAVES + ", read_only: true")).contains(OLDER).doesNotContain(DONE);
-		assertThat(word("spread")).isEqualTo("one");
-		assertThat(send("local", "up", "read_only: true")).contains(DONE);
-		assertThat(MoveLab.ask(node1, MoveLab.order("project", "local", "node3")).text()).contains(OLDER);
-
-		upgrade(node3);
-		assertThat(send("spread", "up", LEAVES + ", read_only: true")).contains(DONE);
+		assertThat(deploy(LEAVES)).contains(DONE);
+		upgradeAll();
+		assertThat(word()).isEqualTo("one");
+		assertThat(deploy(LEAVES + ", read_only: true")).contains(DONE);
 		assertThat(MoveLab.hostOf("spread-web-1")).isEqualTo("node3");
-		assertThat(word("spread")).isEqualTo("one");
-		MoveLab.move(node1, MoveLab.order("project", "local", "node3"));
-		assertThat(word("local")).isEqualTo("one");
+		assertThat(word()).isEqualTo("one");
 	}
 
-	private static String send(String project, String verb, String settings) {
-		String path = "/cluster/projects/" + project;
+	private static String deploy(String settings) {
+		String path = "/cluster/projects/spread";
 		ObjectNode draft = ((ObjectNode) node2.send("GET", path + "/files?node=node2").json()).retain("versions");
 		draft.putObject("files")
 			.put("word.txt", "one")
@@ -57,14 +46,14 @@ class MountedFilesUpgradeLabTests extends AbstractUpgradeLabTests {
 							  web: {image: busybox, command: sleep 1000, stop_signal: KILL, healthcheck: {test: "true", interval: 500ms},
 							        secrets: [word], %s}
 							secrets: {word: {file: word.txt}}
-							networks: {default: {labels: {%s}}}
+							networks: {default: {labels: {dockermod.placement: spread}}}
 							"""
-						.formatted(settings, settings.contains(LEAVES) ? "dockermod.placement: spread" : ""));
-		return node2.send("POST", path + "/" + verb + "?node=node2", draft.toString()).text();
+						.formatted(settings));
+		return node2.send("POST", path + "/up?node=node2", draft.toString()).text();
 	}
 
-	private static String word(String project) {
-		return lab.docker("node1", "exec", project + "-web-1", "cat", "/run/secrets/word").output().strip();
+	private static String word() {
+		return lab.docker("node1", "exec", "spread-web-1", "cat", "/run/secrets/word").output().strip();
 	}
 
 }
