@@ -63,10 +63,17 @@ public final class GuardedJoin extends DefaultNodeContext {
 
 	private final MemberConnections connections;
 
+	private final Duration joinTime;
+
 	private volatile @Nullable String refusal;
 
 	public GuardedJoin(MemberConnections connections) {
+		this(connections, JOIN_TIME);
+	}
+
+	GuardedJoin(MemberConnections connections, Duration joinTime) {
 		this.connections = connections;
+		this.joinTime = joinTime;
 	}
 
 	/**
@@ -150,7 +157,7 @@ public final class GuardedJoin extends DefaultNodeContext {
 				if (!node.getClusterService().isJoined() && !this.connections.mayIgnore(reason)) {
 					node.shutdown(true);
 				}
-			}, JOIN_TIME.toMillis(), TimeUnit.MILLISECONDS);
+			}, this.joinTime.toMillis(), TimeUnit.MILLISECONDS);
 		}
 	}
 

@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.tasks.BackgroundTask;
-import com.deblox.dockermod.base.tasks.BatchDelay;
 import com.deblox.dockermod.cluster.membership.Members;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.map.IMap;
@@ -50,7 +50,7 @@ final class HazelcastMap<V> {
 
 	private final ShardWriter<V> writes;
 
-	private final BatchDelay delay;
+	private final Supplier<Duration> pause;
 
 	private final BackgroundTask worker;
 
@@ -71,13 +71,20 @@ final class HazelcastMap<V> {
 
 	private volatile boolean isFirst;
 
-	HazelcastMap(ShardChannel channel, Shards<V> shards, ShardWriter<V> writes, BatchDelay delay) {
-		this.delay = delay;
+	HazelcastMap(ShardChannel channel, Shards<V> shards, ShardWriter<V> writes, Supplier<Duration> pause) {
+		this.pause = pause;
 		this.channel = channel;
 		this.map = channel.hazelcast().getMap(channel.map());
 		this.shards = shards;
 		this.writes = writes;
 		this.worker = channel.worker("write the shared map", this::run);
+	}
+
+	/**
+	 * Returns the time between two writes, for the current delay of the other batches.
+	 */
+	static Duration pause(Duration batchDelay) {
+		return PAUSE.plus(batchDelay.multipliedBy(DELAYS));
 	}
 
 	/** Reads the shards that this node does not have. Blocks. */
@@ -149,8 +156,7 @@ final class HazelcastMap<V> {
 		}
 		restoreLostPartitions();
 		writeLostShards();
-		Duration pause = PAUSE.plus(this.delay.current().multipliedBy(DELAYS));
-		if (this.hurry.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+		if (this.hurry.tryAcquire(this.pause.get().toMillis(), TimeUnit.MILLISECONDS)) {
 			this.hurry.drainPermits();
 		}
 	}

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -55,12 +56,18 @@ final class Replication<V> implements AutoCloseable {
 	private boolean isClosed;
 
 	Replication(ShardChannel channel, Shards<V> shards, Predicate<NodeName> isForgotten) {
+		this(channel, shards, isForgotten, HazelcastMap::pause);
+	}
+
+	Replication(ShardChannel channel, Shards<V> shards, Predicate<NodeName> isForgotten,
+			UnaryOperator<Duration> mapPause) {
 		this.channel = channel;
 		this.shards = shards;
 		this.writes = new ShardWriter<>(shards);
 		this.codec = new ShardCodec<>(new ValueBytes(channel.hazelcast()));
 		this.offers = new ShardOffers<>(shards, this.writes, this.codec);
-		this.hazelcastMap = new HazelcastMap<>(channel, shards, this.writes, this.delay);
+		this.hazelcastMap = new HazelcastMap<>(channel, shards, this.writes,
+				() -> mapPause.apply(this.delay.current()));
 		this.isForgotten = isForgotten;
 		this.worker = channel.worker("follow the members for", this::follow);
 	}

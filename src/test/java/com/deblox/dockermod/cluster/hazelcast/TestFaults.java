@@ -5,6 +5,8 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 
+import org.springframework.test.util.ReflectionTestUtils;
+
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -27,6 +29,14 @@ public final class TestFaults {
 		node.getClusterService()
 			.suspectMember(node.getClusterService().getMember(other.getCluster().getLocalMember().getAddress()),
 					"the test", true);
+	}
+
+	/**
+	 * Sends the next heartbeats now. By the answer, a member learns that it was removed.
+	 */
+	public static void sendHeartbeats(HazelcastInstance member) {
+		ReflectionTestUtils.invokeMethod(LocalMember.nodeOf(member).getClusterService().getClusterHeartbeatManager(),
+				"heartbeat");
 	}
 
 	public static void takePromotionPermit(HazelcastInstance member) {

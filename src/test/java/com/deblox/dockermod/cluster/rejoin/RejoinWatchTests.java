@@ -127,9 +127,16 @@ class RejoinWatchTests {
 		assertThat(this.restarts).isEmpty();
 	}
 
-	private static void leaveAlone(Watched oldest, Watched other) {
+	private void leaveAlone(Watched oldest, Watched other) {
 		TestFaults.throwOut(oldest.node.hazelcast, other.node.hazelcast);
-		await().until(() -> other.cluster.getMembers().size() == 1);
+		await().until(() -> {
+			sendHeartbeats();
+			return other.cluster.getMembers().size() == 1;
+		});
+	}
+
+	private void sendHeartbeats() {
+		this.nodes.forEach((one) -> TestFaults.sendHeartbeats(one.node.hazelcast));
 	}
 
 	private double step(Watched node) {
@@ -141,6 +148,7 @@ class RejoinWatchTests {
 	private void awaitWhole() {
 		await().atMost(Duration.ofMinutes(1)).until(() -> {
 			this.nodes.forEach(Watched::check);
+			sendHeartbeats();
 			Cluster first = this.nodes.getFirst().cluster;
 			return first.getMembers().size() == this.nodes.size() && this.nodes.stream()
 				.allMatch((one) -> one.cluster.getMembers().equals(first.getMembers()) && seesAll(one));

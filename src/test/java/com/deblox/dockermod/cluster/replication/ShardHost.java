@@ -1,5 +1,6 @@
 package com.deblox.dockermod.cluster.replication;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +38,7 @@ final class ShardHost implements AutoCloseable {
 		this.shards = new Shards<>(new NodeName(name), Item::node, (now, key, before) -> now);
 		this.replication = new Replication<>(
 				new ShardChannel(this.node.hazelcast, this.node.handlers, MAP, this.node.notices::members), this.shards,
-				this.node.nodes::isForgotten);
+				this.node.nodes::isForgotten, (delay) -> Duration.ofMillis(50));
 		this.node.nodes.addListener(this.replication::nodesChanged);
 		this.map = this.replication.start();
 		this.map.ownKeys().forEach((key) -> this.own.put(key, Objects.requireNonNull(this.map.get(key))));
@@ -48,6 +49,8 @@ final class ShardHost implements AutoCloseable {
 		config.getMapConfig(MAP).setBackupCount(0);
 		// a busy machine must not split the cluster
 		config.setProperty("hazelcast.max.no.heartbeat.seconds", "60");
+		config.setProperty("hazelcast.merge.first.run.delay.seconds", "1");
+		config.setProperty("hazelcast.merge.next.run.delay.seconds", "1");
 	}
 
 	NodeName name() {
