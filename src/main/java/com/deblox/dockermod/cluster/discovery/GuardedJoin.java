@@ -96,8 +96,7 @@ public final class GuardedJoin extends DefaultNodeContext {
 				String refusal = findTooOld(event.getCluster());
 				if (refusal != null) {
 					logger.error("This node leaves the cluster: {}", refusal);
-					// the shutdown waits for Hazelcast's threads
-					Thread.ofPlatform().daemon().name("member-leave").start(member::shutdown);
+					leave(member::shutdown);
 				}
 			}
 		});
@@ -155,10 +154,15 @@ public final class GuardedJoin extends DefaultNodeContext {
 			this.refusal = "The node at " + address + " " + reason.getMessage();
 			node.getNodeEngine().getExecutionService().schedule(() -> {
 				if (!node.getClusterService().isJoined() && !this.connections.mayIgnore(reason)) {
-					node.shutdown(true);
+					leave(() -> node.shutdown(true));
 				}
 			}, this.joinTime.toMillis(), TimeUnit.MILLISECONDS);
 		}
+	}
+
+	/** A shutdown waits for Hazelcast's threads, so it needs another one. */
+	private static void leave(Runnable shutdown) {
+		Thread.ofPlatform().daemon().name("member-leave").start(shutdown);
 	}
 
 	/** Hazelcast gives the master's reason only to its log. */
