@@ -225,11 +225,17 @@ final class HazelcastMap<V> {
 			PartitionService partitions = this.channel.hazelcast().getPartitionService();
 			for (NodeName node : this.shards.nodes()) {
 				if ((members.of(node) != null) ? members.isSelf(node) : members.isFirst()) {
-					store(this.shards.since(node, ShardVersion.NONE)
+					List<EntryChange<V>> entries = this.shards.since(node, ShardVersion.NONE)
 						.changes()
 						.stream()
 						.filter((entry) -> lost.contains(partitions.getPartition(entry.key()).getPartitionId()))
-						.toList());
+						.toList();
+					if (members.isSelf(node)) {
+						store(entries);
+					}
+					else {
+						storeWhileLost(node, entries);
+					}
 				}
 			}
 		}
@@ -243,16 +249,38 @@ final class HazelcastMap<V> {
 	private void writeLostShards() {
 		for (NodeName node : Set.copyOf(this.lostNodes)) {
 			ShardVersion version = this.shards.version(node);
-			if (this.channel.members().of(node) == null) {
-				List<EntryChange<V>> differences = differences(this.shards.since(node, ShardVersion.NONE));
-				if (this.channel.members().of(node) == null) {
-					store(differences);
-				}
+			if (isLost(node)) {
+				storeWhileLost(node, differences(this.shards.since(node, ShardVersion.NONE)));
 			}
 			if (version.equals(this.shards.version(node))) {
 				this.lostNodes.remove(node);
 			}
 		}
+	}
+
+	/**
+	 * Hazelcast repeats a running write after a merge. A batch would then replace the
+	 * newer entries that the node has written on its side of the split.
+	 */
+	private void storeWhileLost(NodeName node, List<EntryChange<V>> changes) {
+		for (EntryChange<V> change : changes) {
+			if (!isLost(node)) {
+				return;
+			}
+			V value = change.value();
+			if (value == null) {
+				this.map.delete(change.key());
+				continue;
+			}
+			V there = this.map.putIfAbsent(change.key(), value);
+			if (there != null && !this.shards.complete(change.key(), there).equals(value) && isLost(node)) {
+				this.map.set(change.key(), value);
+			}
+		}
+	}
+
+	private boolean isLost(NodeName node) {
+		return this.channel.members().of(node) == null;
 	}
 
 	void close() {
