@@ -1,9 +1,14 @@
 package com.deblox.dockermod.cluster.hazelcast;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.networking.nio.NioNetworking;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.internal.server.tcp.TcpServer;
 
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -35,8 +40,15 @@ public final class TestFaults {
 	 * Sends the next heartbeats now. By the answer, a member learns that it was removed.
 	 */
 	public static void sendHeartbeats(HazelcastInstance member) {
-		ReflectionTestUtils.invokeMethod(LocalMember.nodeOf(member).getClusterService().getClusterHeartbeatManager(),
-				"heartbeat");
+		Node node = LocalMember.nodeOf(member);
+		// a closed connection ends only when its selectors wake up, which takes up to 5 s
+		NioNetworking network = (NioNetworking) ((TcpServer) node.getServer()).getNetworking();
+		Stream.of(network.getInputThreads(), network.getOutputThreads())
+			.filter(Objects::nonNull)
+			.flatMap(Stream::of)
+			.filter(Objects::nonNull)
+			.forEach((thread) -> thread.getSelector().wakeup());
+		ReflectionTestUtils.invokeMethod(node.getClusterService().getClusterHeartbeatManager(), "heartbeat");
 	}
 
 	public static void takePromotionPermit(HazelcastInstance member) {
