@@ -3,7 +3,9 @@ package com.deblox.dockermod.cluster.discovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.logging.Level;
 
 import com.deblox.dockermod.base.settings.TemporaryStartException;
 import com.deblox.dockermod.cluster.hazelcast.LocalMember;
@@ -76,13 +78,16 @@ class OldestReleaseTests {
 	}
 
 	@Test
-	void oldNodeThatMergesIsRefused(CapturedOutput output) {
+	void oldNodeThatMergesIsRefused() {
 		HazelcastInstance current = current("staying", null);
 		HazelcastInstance old = old(null);
-		// Hazelcast does not end a member that has served: it only logs the reason
+		List<String> warnings = new CopyOnWriteArrayList<>();
+		current.getLoggingService()
+			.addLogListener(Level.WARNING, (event) -> warnings.add(event.getLogRecord().getMessage()));
+		// Hazelcast does not end a member that has served, so it only stays outside
 		await().untilAsserted(() -> {
 			merge(old, current);
-			assertThat(output).containsPattern("Termination request reason: ?" + REFUSAL.formatted("staying"));
+			assertThat(String.join("\n", warnings)).containsPattern(REFUSAL.formatted("staying"));
 		});
 		assertThat(old.getCluster().getMembers()).hasSize(1);
 		assertThat(current.getCluster().getMembers()).hasSize(1);
