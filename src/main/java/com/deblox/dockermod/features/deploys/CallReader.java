@@ -10,7 +10,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the version that a {@link DeployCall} means. */
-record CallReader(DeployOrders orders, DeployHistory history, ProjectContainers containers) {
+record CallReader(DeployRequests requests, DeployHistory history, ProjectContainers containers) {
 
 	/**
 	 * Chooses the deploy to which a rollback returns. It does so before the run, which
@@ -19,19 +19,19 @@ record CallReader(DeployOrders orders, DeployHistory history, ProjectContainers 
 	 * @param to the number that the client has named, or {@code null}
 	 */
 	DeployCall.Source chooseRollback(ProjectId project, @Nullable String to) {
-		return (to != null) ? new DeployCall.Earlier(to) : new DeployCall.Previous(this.orders.findPrevious(project));
+		return (to != null) ? new DeployCall.Earlier(to) : new DeployCall.Previous(this.requests.findPrevious(project));
 	}
 
-	DeployOrder read(DeployCall call) {
+	DeployRequest read(DeployCall call) {
 		ProjectId project = call.project();
 		RequestContext context = call.context();
 		return switch (call.source()) {
-			case DeployCall.Edited() -> this.orders.apply(project, ProjectDraft.read(call.body()), Map.of(), context);
-			case DeployCall.Uploaded() -> this.orders.deploy(project, call.body(), context);
-			case DeployCall.Earlier earlier -> this.orders.rollback(project, earlier.number(), call.body(), context);
-			case DeployCall.Previous previous -> this.orders.rollback(project,
+			case DeployCall.Edited() -> this.requests.apply(project, ProjectDraft.read(call.body()), Map.of(), context);
+			case DeployCall.Uploaded() -> this.requests.deploy(project, call.body(), context);
+			case DeployCall.Earlier earlier -> this.requests.rollback(project, earlier.number(), call.body(), context);
+			case DeployCall.Previous previous -> this.requests.rollback(project,
 					findUpdated(project, context).orElse(previous.number()), call.body(), context);
-			case DeployCall.Given given -> given.order();
+			case DeployCall.Given given -> given.request();
 		};
 	}
 

@@ -172,7 +172,7 @@ record DeployAdmission(RightsFilter rights, ComposeSubstitutes substitutes, Clus
 				.put("Target", ComposeModel.text(mount.path("target")))
 				.put("ReadOnly", mount.path("read_only").asBoolean(false)));
 		// an image that is still to come can declare any of these folders as a volume
-		Collection<String> data = (image.isMissing() || goal.order().images().built().contains(name))
+		Collection<String> data = (image.isMissing() || goal.request().images().built().contains(name))
 				? mounts.findValuesAsString("Target") : image.volumePaths();
 		this.substitutes.apply(spec, () -> data);
 		try {

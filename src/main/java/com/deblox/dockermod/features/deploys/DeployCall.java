@@ -46,7 +46,7 @@ record DeployCall(ProjectId project, Source source, byte @Nullable [] body, @Nul
 	}
 
 	/** Another feature of this node has read the files. */
-	record Given(DeployOrder order) implements Source {
+	record Given(DeployRequest request) implements Source {
 	}
 
 }

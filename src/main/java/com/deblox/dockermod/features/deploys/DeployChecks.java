@@ -27,19 +27,19 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 		DeployImages images, DeployHistory history, List<FeatureCheck> ofFeatures) {
 
 	Preview preview(DeployCall call) throws IOException, InterruptedException {
-		DeployOrder order = this.reader.read(call);
+		DeployRequest request = this.reader.read(call);
 		RequestContext context = call.context();
-		DeployPlan plan = this.checker.load(call.project(), order, context);
+		DeployPlan plan = this.checker.load(call.project(), request, context);
 		findFormerVolumes(plan, context);
 		askFeatures(plan, context);
-		if (!order.origin().isApply()) {
+		if (!request.origin().isApply()) {
 			new MissingObjects(this.containers, this.images, plan, context).report();
 		}
-		boolean isSameFolder = order.origin() == Origin.OWN_FOLDER;
+		boolean isSameFolder = request.origin() == Origin.OWN_FOLDER;
 		boolean readsHostFiles = true;
-		return new Preview(call.project().node(), plan.layout().folder(), order.savesInFolder(), isSameFolder,
+		return new Preview(call.project().node(), plan.layout().folder(), request.savesInFolder(), isSameFolder,
 				plan.steps(), plan.findings().warnings(), plan.findings().objections(), readsHostFiles,
-				order.rollbackTo());
+				request.rollbackTo());
 	}
 
 	/**
@@ -54,9 +54,9 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 	}
 
 	/** Plans a run, and leaves the objections to the caller. */
-	DeployRun prepare(ProjectId project, DeployOrder order, RequestContext context, RunOutput progress)
+	DeployRun prepare(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
 			throws IOException, InterruptedException {
-		DeployPlan plan = this.checker.load(project, order, context);
+		DeployPlan plan = this.checker.load(project, request, context);
 		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context));
 	}
 
@@ -80,7 +80,7 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 	}
 
 	private FeatureCheck.Planned describe(DeployPlan plan, RequestContext context) {
-		Predicate<String> isNewVersion = (service) -> plan.order().rollbackTo() == null
+		Predicate<String> isNewVersion = (service) -> plan.request().rollbackTo() == null
 				&& !plan.services(DeployStep.Action.KEEP).contains(service);
 		return new FeatureCheck.Planned(plan.project(), context.caller(), plan.model(), plan.containers(), isNewVersion,
 				this.images.finder(context), plan.findings());
@@ -92,7 +92,7 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 
 	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
 	private Map<String, Map<String, String>> findFormerVolumes(DeployPlan plan, RequestContext context) {
-		return this.history.find(plan.project(), plan.order().rollbackTo())
+		return this.history.find(plan.project(), plan.request().rollbackTo())
 			.map((earlier) -> AnonymousVolumes.findFormer(earlier, plan,
 					(name) -> this.containers.has("volumes", name, context)))
 			.orElse(Map.of());
@@ -100,9 +100,9 @@ record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files,
 
 	private void checkAccepted(DeployRun run) {
 		ProjectId project = run.project();
-		ProjectDraft draft = run.order().draft();
+		ProjectDraft draft = run.request().draft();
 		ProjectLayout known = this.files.layout(project, run.plan().containers());
-		if (!run.order().savesInFolder() && this.files.open(project, known, List.of(), run.context()).onHost()) {
+		if (!run.request().savesInFolder() && this.files.open(project, known, List.of(), run.context()).onHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
 					+ known.folder() + ": open the project to change them, or choose another name");
 		}

@@ -98,7 +98,7 @@ record DeployEndings(DeploySettlement settlement, DeployHistory history, Deploye
 
 	private static void warnOfMovedTags(DeployRun run) {
 		Set<String> moved = new LinkedHashSet<>();
-		run.order().images().pinned().forEach((service, pinned) -> {
+		run.request().images().pinned().forEach((service, pinned) -> {
 			String tag = run.plan().images().getOrDefault(service, pinned);
 			if (!tag.equals(pinned) && !run.skips(service)) {
 				moved.add(tag);

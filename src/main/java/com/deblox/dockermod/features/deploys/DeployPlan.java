@@ -27,12 +27,12 @@ record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containers, Map
 		return this.goal.project();
 	}
 
-	DeployOrder order() {
-		return this.goal.order();
+	DeployRequest request() {
+		return this.goal.request();
 	}
 
 	ProjectLayout layout() {
-		return order().layout();
+		return request().layout();
 	}
 
 	ComposeModel model() {

@@ -34,16 +34,16 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 			+ "To avoid that, give the changed network another name.";
 
 	/** Finds the part of the plan that a pull cannot change. */
-	Goal goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> hashes,
+	Goal goal(ProjectId project, DeployRequest request, ComposeModel model, Map<String, String> hashes,
 			Map<String, List<ContainerSummary>> existing, WaitingServices waiting, RequestContext context) {
 
-		Map<String, String> files = new HashMap<>(order.draft().files());
-		if (order.origin().isFolder()) {
+		Map<String, String> files = new HashMap<>(request.draft().files());
+		if (request.origin().isFolder()) {
 			files.keySet().removeIf(model::mayWrite);
 		}
 		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
 		Map<String, Map<String, String>> versions = new TreeMap<>();
-		Map<String, String> replaced = (last != null) ? Map.of() : order.change(model).replacedTexts();
+		Map<String, String> replaced = (last != null) ? Map.of() : request.change(model).replacedTexts();
 		Set<String> outdated = new HashSet<>();
 		model.services().forEach((name, service) -> {
 			// refuse an invalid update_config before the run starts
@@ -53,7 +53,7 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 					: model.versions(name, replaced);
 			// an apply can lack files of a mounted folder, so an added or a removed file
 			// counts only between two deploys
-			boolean isComplete = !order.origin().isApply() && last != null
+			boolean isComplete = !request.origin().isApply() && last != null
 					&& last.files().containsKey(DeployOptions.FILE);
 			if (Stream.concat(now.keySet().stream(), before.keySet().stream())
 				.filter((file) -> (now.containsKey(file) && before.containsKey(file))
@@ -63,7 +63,7 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 			}
 			versions.put(name, now);
 		});
-		return new Goal(project, order, model, files, hashes, versions, outdated,
+		return new Goal(project, request, model, files, hashes, versions, outdated,
 				this.networks.find(project, model, existing, context), waiting);
 	}
 
@@ -86,7 +86,8 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 			goal.waiting().mark(steps, model, goal.outdated());
 		}
 		StaticProxies proxies = new StaticProxies(this.containers.client(context));
-		ReplacementOrder order = new ReplacementOrder(model, steps, existing, this.hosts.spans(model), proxies::kindOf);
+		ReplacementOrder replacement = new ReplacementOrder(model, steps, existing, this.hosts.spans(model),
+				proxies::kindOf);
 		return this.admission.admit(goal, steps.values().stream().map((step) -> {
 			if (goal.changesNetwork()) {
 				return step.is(Action.CREATE, Action.REMOVE) ? step
@@ -98,7 +99,8 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 				return step;
 			}
 			if (step.is(Action.RECREATE)) {
-				return order.choose(step, image.apply(model.imageOf(step.service())), plan.shares(step.service()));
+				return replacement.choose(step, image.apply(model.imageOf(step.service())),
+						plan.shares(step.service()));
 			}
 			return (step.is(Action.KEEP) && restarts(step.service(), model, steps))
 					? step.with(Action.RESTART, null, null) : step;
@@ -123,7 +125,7 @@ record DeployPlanner(NetworkChanges networks, ProjectContainers containers, Depl
 	}
 
 	private static void skipJobs(Goal goal, boolean rollsOut, Map<String, DeployStep> steps) {
-		for (String job : goal.order().extras().skipped()) {
+		for (String job : goal.request().extras().skipped()) {
 			if (!goal.model().isNeeded(job, Dependency.COMPLETED)) {
 				throw BadRequests.badRequest(BadRequests.shown(job)
 						+ " is no job of that deploy: skip only a service that another one needs with service_completed_successfully");

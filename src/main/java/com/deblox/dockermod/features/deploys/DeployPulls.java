@@ -47,7 +47,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 	 * @throws DeployFailure if a pull fails
 	 */
 	boolean pull(DeployRun run) {
-		if (run.order().images().pull().equals("never")) {
+		if (run.request().images().pull().equals("never")) {
 			return false;
 		}
 		ComposeModel model = run.model();
@@ -84,8 +84,8 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 
 	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
 		JsonNode service = run.model().entry("services", step.service());
-		String policy = service.path("pull_policy").asString(run.order().images().pull());
-		if (!DeployImages.allowsPull(service) || run.order().images().built().contains(step.service())) {
+		String policy = service.path("pull_policy").asString(run.request().images().pull());
+		if (!DeployImages.allowsPull(service) || run.request().images().built().contains(step.service())) {
 			return false;
 		}
 		if (image.isMissing()) {
@@ -95,7 +95,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 				|| this.images.isLocal(step.image(), run.context())) {
 			return false;
 		}
-		if (run.order().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
+		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
 				&& !image.volumePaths().isEmpty()) {
 			run.progress()
 				.print("Image " + step.image() + " is not pulled for " + step.service()
@@ -132,7 +132,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 			.map(Node::name)
 			.toList();
 		run.progress().print("Image " + image.name() + "  Pulling");
-		List<NodeResponse> failures = this.cluster.executeOn(hosts, request(run, image))
+		List<NodeResponse> failures = this.cluster.executeOn(hosts, pullOf(run, image))
 			.stream()
 			.flatMap((response) -> Stream.ofNullable(PullResponse.failureOf(response)))
 			.toList();
@@ -147,12 +147,12 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 			// no host can copy such an image, and a later pull would lack the client's
 			// login
 			this.cluster.executeOn(nodes.stream().map(Node::name).filter((node) -> !hosts.contains(node)).toList(),
-					request(run, image));
+					pullOf(run, image));
 		}
 	}
 
 	/** Administrators also get the logins of this host and of the cluster. */
-	private EngineRequest request(DeployRun run, Wanted image) {
+	private EngineRequest pullOf(DeployRun run, Wanted image) {
 		ImageReference reference = ImageReference.parse(image.name());
 		EngineRequest pull = EngineRequest.of("POST",
 				DockerPath.of("images", "create")
@@ -160,7 +160,7 @@ record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, 
 					.with("tag", reference.tag())
 					.with("platform", image.platform()),
 				run.context(), this.deadlines.pull());
-		String login = new RegistryLogins(null, this.cluster.self(), run.order().images().logins(),
+		String login = new RegistryLogins(null, this.cluster.self(), run.request().images().logins(),
 				this.logins.stored())
 			.findSent(image.name());
 		login = (login == null && run.context().caller().isAdmin()) ? this.logins.find(image.name()) : login;

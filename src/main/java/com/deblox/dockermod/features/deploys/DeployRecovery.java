@@ -114,8 +114,8 @@ record DeployRecovery(DeployHistory history, DeployHolds holds, ComposeRuns runs
 			this.history.amend(deploy.failed());
 			throw new DeployFailure("The deploy was interrupted: deploy the project again");
 		}
-		DeployOrder order = DeployOrder.repeat(deploy, stored.files(), whole.pinned());
-		this.wholeDeploys.repeat(ComposeRuns.unchecked(() -> this.checks.prepare(project, order, context, progress)),
+		DeployRequest request = DeployRequest.repeat(deploy, stored.files(), whole.pinned());
+		this.wholeDeploys.repeat(ComposeRuns.unchecked(() -> this.checks.prepare(project, request, context, progress)),
 				deploy);
 	}
 

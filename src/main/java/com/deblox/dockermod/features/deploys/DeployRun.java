@@ -24,8 +24,8 @@ record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
 		return this.plan.project();
 	}
 
-	DeployOrder order() {
-		return this.plan.order();
+	DeployRequest request() {
+		return this.plan.request();
 	}
 
 	ComposeModel model() {
@@ -33,7 +33,7 @@ record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
 	}
 
 	boolean skips(String job) {
-		return order().extras().skipped().contains(job);
+		return request().extras().skipped().contains(job);
 	}
 
 	boolean isJob(String service) {
@@ -64,7 +64,7 @@ record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
 	/** An editor needs the versions of the saved files for its next apply. */
 	void printWarningsAndVersions() {
 		this.plan.findings().warnings().forEach(this.progress::print);
-		this.progress.add(Map.of("versions", ProjectDraft.versionsOf(order().draft().files())));
+		this.progress.add(Map.of("versions", ProjectDraft.versionsOf(request().draft().files())));
 	}
 
 }

@@ -32,16 +32,16 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	 * Refuses or objects, and returns the services whose mounts the deploy changes in the
 	 * folder on the host.
 	 */
-	Set<String> check(ProjectId project, DeployOrder order, ComposeModel model, Findings findings) {
+	Set<String> check(ProjectId project, DeployRequest request, ComposeModel model, Findings findings) {
 		StoredProject stored = this.files.stored(project);
 		ProjectTree before = (stored != null) ? ProjectTree.of(stored.files()) : ProjectTree.EMPTY;
-		List<String> changed = order.files().wanted().changedSnapshots(before).toList();
-		if (!changed.isEmpty() && order.rollbackTo() == null) {
-			checkLimit(project, order.options());
+		List<String> changed = request.files().wanted().changedSnapshots(before).toList();
+		if (!changed.isEmpty() && request.rollbackTo() == null) {
+			checkLimit(project, request.options());
 		}
 		for (String path : changed) {
-			if (order.savesInFolder()) {
-				checkOnHost(project, order, path, findings);
+			if (request.savesInFolder()) {
+				checkOnHost(project, request, path, findings);
 			}
 			if ((before.options().snapshots().containsKey(path) || before.texts().containsKey(path))
 					&& model.files().stream().anyMatch((file) -> !file.isPortable() && file.name().equals(path))) {
@@ -50,21 +50,21 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 						+ "mount it with :ro if it holds no data.");
 			}
 		}
-		if (!order.origin().isApply() && !order.savesInFolder()) {
+		if (!request.origin().isApply() && !request.savesInFolder()) {
 			checkDropped(project, model, findings);
 		}
-		return findOutdated(project, order, model, before, findings);
+		return findOutdated(project, request, model, before, findings);
 	}
 
-	private Set<String> findOutdated(ProjectId project, DeployOrder order, ComposeModel model, ProjectTree before,
+	private Set<String> findOutdated(ProjectId project, DeployRequest request, ComposeModel model, ProjectTree before,
 			Findings findings) {
 		List<String> paths = new ArrayList<>();
-		if (order.savesInFolder()) {
-			this.folders.preview(project, order.change(model), findings)
+		if (request.savesInFolder()) {
+			this.folders.preview(project, request.change(model), findings)
 				.forEach((path) -> paths.add(UnixPaths.resolve(model.folder(), path)));
 		}
 		// a container keeps the folder that a build has deleted
-		Map<String, String> inodes = order.options().inodes();
+		Map<String, String> inodes = request.options().inodes();
 		before.options().inodes().forEach((path, inode) -> {
 			if (!inodes.getOrDefault(path, inode).equals(inode)) {
 				paths.add(UnixPaths.resolve(model.folder(), path));
@@ -81,15 +81,15 @@ record DeploySnapshots(Snapshots snapshots, SnapshotProperties limits, ProjectFi
 	}
 
 	/** Checks that the folder on the host can get a snapshot that has changed. */
-	private void checkOnHost(ProjectId project, DeployOrder order, String path, Findings findings) {
-		String folder = order.layout().folder();
+	private void checkOnHost(ProjectId project, DeployRequest request, String path, Findings findings) {
+		String folder = request.layout().folder();
 		if (!this.files.isHome(project)) {
 			throw new EngineException(ErrorCode.CONFLICT, null, "This deploy changes " + path + ", which belongs into "
 					+ folder + " on " + project.node()
 					+ ", and that host is unavailable: leave those files as they were, or deploy when it is back");
 		}
-		if (order.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
-				&& order.options().snapshots().containsKey(path)) {
+		if (request.origin().isRemote() && UnixPaths.isIn(path, List.of(".."))
+				&& request.options().snapshots().containsKey(path)) {
 			findings.object("A service would mount " + UnixPaths.resolve(folder, path) + " as " + project.node()
 					+ " has it, because no deploy writes above the project's folder: copy " + path
 					+ " there yourself.");

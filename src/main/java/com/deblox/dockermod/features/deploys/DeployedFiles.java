@@ -50,8 +50,8 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 
 	/** Reads what {@link #save} would replace, for the journal. */
 	Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
-		FolderChange change = plan.order().change(plan.model());
-		boolean writes = plan.order().savesInFolder() && this.files.isHome(plan.project());
+		FolderChange change = plan.request().change(plan.model());
+		boolean writes = plan.request().savesInFolder() && this.files.isHome(plan.project());
 		boolean isApply = change.origin().isApply();
 		if (writes && isApply) {
 			List<String> mounted = plan.goal()
@@ -84,9 +84,9 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 
 	private void save(DeployPlan plan, String copies, RequestContext context, Consumer<String> output) {
 		ComposeModel model = plan.model();
-		FolderChange change = plan.order().change(plan.model());
+		FolderChange change = plan.request().change(plan.model());
 		secure(plan, output);
-		if (plan.order().savesInFolder()) {
+		if (plan.request().savesInFolder()) {
 			this.folders.swap(plan.project(), change, plan.findings(), copies).forEach(output);
 		}
 		this.volumes.fill(plan.project(),
@@ -96,7 +96,8 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 					.toList(),
 				context);
 		this.files
-			.save(plan.project(), plan.layout(), plan.order().draft(), mounted(plan, context), change, copies, context)
+			.save(plan.project(), plan.layout(), plan.request().draft(), mounted(plan, context), change, copies,
+					context)
 			.forEach(output);
 	}
 
@@ -105,15 +106,15 @@ record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes
 	 * does not use them.
 	 */
 	private void secure(DeployPlan plan, Consumer<String> output) {
-		List<SnapshotId> all = List.copyOf(plan.order().options().snapshotsOf(plan.project()).values());
-		if (!all.isEmpty() && plan.order().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
+		List<SnapshotId> all = List.copyOf(plan.request().options().snapshotsOf(plan.project()).values());
+		if (!all.isEmpty() && plan.request().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
 			output.accept("Only one node has the mounted files, until another one is back.");
 		}
 	}
 
 	/** Records that the containers have the new files. */
 	void confirm(DeployPlan plan, RequestContext context) {
-		this.files.confirm(plan.project(), plan.order().draft(), mounted(plan, context));
+		this.files.confirm(plan.project(), plan.request().draft(), mounted(plan, context));
 	}
 
 	/**

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({ ProjectsController.class, BlobsController.class, DeploySnapshots.class, SnapshotUpkeep.class,
 		ProjectContainers.class, ProjectPlaces.class, Projects.class, ComposeRuns.class, ProjectCatalog.class,
-		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployOrders.class, DeployImages.class,
+		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class, DeployImages.class,
 		DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class,
 		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
 		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,

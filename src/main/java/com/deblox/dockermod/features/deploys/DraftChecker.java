@@ -79,10 +79,10 @@ final class DraftChecker {
 		this.ports = ports;
 	}
 
-	DeployPlan load(ProjectId project, DeployOrder order, RequestContext context)
+	DeployPlan load(ProjectId project, DeployRequest request, RequestContext context)
 			throws IOException, InterruptedException {
-		ProjectDraft draft = order.draft();
-		ProjectLayout layout = order.layout();
+		ProjectDraft draft = request.draft();
+		ProjectLayout layout = request.layout();
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		DeployPlan plan;
@@ -97,21 +97,21 @@ final class DraftChecker {
 				.collect(Collectors.toMap(Function.identity(), model::imageOf));
 			// a rollback names an image otherwise if its tag has moved, which alone is no
 			// change
-			Map<String, String> asNamed = (order.rollbackTo() == null
-					|| images.entrySet().containsAll(order.images().pinned().entrySet())) ? Map.of()
+			Map<String, String> asNamed = (request.rollbackTo() == null
+					|| images.entrySet().containsAll(request.images().pinned().entrySet())) ? Map.of()
 							: loader.hashes(new ComposePlan(model, existing).toHash());
-			model.setImages(order.images().pinned());
+			model.setImages(request.images().pinned());
 			this.places.checkAlone(project, context.caller(), model.owners());
 			Map<String, String> hashes = (draft.recreate() || existing.isEmpty()) ? Map.of()
 					: loader.hashes(new ComposePlan(model, existing).toHash());
-			Goal goal = this.planner.goal(project, order, model, preferExisting(hashes, asNamed, existing), existing,
+			Goal goal = this.planner.goal(project, request, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
 			Findings findings = new Findings();
-			rewritten = this.snapshots.check(project, order, model, findings);
+			rewritten = this.snapshots.check(project, request, model, findings);
 			goal.outdated().addAll(rewritten);
 			// the settings that only the host has explain a difference
-			if (order.options().ofHost().isEmpty()) {
-				FolderChecks.compare(loader.asRead(), order.extras().model(), layout.folder(), findings);
+			if (request.options().ofHost().isEmpty()) {
+				FolderChecks.compare(loader.asRead(), request.extras().model(), layout.folder(), findings);
 			}
 			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
 			plan.findings().warnings().addAll(loader.warnings());
@@ -124,9 +124,9 @@ final class DraftChecker {
 	private void check(DeployPlan plan, Set<String> rewritten, RequestContext context)
 			throws IOException, InterruptedException {
 		ProjectId project = plan.project();
-		DeployOrder order = plan.order();
-		ProjectDraft draft = order.draft();
-		ProjectLayout layout = order.layout();
+		DeployRequest request = plan.request();
+		ProjectDraft draft = request.draft();
+		ProjectLayout layout = request.layout();
 		Map<String, List<ContainerSummary>> existing = plan.containers();
 		HostConflicts conflicts = new HostConflicts(project, plan.model(), plan.findings());
 		conflicts.checkPorts(this.ports.ofNode(), existing);
@@ -136,14 +136,14 @@ final class DraftChecker {
 		new MissingFiles(plan.model(), layout, draft.files(), existing).report(
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
 				plan.findings());
-		new MissingData(this.files, project, plan).report(order, context);
+		new MissingData(this.files, project, plan).report(request, context);
 		new FolderChecks(this.files).report(plan, rewritten, context);
 		EnvReferences references = new EnvReferences(draft.files());
-		if (order.origin().isApply()) {
-			checkEnvFiles(references, order, plan.findings());
+		if (request.origin().isApply()) {
+			checkEnvFiles(references, request, plan.findings());
 			checkVariables(project, draft, plan, withoutSecrets(project, references.unsetVariables(layout)), context);
 		}
-		if (order.rollbackTo() == null && order.files().wanted().isComplete()) {
+		if (request.rollbackTo() == null && request.files().wanted().isComplete()) {
 			new LostValues(this.containers, this.secrets, project, plan).report(this.files.stored(project),
 					withoutSecrets(project, references.emptyVariables(layout)), context);
 		}
@@ -205,13 +205,13 @@ final class DraftChecker {
 	 * Warns of missing env files with {@code required: false}. Compose itself refuses the
 	 * other missing ones.
 	 */
-	private static void checkEnvFiles(EnvReferences references, DeployOrder order, Findings findings) {
-		ProjectDraft draft = order.draft();
-		Set<String> outside = order.options().outside().keySet();
+	private static void checkEnvFiles(EnvReferences references, DeployRequest request, Findings findings) {
+		ProjectDraft draft = request.draft();
+		Set<String> outside = request.options().outside().keySet();
 		for (String name : references.envFiles()) {
 			// do not warn of a file that the node has looked for
 			if (!draft.files().containsKey(name) && !outside.contains(name)
-					&& !(order.savesInFolder() && ProjectDraft.isName(name))) {
+					&& !(request.savesInFolder() && ProjectDraft.isName(name))) {
 				findings.warn("The env file " + name
 						+ " is not in the project, so compose skips it. If you need its variables, add it under a relative path.");
 			}

@@ -49,7 +49,7 @@ record FailedRun(DeployRun run, Deploy deploy, List<ContainerDetails> before, En
 	}
 
 	private void advise(boolean hasBegun) {
-		if (this.run.order().rollbackTo() != null) {
+		if (this.run.request().rollbackTo() != null) {
 			this.deploy.described()
 				.changes()
 				.keySet()

@@ -29,15 +29,15 @@ record FolderChecks(ProjectFiles files) {
 	 * @param rewritten the services whose mounts a helper changes
 	 */
 	void report(DeployPlan plan, Set<String> rewritten, RequestContext context) {
-		DeployOrder order = plan.order();
+		DeployRequest request = plan.request();
 		Findings findings = plan.findings();
-		checkOutside(plan.project(), order, findings, context);
+		checkOutside(plan.project(), request, findings, context);
 		checkMoved(plan.project(), plan);
-		checkFolder(plan.project(), order, findings);
-		if (!order.origin().isApply()) {
-			FolderChange change = order.change(plan.model());
-			findings.objections().addAll(order.files().findings().objections());
-			findings.warnings().addAll(order.files().findings().warnings());
+		checkFolder(plan.project(), request, findings);
+		if (!request.origin().isApply()) {
+			FolderChange change = request.change(plan.model());
+			findings.objections().addAll(request.files().findings().objections());
+			findings.warnings().addAll(request.files().findings().warnings());
 			change.reportTexts(plan.project().node(), findings);
 			checkData(change, plan.model(), findings);
 			checkWaiting(plan, this.files.isHome(plan.project()) ? change.replacedTexts() : Map.of(), rewritten);
@@ -62,11 +62,11 @@ record FolderChecks(ProjectFiles files) {
 	/**
 	 * Objects if a file above the folder differs from the one that the host has there.
 	 */
-	private void checkOutside(ProjectId project, DeployOrder order, Findings findings, RequestContext context) {
-		if (order.savesInFolder() && this.files.isHome(project)) {
-			Map<String, String> sent = order.options().outside();
-			this.files.readOutside(order.layout(), sent, context).forEach((name, text) -> {
-				String path = UnixPaths.resolve(order.layout().folder(), name);
+	private void checkOutside(ProjectId project, DeployRequest request, Findings findings, RequestContext context) {
+		if (request.savesInFolder() && this.files.isHome(project)) {
+			Map<String, String> sent = request.options().outside();
+			this.files.readOutside(request.layout(), sent, context).forEach((name, text) -> {
+				String path = UnixPaths.resolve(request.layout().folder(), name);
 				if (!text.equals(sent.get(name))) {
 					findings.object("The file " + path + " on " + project.node()
 							+ " would not count, because this deploy has another " + name
@@ -98,22 +98,22 @@ record FolderChecks(ProjectFiles files) {
 	 * Objects if the folder on the host and the cluster's copy can differ, because of an
 	 * outage of that host.
 	 */
-	private void checkFolder(ProjectId project, DeployOrder order, Findings findings) {
+	private void checkFolder(ProjectId project, DeployRequest request, Findings findings) {
 		StoredProject stored = this.files.stored(project);
-		ProjectDraft draft = order.draft();
-		String folder = order.layout().folder() + " on " + project.node();
-		if (order.savesInFolder() && stored == null && !this.files.isHome(project)) {
+		ProjectDraft draft = request.draft();
+		String folder = request.layout().folder() + " on " + project.node();
+		if (request.savesInFolder() && stored == null && !this.files.isHome(project)) {
 			findings
 				.object("Somebody has started the project from " + folder + ", which is unavailable, and the cluster "
 						+ "has no copy of it: make sure that your files have all its settings, such as those of .env.");
 		}
-		if (order.savesInFolder() && stored != null && stored.inFolder() != null && !order.origin().isRemote()) {
+		if (request.savesInFolder() && stored != null && stored.inFolder() != null && !request.origin().isRemote()) {
 			stored.files().forEach((name, text) -> {
 				String newer = Sha256.hex(text);
 				if (!draft.files().getOrDefault(name, text).equals(text)
 						&& !draft.versions().getOrDefault(name, newer).equals(newer)) {
 					findings.object("While " + project.node() + " was unavailable, " + stored.by()
-							+ " deployed another " + name + " than that in " + order.layout().folder()
+							+ " deployed another " + name + " than that in " + request.layout().folder()
 							+ ", and this would undo it: bring that file up to date.");
 				}
 			});
@@ -144,7 +144,7 @@ record FolderChecks(ProjectFiles files) {
 	private static void checkWaiting(DeployPlan plan, Map<String, String> replaced, Set<String> rewritten) {
 		for (DeployStep step : plan.steps().stream().filter((one) -> one.is(DeployStep.Action.WAIT)).toList()) {
 			String start = "The service " + step.service() + " must wait, and its old container would get the new ";
-			if (rewritten.contains(step.service()) && plan.order().origin().isRemote()) {
+			if (rewritten.contains(step.service()) && plan.request().origin().isRemote()) {
 				plan.findings()
 					.object(start + "mounted files: leave them as they were, or deploy when all hosts are back.");
 			}

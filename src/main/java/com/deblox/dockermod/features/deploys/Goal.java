@@ -7,7 +7,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 
 /**
- * The state that an order asks for, as compose reads its files. No pull changes it.
+ * The state that a request asks for, as compose reads its files. No pull changes it.
  *
  * @param files the files without those in which a service keeps its data
  * @param hashes compose's hash of each service
@@ -16,7 +16,7 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
  * @param changesNetwork whether compose must stop all containers to create a network
  * again
  */
-record Goal(ProjectId project, DeployOrder order, ComposeModel model, Map<String, String> files,
+record Goal(ProjectId project, DeployRequest request, ComposeModel model, Map<String, String> files,
 		Map<String, String> hashes, Map<String, Map<String, String>> versions, Set<String> outdated,
 		boolean changesNetwork, WaitingServices waiting) {
 

@@ -18,12 +18,12 @@ record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContai
 	JournalWriter writerFor(DeployRun run, Deploy.FormerFiles former) {
 		Caller caller = run.context().caller();
 		Goal goal = run.plan().goal();
-		Long rollbackTo = run.order().rollbackTo();
+		Long rollbackTo = run.request().rollbackTo();
 		boolean mayBeSplit = !this.places.unavailableHosts().isEmpty();
 		long number = this.history.nextNumber(run.project(), mayBeSplit);
 		String commit = this.history.find(run.project(), rollbackTo)
 			.map((earlier) -> earlier.described().commit())
-			.orElse(run.order().extras().commit());
+			.orElse(run.request().extras().commit());
 		Deploy first = Deploy
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
@@ -58,7 +58,7 @@ record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContai
 			.stream()
 			.filter((name) -> now.containsKey(name) && !run.skips(name))
 			.collect(Collectors.toMap(Function.identity(), changes::describe));
-		boolean keepsImages = !run.order().origin().isApply();
+		boolean keepsImages = !run.request().origin().isApply();
 		return running.withReport(running.described().ended(services, logs))
 			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
 					findOverlapping(run, now), waiting, versions);

@@ -62,7 +62,7 @@ final class JournalWriter {
 	/** From this entry on, a recovery repeats the deploy, and does not roll it back. */
 	void recordWholeStart(DeployPlan plan) {
 		List<String> ids = plan.rows().stream().map(DockerObject::id).toList();
-		record(this.deploy.with(journal().with(new Deploy.Whole(ids, plan.order().images().pinned()))));
+		record(this.deploy.with(journal().with(new Deploy.Whole(ids, plan.request().images().pinned()))));
 	}
 
 	/** Records the containers that a rollback must bring back. */

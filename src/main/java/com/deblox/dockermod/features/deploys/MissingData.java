@@ -23,16 +23,16 @@ import com.deblox.dockermod.features.projectfiles.StoredProject;
  */
 record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 
-	void report(DeployOrder order, RequestContext context) {
+	void report(DeployRequest request, RequestContext context) {
 		if (!context.caller().isAdmin() || !this.files.isHome(this.project)) {
 			return;
 		}
 		String own = this.plan.layout().folder();
-		reportUnsent(order, context);
-		if (!order.origin().isApply()) {
+		reportUnsent(request, context);
+		if (!request.origin().isApply()) {
 			reportHidden();
 		}
-		DeployOptions options = order.options();
+		DeployOptions options = request.options();
 		List<Bind> binds = new ArrayList<>();
 		this.plan.model()
 			.services()
@@ -67,11 +67,11 @@ record MissingData(ProjectFiles files, ProjectId project, DeployPlan plan) {
 	 * Objects to the folders that have files on the client, that it takes for data, and
 	 * that the host lacks.
 	 */
-	private void reportUnsent(DeployOrder order, RequestContext context) {
-		List<String> names = order.extras()
+	private void reportUnsent(DeployRequest request, RequestContext context) {
+		List<String> names = request.extras()
 			.data()
 			.valueStream()
-			.filter((name) -> order.origin().isRemote())
+			.filter((name) -> request.origin().isRemote())
 			.map((name) -> name.asString(""))
 			.filter((name) -> !UnixPaths.isIn(name, List.of("..")))
 			.toList();

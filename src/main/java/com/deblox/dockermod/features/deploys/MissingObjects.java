@@ -45,7 +45,7 @@ record MissingObjects(ProjectContainers containers, DeployImages images, DeployP
 	}
 
 	private void reportImage(String image, JsonNode settings) {
-		DeployOrder.Images wanted = this.plan.order().images();
+		DeployRequest.Images wanted = this.plan.request().images();
 		boolean isBuilt = wanted.built().stream().map(this.plan.model()::imageOf).anyMatch(image::equals);
 		boolean isPulled = !wanted.pull().equals("never") && DeployImages.allowsPull(settings);
 		if (!isBuilt && !isPulled && this.images.find(image, this.context).isMissing()) {

@@ -27,7 +27,7 @@ public final class ProjectStarts {
 
 	private final LocalProjects projects;
 
-	private final DeployOrders orders;
+	private final DeployRequests requests;
 
 	private final DraftChecker checker;
 
@@ -43,10 +43,10 @@ public final class ProjectStarts {
 
 	private final PlaceClaims claims;
 
-	ProjectStarts(LocalProjects projects, DeployOrders orders, DraftChecker checker, DeployChecks checks,
+	ProjectStarts(LocalProjects projects, DeployRequests requests, DraftChecker checker, DeployChecks checks,
 			DeploySequence sequence, DeployedFiles files, DeployPulls pulls, Rollouts rollouts, PlaceClaims claims) {
 		this.projects = projects;
-		this.orders = orders;
+		this.requests = requests;
 		this.checker = checker;
 		this.checks = checks;
 		this.sequence = sequence;
@@ -122,9 +122,9 @@ public final class ProjectStarts {
 		this.rollouts.partialStart(run).run(services, work);
 	}
 
-	private DeployOrder read(ProjectId project, Map<String, String> images, RequestContext context) {
+	private DeployRequest read(ProjectId project, Map<String, String> images, RequestContext context) {
 		OpenedProject opened = this.projects.open(project, List.of(), context);
-		return this.orders.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
+		return this.requests.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
 				/* recreate= */ false, /* accept= */ false), images, context);
 	}
 

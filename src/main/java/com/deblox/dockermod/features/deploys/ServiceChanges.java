@@ -133,7 +133,7 @@ record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<Containe
 				: planned.is(DeployStep.Action.SCALE)
 						? planned.because(List.of("from " + replicas(name).count() + " to " + planned.containers()))
 						: planned;
-		if (step.is(DeployStep.Action.RECREATE) && this.goal.order().rollbackTo() == null
+		if (step.is(DeployStep.Action.RECREATE) && this.goal.request().rollbackTo() == null
 				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
 			step = step.withNote("It gets an image again that a rollback has withdrawn.");
 		}
@@ -165,7 +165,7 @@ record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<Containe
 			causes.add("undoes an update");
 		}
 		if (causes.isEmpty()) {
-			causes.add(this.goal.order().draft().recreate() ? "forced"
+			causes.add(this.goal.request().draft().recreate() ? "forced"
 					: recorded(name).isPresent() ? "a network, a volume or a container that it uses" : "settings");
 		}
 		return Stream

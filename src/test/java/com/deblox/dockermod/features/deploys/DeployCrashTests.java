@@ -229,7 +229,7 @@ class DeployCrashTests {
 		shop.deploy("2");
 		shop.host.heal();
 		shop.host.reboot();
-		assertThat(shop.orders.findPrevious(Shop.ID)).as("the target of a rollback").isEqualTo("1");
+		assertThat(shop.requests.findPrevious(Shop.ID)).as("the target of a rollback").isEqualTo("1");
 		shop.host.refuses = (request) -> request.path().segments().getLast().equals("restart");
 		shop.recover();
 		shop.host.refuses = (request) -> false;

@@ -33,9 +33,9 @@ class FolderDecisionsTests {
 	@CsvFileSource(resources = "/folder-decisions.txt", delimiter = '|')
 	void deployDecidesAsTheTableSays(String before, String origin, String contents, String expected) throws Exception {
 		Shop good = Shop.checkedOut("site.conf");
-		DeployCall order = prepare(good, before, origin, contents);
-		DeployChecks.Preview findings = good.checks.preview(order);
-		assertThat(good.run(order)).isEmpty();
+		DeployCall call = prepare(good, before, origin, contents);
+		DeployChecks.Preview findings = good.checks.preview(call);
+		assertThat(good.run(call)).isEmpty();
 		Shop bad = Shop.checkedOut("site.conf");
 		DeployCall failing = prepare(bad, before, origin, contents);
 		bad.host.refuses = (request) -> request.path().segments().getLast().equals("create")
@@ -63,14 +63,14 @@ class FolderDecisionsTests {
 		}
 		deploy(shop, before, files("last", contents.charAt(0)));
 		edit(shop, files("last", contents.charAt(1)));
-		return order(shop, origin, wanted);
+		return request(shop, origin, wanted);
 	}
 
 	private static void deploy(Shop shop, String origin, Map<String, String> files) {
-		assertThat(shop.run(order(shop, origin, files))).isEmpty();
+		assertThat(shop.run(request(shop, origin, files))).isEmpty();
 	}
 
-	private static DeployCall order(Shop shop, String origin, Map<String, String> files) {
+	private static DeployCall request(Shop shop, String origin, Map<String, String> files) {
 		return switch (origin) {
 			case "own" -> {
 				edit(shop, files);

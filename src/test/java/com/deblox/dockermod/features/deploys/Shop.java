@@ -61,7 +61,7 @@ final class Shop {
 
 	final ProjectStore store;
 
-	final DeployOrders orders;
+	final DeployRequests requests;
 
 	final DeployChecks checks;
 
@@ -96,8 +96,8 @@ final class Shop {
 		DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
 		DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 		ComposeRuns runs = new ComposeRuns();
-		this.orders = new DeployOrders(containers, files, this.history, images, blobs);
-		this.checks = new DeployChecks(new CallReader(this.orders, this.history, containers), checker, files,
+		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
+		this.checks = new DeployChecks(new CallReader(this.requests, this.history, containers), checker, files,
 				containers, images, this.history, List.of());
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);

@@ -25,22 +25,22 @@ import tools.jackson.databind.node.MissingNode;
  * @param layout where the project will be
  * @param rollbackTo the number of the deploy whose files these are, or {@code null}
  */
-record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, Files files,
+record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, Files files,
 		@Nullable Long rollbackTo, Extras extras) {
 
-	static DeployOrder apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
+	static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
 		return apply(draft, layout, pinned, null);
 	}
 
-	/** Returns the order that creates all containers of an interrupted deploy again. */
-	static DeployOrder repeat(Deploy deploy, Map<String, String> files, Map<String, String> pinned) {
+	/** Returns the request that creates all containers of an interrupted deploy again. */
+	static DeployRequest repeat(Deploy deploy, Map<String, String> files, Map<String, String> pinned) {
 		return apply(ProjectDraft.forced(files, deploy.layout()), deploy.layout(), pinned, deploy.rollbackTo());
 	}
 
-	private static DeployOrder apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned,
+	private static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned,
 			@Nullable Long rollbackTo) {
 		JsonNode none = MissingNode.getInstance();
-		return new DeployOrder(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
+		return new DeployRequest(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
 				Images.missing(pinned, none),
 				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
 				Extras.of(none));
@@ -96,11 +96,11 @@ record DeployOrder(Origin origin, ProjectDraft draft, ProjectLayout layout, Imag
 	 */
 	record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data) {
 
-		static Extras of(JsonNode request) {
-			String commit = request.at("/options/commit").asString("");
+		static Extras of(JsonNode json) {
+			String commit = json.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
-					request.at("/options/sparesData").asBoolean(false), DockerFormat.texts(request.path("skip")),
-					request.at("/options/model"), request.at("/options/data"));
+					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
+					json.at("/options/model"), json.at("/options/data"));
 		}
 
 	}

@@ -35,13 +35,13 @@ import tools.jackson.databind.JsonNode;
  * Reads the requests for an apply, a deploy and a rollback, and finds where the files
  * belong. A project keeps its folder, because relative paths lead to its data.
  */
-record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHistory history, DeployImages images,
+record DeployRequests(ProjectContainers containers, ProjectFiles files, DeployHistory history, DeployImages images,
 		Snapshots snapshots) {
 
 	private static final List<String> OF_DEPLOY = List.of("files", "options", "folder", "pull", "built", "logins",
 			"recreate", "accept");
 
-	DeployOrder apply(ProjectId project, ProjectDraft draft, Map<String, String> images, RequestContext context) {
+	DeployRequest apply(ProjectId project, ProjectDraft draft, Map<String, String> images, RequestContext context) {
 		ProjectLayout known = this.files.layout(project, this.containers.list(project, context));
 		if (draft.onHost() && !known.hasFilesOnHost()) {
 			throw new EngineException(ErrorCode.CONFLICT, null,
@@ -54,12 +54,12 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			// as in the folder, the host's texts count, and not those of the last deploy
 			texts = options.withOutside(this.files.readOutside(known, options.outside(), context)).addTo(texts);
 		}
-		return DeployOrder.apply(
+		return DeployRequest.apply(
 				new ProjectDraft(texts, draft.versions(), draft.onHost(), draft.recreate(), draft.accept()),
 				draft.onHost() ? known : known.withoutFiles(), images);
 	}
 
-	DeployOrder deploy(ProjectId project, byte @Nullable [] body, RequestContext context) {
+	DeployRequest deploy(ProjectId project, byte @Nullable [] body, RequestContext context) {
 		JsonNode json = ProjectDraft.parse(body, OF_DEPLOY);
 		Map<String, String> texts = ProjectDraft.texts(json.path("files"));
 		ProjectDraft.check(texts);
@@ -80,8 +80,8 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			throw BadRequests
 				.badRequest("The field \"pull\" is " + BadRequests.shown(pull) + ": use always, missing or never");
 		}
-		return order(place, texts, json,
-				new DeployOrder.Images(pull,
+		return request(place, texts, json,
+				new DeployRequest.Images(pull,
 						json.path("built").valueStream().map((name) -> name.asString("")).collect(Collectors.toSet()),
 						Map.of(), json.path("logins")),
 				null, context);
@@ -123,10 +123,10 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 	}
 
 	/**
-	 * Returns the order that restores the files and the images of an earlier deploy.
+	 * Returns the request that restores the files and the images of an earlier deploy.
 	 * @param to its number, or {@code null} if {@link #findPrevious} has found none
 	 */
-	DeployOrder rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
+	DeployRequest rollback(ProjectId project, @Nullable String to, byte @Nullable [] body, RequestContext context) {
 		JsonNode json = ProjectDraft.parse(body, List.of("logins", "accept", "skip"));
 		Deploy earlier = this.history.of(project)
 			.stream()
@@ -138,11 +138,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 							+ "' shows those that it has"));
 
 		Place place = locate(project, this.files.stored(project), earlier.files(), json, context);
-		return order(place, earlier.files(), json,
-				DeployOrder.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);
+		return request(place, earlier.files(), json,
+				DeployRequest.Images.missing(this.images.pin(earlier, context), json.path("logins")), earlier, context);
 	}
 
-	private DeployOrder order(Place place, Map<String, String> sent, JsonNode json, DeployOrder.Images images,
+	private DeployRequest request(Place place, Map<String, String> sent, JsonNode json, DeployRequest.Images images,
 			@Nullable Deploy earlier, RequestContext context) {
 		ProjectTree wanted = ProjectTree.of(complete(place, sent, (earlier != null) ? null : json, context));
 		DeployOptions options = wanted.options();
@@ -160,10 +160,10 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 				: (place.kind() == Kind.OF_CLIENT) ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
 		ProjectDraft draft = new ProjectDraft(wanted.texts(), ProjectDraft.versionsOf(onHost ? there : place.kept()),
 				onHost, ProjectDraft.flag(json, "recreate"), ProjectDraft.flag(json, "accept"));
-		DeployOrder.Files sides = new DeployOrder.Files(wanted, ProjectTree.of(lastWritten(place.stored(), there)),
+		DeployRequest.Files sides = new DeployRequest.Files(wanted, ProjectTree.of(lastWritten(place.stored(), there)),
 				there, place.findings());
-		return new DeployOrder(origin, draft, onHost ? layout : layout.withoutFiles(), images, sides,
-				(earlier != null) ? earlier.number() : null, DeployOrder.Extras.of(json));
+		return new DeployRequest(origin, draft, onHost ? layout : layout.withoutFiles(), images, sides,
+				(earlier != null) ? earlier.number() : null, DeployRequest.Extras.of(json));
 	}
 
 	/** Finds the folder of the project, and objects to another folder of its host. */
@@ -198,9 +198,9 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 
 	/**
 	 * Adds what a client cannot know of the folder on the host.
-	 * @param request that of a deploy, or {@code null} for a rollback
+	 * @param json the body of a deploy, or {@code null} for a rollback
 	 */
-	private Map<String, String> complete(Place place, Map<String, String> sent, @Nullable JsonNode request,
+	private Map<String, String> complete(Place place, Map<String, String> sent, @Nullable JsonNode json,
 			RequestContext context) {
 		if (!sent.containsKey(DeployOptions.FILE)) {
 			return sent;
@@ -215,11 +215,11 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 		List<String> composeFiles = new ArrayList<>(options.composeFiles());
 		HostSettings settings = new HostSettings(place.folder() + " on " + place.project().node(),
 				(names) -> onHost ? readNewest(place, names, context) : Map.of(), place.findings());
-		List<String> ofHost = (request == null) ? settings.take(options.ofHost(), texts)
-				: settings.addTo(texts, composeFiles, request.at("/options/searched")
+		List<String> ofHost = (json == null) ? settings.take(options.ofHost(), texts)
+				: settings.addTo(texts, composeFiles, json.at("/options/searched")
 					.asBoolean(place.known().composeFiles().stream().anyMatch(ProjectLayout.OVERRIDES::contains)),
-						request.at("/options/dotEnv").asBoolean(options.envFiles().isEmpty()));
-		if (request == null) {
+						json.at("/options/dotEnv").asBoolean(options.envFiles().isEmpty()));
+		if (json == null) {
 			options.unsent().forEach((name, digest) -> {
 				if (!digest.equals(seen.unsent().get(name))) {
 					place.findings().warn("The cluster has no copy of " + name + ", so it is not rolled back.");
@@ -230,7 +230,7 @@ record DeployOrders(ProjectContainers containers, ProjectFiles files, DeployHist
 			settings.checkNew(ofHost, place.stored(), place.known());
 		}
 		texts.put(DeployOptions.FILE,
-				options.withHost(composeFiles, ofHost, seen, ((request == null) ? options : seen).home()).toJson());
+				options.withHost(composeFiles, ofHost, seen, ((json == null) ? options : seen).home()).toJson());
 		ProjectDraft.check(texts);
 		return texts;
 	}
