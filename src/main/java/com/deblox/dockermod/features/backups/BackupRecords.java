@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.replication.DurableMap;
-import com.deblox.dockermod.features.deploys.LastBackups;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.problems.ProblemSource;

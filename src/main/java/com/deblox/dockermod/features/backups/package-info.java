@@ -17,8 +17,9 @@
 @ApplicationModule(id = "backups",
 		allowedDependencies = { "projects", "moves", "membership", "provisioning", "index", "placement", "routing",
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
-				"formats", "labels", "linux", "storage", "tasks", "deploys", "helpers", "projectfiles", "recreation",
-				"holds", "snapshots", "secrets", "compose", "replication", "settings", "problems" })
+				"formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions", "helpers",
+				"projectfiles", "recreation", "holds", "snapshots", "secrets", "compose", "replication", "settings",
+				"problems" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -17,6 +17,8 @@ import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.Nodes;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.secrets.Secrets;

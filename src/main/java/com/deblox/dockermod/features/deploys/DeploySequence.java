@@ -5,6 +5,19 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.features.deploys.checks.DeployChecks;
+import com.deblox.dockermod.features.deploys.files.DeployedFiles;
+import com.deblox.dockermod.features.deploys.journal.JournalEntries;
+import com.deblox.dockermod.features.deploys.journal.JournalWriter;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
+import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.request.DeployCall;
+import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
+import com.deblox.dockermod.features.deploys.rollout.Rollouts;
+import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 
 /**
  * The phases of a deploy: hold, check, journal, files, pull, plan, rollout, record, and

@@ -8,6 +8,9 @@ import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.core.holds.ProjectChange;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
+import com.deblox.dockermod.features.deploys.history.Deployed;
+import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.server.observability.Subject;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.ObservedRequests;
@@ -16,6 +19,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -6,6 +6,14 @@ import java.util.function.Predicate;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.journal.JournalEntries;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.rollout.Rollouts;
+import com.deblox.dockermod.features.deploys.rollout.WholeStart;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 
 /** The last phases of a deploy that starts its whole project, and so has no rollback. */
 record WholeDeploys(Rollouts rollouts, JournalEntries entries, DeployHistory history, DeployEndings endings) {

@@ -1,10 +1,13 @@
 /**
- * Deploys compose projects, rolls them back, and removes them.
+ * Deploys compose projects, rolls them back, and removes them. Start with
+ * {@code DeploySequence}, which has the phases, and rolls back if one of them fails.
+ * {@code plan.ComposePlan} decides whether a service is replaced, and
+ * {@code projectfiles.FolderPlan} whether a file is overwritten.
  * <p>
- * {@code Projects} sends a request to the node that does the work. There,
- * {@code DraftChecker} loads the files, {@code DeployPlanner} decides how each service
- * changes, and {@code Rollout} replaces the containers. {@code DeploySettlement} then
- * keeps one of the two versions, also after a crash.
+ * Each folder uses only those before it: extensions, runs, history, containers, request,
+ * plan, files, checks, journal, rollout, settlement. This package joins them, and holds
+ * the project meanwhile. {@code Projects} sends a request to the node that does the work,
+ * whose {@code ComposeFilter} takes it.
  */
 @ApplicationModule(id = "deploys",
 		allowedDependencies = { "bytes", "capacity", "client", "compose", "engine", "formats", "index", "labels",

@@ -14,7 +14,7 @@ import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
-import com.deblox.dockermod.features.deploys.LastBackups;
+import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
 import com.deblox.dockermod.features.projectfiles.ProjectId;

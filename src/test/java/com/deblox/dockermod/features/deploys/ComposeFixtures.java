@@ -7,6 +7,7 @@ import com.deblox.dockermod.cluster.membership.TestTasks;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.server.security.ClusterSecret;

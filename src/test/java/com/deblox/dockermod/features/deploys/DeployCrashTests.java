@@ -8,6 +8,7 @@ import java.util.Set;
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.DockerObject;
 import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -38,6 +38,7 @@ import com.deblox.dockermod.features.compose.ComposeCalls;
 import com.deblox.dockermod.features.compose.ComposeFailure;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.ComposeProgram;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.files.HostFolders;
 import com.deblox.dockermod.features.helpers.OrphanProcesses;
 import com.deblox.dockermod.features.projectfiles.StoredProject;

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  *
  * @param node the node to which the command connects, with the token of its user
  */
-record DeployLab(Path folder, LabNode node) {
+public record DeployLab(Path folder, LabNode node) {
 
 	/** Stops at once, and is healthy while it serves its version. */
 	static final String WEB = """
@@ -32,26 +32,26 @@ record DeployLab(Path folder, LabNode node) {
 			    stop_signal: SIGKILL
 			    healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 700ms, retries: 4, start_period: 1ms}""";
 
-	void write(String name, String text) throws IOException {
+	public void write(String name, String text) throws IOException {
 		Files.createDirectories(Objects.requireNonNull(this.folder.resolve(name).getParent()));
 		Files.writeString(this.folder.resolve(name), text.replace("WEB", WEB));
 	}
 
-	String[] words(String... options) {
+	public String[] words(String... options) {
 		return Stream.concat(Stream.of("deploy", "--project-directory", this.folder.toString()), Stream.of(options))
 			.toArray(String[]::new);
 	}
 
-	Dockermod tryDeploy(String... options) {
+	public Dockermod tryDeploy(String... options) {
 		return Dockermod.run(this.node, words(options));
 	}
 
 	/** Deploys, and returns the output. */
-	String deploy(String... options) {
+	public String deploy(String... options) {
 		return succeeded(tryDeploy(options));
 	}
 
-	String run(String... words) {
+	public String run(String... words) {
 		return succeeded(Dockermod.run(this.node, words));
 	}
 
@@ -60,24 +60,24 @@ record DeployLab(Path folder, LabNode node) {
 		return command.out();
 	}
 
-	static String docker(String... words) {
+	public static String docker(String... words) {
 		Docker docker = LabTests.lab.docker("node1", words);
 		assertThat(docker.exit()).as(docker.output()).isZero();
 		return docker.output().strip();
 	}
 
 	/** Lists the name, the id and the state of each container. */
-	static List<String> containers() {
+	public static List<String> containers() {
 		return docker("ps", "-a", "-f", "label=" + Labels.PROJECT, "--format", "{{.Names}} {{.ID}} {{.State}}").lines()
 			.sorted()
 			.toList();
 	}
 
-	static List<String> names() {
+	public static List<String> names() {
 		return containers().stream().map((line) -> line.split(" ", -1)[0]).toList();
 	}
 
-	void clean() {
+	public void clean() {
 		Dockermod.run(this.node, "projects", "remove", "shop");
 		LabTests.lab.engines().forEach(LabDaemon::clear);
 		// a home that was given up can have returned
@@ -85,7 +85,7 @@ record DeployLab(Path folder, LabNode node) {
 	}
 
 	/** Returns the texts that the node has kept of a file. */
-	List<String> kept(String name) throws IOException {
+	public List<String> kept(String name) throws IOException {
 		try (Stream<Path> all = Files.walk(this.folder.resolve(".dockermod-kept"))) {
 			return all.filter((path) -> path.endsWith(name))
 				.map((path) -> Assertions.contentOf(path.toFile()))

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import com.deblox.dockermod.features.deploys.checks.DeployChecks;
+import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;

@@ -1,0 +1,148 @@
+package com.deblox.dockermod.features.deploys.checks;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.plan.AnonymousVolumes;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.request.CallReader;
+import com.deblox.dockermod.features.deploys.request.DeployCall;
+import com.deblox.dockermod.features.deploys.request.DeployRequest;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a deploy: for its preview, before it changes anything, and after its end. */
+public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles files, ProjectContainers containers,
+		DeployImages images, DeployHistory history, List<FeatureCheck> ofFeatures) {
+
+	public Preview preview(DeployCall call) throws IOException, InterruptedException {
+		DeployRequest request = this.reader.read(call);
+		RequestContext context = call.context();
+		DeployPlan plan = this.checker.load(call.project(), request, context);
+		findFormerVolumes(plan, context);
+		askFeatures(plan, context);
+		if (!request.origin().isApply()) {
+			new MissingObjects(this.containers, this.images, plan, context).report();
+		}
+		boolean isSameFolder = request.origin() == Origin.OWN_FOLDER;
+		boolean readsHostFiles = true;
+		return new Preview(call.project().node(), plan.layout().folder(), request.savesInFolder(), isSameFolder,
+				plan.steps(), plan.findings().warnings(), plan.findings().objections(), readsHostFiles,
+				request.rollbackTo());
+	}
+
+	/**
+	 * Reads and checks a call.
+	 * @throws EngineException if there is an objection that the client has not accepted
+	 */
+	public DeployRun admit(DeployCall call, RunOutput progress) throws IOException, InterruptedException {
+		DeployRun run = prepare(call.project(), this.reader.read(call), call.context(), progress);
+		askFeatures(run.plan(), run.context());
+		checkAccepted(run);
+		return run;
+	}
+
+	/** Plans a run, and leaves the objections to the caller. */
+	public DeployRun prepare(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
+			throws IOException, InterruptedException {
+		DeployPlan plan = this.checker.load(project, request, context);
+		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context));
+	}
+
+	/**
+	 * Lets the other features check a deploy that has succeeded.
+	 * @throws DeployFailure if one of them finds a failure
+	 */
+	public void checkResult(DeployRun run) {
+		FeatureCheck.Planned planned = describe(run.plan(), run.context());
+		Supplier<List<ContainerSummary>> current = () -> run
+			.current(this.containers.list(run.project(), run.context()));
+		List<String> failures = new ArrayList<>();
+		this.ofFeatures.forEach((check) -> failures.addAll(check.checkResult(planned, current, run.progress()::print)));
+		if (!failures.isEmpty()) {
+			throw DeployFailure.afterSuccess(String.join("\n", failures), run.project(), List.of());
+		}
+	}
+
+	private void askFeatures(DeployPlan plan, RequestContext context) {
+		this.ofFeatures.forEach((check) -> check.checkPlan(describe(plan, context)));
+	}
+
+	private FeatureCheck.Planned describe(DeployPlan plan, RequestContext context) {
+		Predicate<String> isNewVersion = (service) -> plan.request().rollbackTo() == null
+				&& !plan.services(DeployStep.Action.KEEP).contains(service);
+		return new FeatureCheck.Planned(plan.project(), context.caller(), plan.model(), plan.containers(), isNewVersion,
+				this.images.finder(context), plan.findings());
+	}
+
+	public UnaryOperator<String> concealer(ProjectId project) {
+		return this.checker.concealer(project);
+	}
+
+	/** Finds the anonymous volumes that a rollback needs, and objects to missing ones. */
+	private Map<String, Map<String, String>> findFormerVolumes(DeployPlan plan, RequestContext context) {
+		return this.history.find(plan.project(), plan.request().rollbackTo())
+			.map((earlier) -> AnonymousVolumes.findFormer(earlier, plan,
+					(name) -> this.containers.has("volumes", name, context)))
+			.orElse(Map.of());
+	}
+
+	private void checkAccepted(DeployRun run) {
+		ProjectId project = run.project();
+		ProjectDraft draft = run.request().draft();
+		ProjectLayout known = this.files.layout(project, run.plan().containers());
+		if (!run.request().savesInFolder() && this.files.open(project, known, List.of(), run.context()).onHost()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, "The project " + project.name() + " has its files in "
+					+ known.folder() + ": open the project to change them, or choose another name");
+		}
+		Set<String> objections = run.plan().findings().objections();
+		if (!draft.accept() && !objections.isEmpty()) {
+			throw new EngineException(ErrorCode.CONFLICT, null, String.join(" ", objections)
+					+ " Nothing has changed. To go on all the same, tick \"Deploy anyway\", or send \"accept\": true");
+		}
+	}
+
+	/**
+	 * What a deploy would do. Clients read these names.
+	 *
+	 * @param dockerInstance the home of the project
+	 * @param folder the folder against which relative paths are resolved
+	 * @param onHost whether the files are saved in this folder
+	 * @param sameFolder whether it is the very folder of the client
+	 * @param services the change of each service
+	 * @param warnings the warnings of compose, and of the node
+	 * @param objections the reasons why a run would be refused, unless it accepts them
+	 * @param readsHostFiles tells this node from an older one, which ignores the files
+	 * above the folder and the settings that only the host has
+	 * @param rollbackTo the number of the deploy to which a rollback returns
+	 */
+	public record Preview(String dockerInstance, String folder, boolean onHost, boolean sameFolder,
+			List<DeployStep> services, Set<String> warnings, Set<String> objections, boolean readsHostFiles,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long rollbackTo) {
+
+	}
+
+}

@@ -1,0 +1,272 @@
+package com.deblox.dockermod.features.deploys.containers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.Engine;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.core.recreation.StartupCheck;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits until the containers of a project pass the same startup check as in an update.
+ * Each instance serves one run of compose.
+ */
+public final class ServiceHealth {
+
+	/**
+	 * The longest wait: a health check can be configured to take any time, and only a few
+	 * runs may be active at once.
+	 */
+	public static final Duration LIMIT = Duration.ofMinutes(10);
+
+	/**
+	 * The time in which a container may restart or be unhealthy, because many services
+	 * exit until their database is ready.
+	 */
+	public static final Duration RESTARTS = Duration.ofSeconds(30);
+
+	/** Extra time for the last requests to the daemons. */
+	private static final Duration RESERVE = Duration.ofMinutes(5);
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private static final int AT_ONCE = 32;
+
+	private static final int LONGEST_TEXT = 1000;
+
+	private static final int LOG_LINES = 100;
+
+	private static final int LONGEST_LOG = 12_000;
+
+	private final ProjectId project;
+
+	private final EngineClient client;
+
+	private final Set<String> ranBefore;
+
+	private final Duration limit;
+
+	private final Duration restarts;
+
+	private final UnaryOperator<String> concealer;
+
+	private volatile boolean isOver;
+
+	/**
+	 * Prepares the wait.
+	 * @param before the listed containers before the run, by service
+	 * @param limit the time for the health checks
+	 * @param restarts the time in which a container may restart
+	 * @param concealer hides the secrets in a text, which it would miss after a cut
+	 */
+	ServiceHealth(ProjectId project, Engine cluster, RequestContext context, Map<String, List<ContainerSummary>> before,
+			Duration limit, Duration restarts, UnaryOperator<String> concealer) {
+		this.project = project;
+		this.client = new EngineClient((request) -> {
+			if (this.isOver) {
+				throw new CancellationException("The run is over");
+			}
+			return cluster.execute(request);
+		}, context);
+		this.ranBefore = before.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((row) -> row.status().equals("running"))
+			.map(DockerObject::id)
+			.collect(Collectors.toSet());
+		this.limit = limit;
+		this.restarts = restarts;
+		this.concealer = concealer;
+	}
+
+	/**
+	 * Waits for all containers, or for the first one that fails.
+	 * @param rows the listed containers
+	 * @throws DeployFailure with the last lines of the log
+	 */
+	public void await(List<ContainerSummary> rows, RunOutput progress) {
+		long began = System.nanoTime();
+		ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("health").factory());
+		try {
+			CompletionService<Boolean> results = new ExecutorCompletionService<>(threads);
+			for (ContainerSummary row : rows) {
+				Future<Boolean> _ = results.submit(() -> await(row, began, progress), true);
+			}
+			for (int i = 0; i < rows.size(); i++) {
+				Future<Boolean> result = results.poll(left(this.limit.plus(RESERVE), began).toMillis(),
+						TimeUnit.MILLISECONDS);
+				if (result == null) {
+					throw unknown("Docker does not answer");
+				}
+				result.get();
+			}
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof DeployFailure failure) ? failure
+					: unknown(Objects.requireNonNullElse(ex.getCause(), ex).getMessage());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw EngineException.stopping();
+		}
+		finally {
+			this.isOver = true;
+			threads.shutdown();
+		}
+	}
+
+	private void await(ContainerSummary row, long began, RunOutput progress) {
+		String id = row.id();
+
+		ContainerDetails container = this.client.inspect(id);
+		boolean isKept = this.ranBefore.contains(id);
+		if (isKept && container.restartCount() == 0 && container.isRunning() && !container.hasHealth()) {
+			return;
+		}
+		progress.print(row.name(), "Waiting");
+		StartupCheck.Failure failure = findFailure(id, isKept ? container.restartCount() : 0, began);
+		while (failure != null && (isRestarted(failure.container()) || (!isKept && mayBeStarting(failure.container())))
+				&& left(this.restarts, began).isPositive()) {
+			this.client.pause(INTERVAL);
+			failure = findFailure(id, this.client.inspect(id).restartCount(), began);
+		}
+		if (failure != null && !hasCompleted(failure.container())) {
+			progress.print(row.name(), "Failed");
+			throw new DeployFailure(describe(failure));
+		}
+		progress.print(row.name(), (failure != null) ? "Exited with code 0" : stateOf(container));
+
+	}
+
+	private static String stateOf(ContainerDetails container) {
+		return container.hasHealth() ? "Healthy" : "Running";
+	}
+
+	private StartupCheck.@Nullable Failure findFailure(String id, int restartsSoFar, long began) {
+		return new StartupCheck(this.client).findFailure(id, restartsSoFar, left(this.limit, began));
+	}
+
+	/**
+	 * Adds the reason to an error of compose, which only names the container that another
+	 * service depends on.
+	 * @param rows the listed containers
+	 */
+	public String explain(String error, List<ContainerSummary> rows) {
+		for (ContainerSummary row : rows) {
+			String status = row.statusText();
+			boolean isNamed = Stream.of(error.split("[\\s\"]+", -1))
+				.anyMatch((word) -> word.equals(row.name()) || word.equals(row.label(Labels.SERVICE)));
+			if (isNamed && status.matches("Exited \\([1-9].*|Restarting.*|.*\\(unhealthy\\)")) {
+				try {
+					StartupCheck.Failure failure = new StartupCheck(this.client).findFailure(row.id(), 0,
+							Duration.ZERO);
+					return (failure != null) ? error + ". " + describe(failure) : error;
+				}
+				catch (DaemonError | EngineException ex) {
+					// the log only explains the error, so report the error without it
+					return error;
+				}
+			}
+		}
+		return error;
+	}
+
+	/** Describes a container that has ended or fails its health check. */
+	public String describe(String id) {
+		StartupCheck.Failure failure = new StartupCheck(this.client).findFailure(id, -1, Duration.ZERO);
+		return describe(Objects.requireNonNull(failure));
+	}
+
+	private static boolean isRestarted(ContainerDetails container) {
+		return container.isRestarting()
+				|| (container.isRunning() && container.restartCount() > 0 && !container.health().equals("unhealthy"));
+	}
+
+	/**
+	 * Without a start period, Docker already counts the checks that fail during the
+	 * start.
+	 */
+	private static boolean mayBeStarting(ContainerDetails container) {
+		return container.hasProcess() && container.health().equals("unhealthy")
+				&& container.config().path("Healthcheck").path("StartPeriod").asLong(0) == 0;
+	}
+
+	private static boolean hasCompleted(ContainerDetails container) {
+		return container.status().equals("exited") && container.exitCode(1) == 0;
+	}
+
+	/** Describes a failure: the reason on the first line, and then the end of the log. */
+	private String describe(StartupCheck.Failure failure) {
+		ContainerDetails container = failure.container();
+		String failed = "The container " + TemporaryName.withoutComposePrefix(container.name()) + " has failed";
+		// hide the log of another owner's container, because all members of the group can
+		// read this output
+		if (this.project.owner().startsWith(Caller.GROUP) && !container.owner().equals(this.project.owner())) {
+			return failed + ": read its log";
+		}
+		String reason = this.concealer.apply(failure.reason());
+		if (isRestarted(container)) {
+			// Docker forgets the exit code when it starts the container again
+			reason = (container.isRestarting() ? reason : "it has exited") + ", and Docker keeps restarting it";
+		}
+		else if (container.isRunning() && container.health().equals("starting")) {
+			reason = "it is not healthy yet, and the node waits no longer. Apply the files again to wait once more";
+		}
+		// a rollback removes the container, and the cause can stand before a long stack
+		// trace
+		String log = failure.lastLines().isEmpty() ? "" : new StartupCheck(this.client).lastLines(container, LOG_LINES);
+		return failed + ": " + cut(reason.replaceAll("\\s+", " ")) + advice(container)
+				+ (log.isEmpty() ? "" : ". Its last lines:\n" + RunOutput.endOf(
+						this.concealer.apply(log).lines().map(ServiceHealth::cut).collect(Collectors.joining("\n")),
+						LONGEST_LOG));
+	}
+
+	private String advice(ContainerDetails container) {
+		if (this.ranBefore.contains(container.id())) {
+			return "";
+		}
+		return isRestarted(container) ? ". If it needs another service first, name that in depends_on"
+				: mayBeStarting(container) ? ". If it only starts slowly, give its health check a start_period" : "";
+	}
+
+	private static String cut(String text) {
+		return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
+	}
+
+	private static DeployFailure unknown(@Nullable String reason) {
+		return new DeployFailure("The node cannot tell whether the containers run (" + reason
+				+ "): look at them, or apply the files again");
+	}
+
+	private static Duration left(Duration time, long began) {
+		return time.minusNanos(System.nanoTime() - began);
+	}
+
+}

@@ -1,0 +1,112 @@
+package com.deblox.dockermod.features.deploys.containers;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Finds the proxies that look their servers up only once, and lets nginx do so again. It
+ * goes by their processes, because such a proxy can have any image, and needs no
+ * {@code depends_on}. Thread-safe.
+ */
+public final class StaticProxies {
+
+	private static final Pattern MASTER = Pattern.compile("nginx: master process ([^/\\s]+|/\\S+)( .*|)");
+
+	private static final Pattern OPTION = Pattern.compile(" (-g) (.*;)| (-[cpe]) (\\S+)");
+
+	private static final Pattern OTHERS = Pattern.compile("(\\S*/)?(haproxy|varnishd)( .*)?");
+
+	/** The old workers of nginx accept connections until the new ones have started. */
+	private static final Duration HANDOVER = Duration.ofMillis(500);
+
+	private final EngineClient client;
+
+	private final Map<String, List<String>> processes = new ConcurrentHashMap<>();
+
+	public StaticProxies(EngineClient client) {
+		this.client = client.withDeadlines(() -> Deadline.in(Duration.ofSeconds(20)));
+	}
+
+	private List<String> processesOf(ContainerView container) {
+		return this.processes.computeIfAbsent(container.id(), (id) -> Objects
+			.requireNonNullElse(this.client.tryGet(DockerPath.of("containers", id, "top")), MissingNode.getInstance())
+			.path("Processes")
+			.valueStream()
+			.map((row) -> row.path(row.size() - 1).asString(""))
+			.filter(MASTER.asMatchPredicate().or(OTHERS.asMatchPredicate()))
+			.toList());
+	}
+
+	public Kind kindOf(ContainerView container) {
+		List<String> found = processesOf(container);
+		return found.isEmpty() ? Kind.UNKNOWN
+				: found.stream().allMatch(MASTER.asMatchPredicate()) ? Kind.RELOADED : Kind.STATIC;
+	}
+
+	/** Reloads nginx in those containers that run it, and returns the failures. */
+	public List<String> reload(List<? extends ContainerView> containers) {
+		List<String> faults = new CopyOnWriteArrayList<>();
+		Concurrently.forEach(containers, (one) -> {
+			try {
+				List<JsonNode> execs = processesOf(one).stream()
+					.flatMap((process) -> reloadOf(process).stream())
+					.toList();
+				Lifecycle.run(execs, one.id(), this.client);
+				this.client.pause(execs.isEmpty() ? Duration.ZERO : HANDOVER);
+			}
+			catch (DaemonError | EngineException ex) {
+				faults.add(one.name() + ", which may still use old addresses ("
+						+ String.valueOf(ex.getMessage()).replace("its hook", "the reload of")
+						+ "): fix what 'nginx -t' in it reports, and deploy again");
+			}
+		});
+		return faults;
+	}
+
+	/** The command needs the options of the master, which tell where its pid is. */
+	public static Optional<JsonNode> reloadOf(String process) {
+		return Optional.of(MASTER.matcher(process)).filter(Matcher::matches).map((master) -> {
+			ObjectNode exec = JsonNodeFactory.instance.objectNode();
+			ArrayNode words = exec.putArray("Cmd").add(master.group(1)).add("-s").add("reload");
+			OPTION.matcher(master.group(2))
+				.results()
+				.flatMap((option) -> IntStream.rangeClosed(1, option.groupCount()).mapToObj(option::group))
+				.filter(Objects::nonNull)
+				.forEach(words::add);
+			return exec;
+		});
+	}
+
+	/**
+	 * Whether a deploy reloads a program, knows that it can keep an old address, or
+	 * neither.
+	 */
+	public enum Kind {
+
+		RELOADED, STATIC, UNKNOWN
+
+	}
+
+}

@@ -1,0 +1,26 @@
+package com.deblox.dockermod.features.deploys.extensions;
+
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the list of projects about their backups.
+ */
+public interface LastBackups {
+
+	/** Returns {@code null} if the cluster knows of no backup of a project. */
+	@Nullable Last of(ProjectId project);
+
+	/**
+	 * The last backups of a project.
+	 *
+	 * @param completed the time of the last complete one
+	 * @param failed the time of a later one that has failed, or that lacks data
+	 * @param error the reason
+	 */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public record Last(@Nullable String completed, @Nullable String failed, @Nullable String error) {
+	}
+
+}

@@ -1,0 +1,245 @@
+package com.deblox.dockermod.features.deploys.files;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.FailedChange;
+import com.deblox.dockermod.features.projectfiles.FileVolumes;
+import com.deblox.dockermod.features.projectfiles.FolderChange;
+import com.deblox.dockermod.features.projectfiles.FolderUse;
+import com.deblox.dockermod.features.projectfiles.MountedFile;
+import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectFiles;
+import com.deblox.dockermod.features.projectfiles.ProjectFolders;
+import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.deblox.dockermod.features.snapshots.SnapshotId;
+import com.deblox.dockermod.features.snapshots.Snapshots;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Saves the files of a deploy, and gives the former ones back after a failure.
+ */
+public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes volumes, ProjectContainers containers,
+		DeployHistory history, Snapshots snapshots, ProjectFolders folders) {
+
+	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
+		.withZone(ZoneOffset.UTC);
+
+	/** Reads what {@link #save} would replace, for the journal. */
+	public Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
+		FolderChange change = plan.request().change(plan.model());
+		boolean writes = plan.request().savesInFolder() && this.files.isHome(plan.project());
+		boolean isApply = change.origin().isApply();
+		if (writes && isApply) {
+			List<String> mounted = plan.goal()
+				.files()
+				.keySet()
+				.stream()
+				.filter(change.use().texts()::contains)
+				.toList();
+			change = change.withHost(this.files.readOnHost(plan.layout().folder(), mounted, context));
+		}
+		return new Deploy.FormerFiles(isApply, isApply ? null : this.store.find(plan.project()),
+				writes ? change.replacedTexts() : Map.of());
+	}
+
+	/** Returns a name for the kept copies that no other deploy has. */
+	private static String nameOf(Deploy deploy) {
+		return TIME.format(Instant.ofEpochMilli(deploy.began())) + "-"
+				+ Sha256.hex(Objects.requireNonNull(deploy.journal()).id()).substring(0, 8);
+	}
+
+	public void save(DeployPlan plan, Deploy deploy, RequestContext context, Consumer<String> output) {
+		save(plan, nameOf(deploy), context, output);
+	}
+
+	/** Saves the files of a run that has no journal. */
+	public void save(DeployPlan plan, RequestContext context, Consumer<String> output) {
+		save(plan, TIME.format(Instant.ofEpochMilli(this.history.now())) + "-" + RequestId.random().spanId(), context,
+				output);
+	}
+
+	private void save(DeployPlan plan, String copies, RequestContext context, Consumer<String> output) {
+		ComposeModel model = plan.model();
+		FolderChange change = plan.request().change(plan.model());
+		secure(plan, output);
+		if (plan.request().savesInFolder()) {
+			this.folders.swap(plan.project(), change, plan.findings(), copies).forEach(output);
+		}
+		this.volumes.fill(plan.project(),
+				model.files()
+					.stream()
+					.filter((file) -> file.isPortable() || this.files.isHome(plan.project()))
+					.toList(),
+				context);
+		this.files
+			.save(plan.project(), plan.layout(), plan.request().draft(), mounted(plan, context), change, copies,
+					context)
+			.forEach(output);
+	}
+
+	/**
+	 * Gives the snapshots of a run their second copy. An apply in a folder of the host
+	 * does not use them.
+	 */
+	private void secure(DeployPlan plan, Consumer<String> output) {
+		List<SnapshotId> all = List.copyOf(plan.request().options().snapshotsOf(plan.project()).values());
+		if (!all.isEmpty() && plan.request().origin() != Origin.OPENED_FOLDER && !this.snapshots.secure(all)) {
+			output.accept("Only one node has the mounted files, until another one is back.");
+		}
+	}
+
+	/** Records that the containers have the new files. */
+	public void confirm(DeployPlan plan, RequestContext context) {
+		this.files.confirm(plan.project(), plan.request().draft(), mounted(plan, context));
+	}
+
+	/**
+	 * Returns the mounted files that the cluster must keep for other hosts. These include
+	 * earlier versions, which containers still mount after a failed run or in an inactive
+	 * profile.
+	 */
+	private List<MountedFile> mounted(DeployPlan plan, RequestContext context) {
+		ComposeModel model = plan.model();
+		List<MountedFile> earlier = this.files.mounted(plan.project())
+			.stream()
+			.filter((file) -> !model.files().contains(file))
+			.toList();
+		Predicate<MountedFile> isInUse = earlier.isEmpty() ? (file) -> false
+				: this.containers.mounts(plan.project(), context);
+		return Stream.concat(model.files().stream().filter(MountedFile::isPortable), earlier.stream().filter(isInUse))
+			.toList();
+	}
+
+	/**
+	 * Gives the former files back, unless the journal says that they are.
+	 * @param containers the old and the new containers of the services that are rolled
+	 * back
+	 * @return {@code false} if a part is left to the home, because it lies in its folder
+	 */
+	public boolean rollBack(Deploy deploy, List<ContainerDetails> containers, RequestContext context,
+			RunOutput progress) {
+		Deploy.Journal journal = Objects.requireNonNull(deploy.journal());
+		if (journal.files() == null && journal.node() != null) {
+			return true;
+		}
+		Deploy.FormerFiles former = Objects.requireNonNullElse(journal.files(),
+				new Deploy.FormerFiles(/* applied= */ true, null, Map.of()));
+		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
+			this.store.revert(deploy.project(), deploy.files(), former.stored());
+		}
+		if (!deploy.layout().hasFilesOnHost() || !deploy.runner().equals(deploy.project().node())
+				|| isOverwritten(deploy)) {
+			return true;
+		}
+		if (!this.files.isHome(deploy.project())) {
+			return false;
+		}
+		FailedChange change = describeFailure(deploy, former, findReached(journal, containers), containers);
+		this.folders.rollBackTexts(change, nameOf(deploy), context).forEach(progress::print);
+		if (!former.applied()) {
+			this.folders.rollBackMounts(deploy.project(), change, nameOf(deploy), context).forEach(progress::print);
+		}
+		return true;
+	}
+
+	private FailedChange describeFailure(Deploy deploy, Deploy.FormerFiles former, List<ContainerDetails> old,
+			List<ContainerDetails> all) {
+		Map<String, String> last = this.history.of(deploy.project())
+			.stream()
+			.filter((other) -> other.number() < deploy.number())
+			.findFirst()
+			.map(Deploy::files)
+			.orElse(Map.of());
+		ProjectTree failed = ProjectTree.of(deploy.files());
+		Origin origin = (deploy.rollbackTo() != null) ? Origin.HISTORY
+				: failed.options().cameFromOwnFolder() ? Origin.OWN_FOLDER : Origin.OTHER_FOLDER;
+		List<String> texts = old.stream()
+			.flatMap((one) -> deploy.versions().getOrDefault(one.label(Labels.SERVICE), Map.of()).keySet().stream())
+			.toList();
+		FolderUse use = new FolderUse(deploy.layout().folder(), sources(old, (mount) -> true),
+				sources(all, MountPoint::isWritable), texts);
+		return new FailedChange(origin, failed, ProjectTree.of(last), former.onHost(), use,
+				sources(old, (mount) -> !mount.isWritable()));
+	}
+
+	private static List<String> sources(List<ContainerDetails> containers, Predicate<MountPoint> filter) {
+		return containers.stream().flatMap(ContainerView::mounts).filter(filter).map(MountPoint::source).toList();
+	}
+
+	/** Whether a later deploy has written the folder, perhaps with the same texts. */
+	private boolean isOverwritten(Deploy deploy) {
+		StoredProject stored = this.store.find(deploy.project());
+		return stored != null && stored.inFolder() == null
+				&& this.history.of(deploy.project()).stream().anyMatch((later) -> later.number() > deploy.number());
+	}
+
+	/**
+	 * Whether a container of the home has started, as after a reboot, while it mounted
+	 * new files.
+	 */
+	public boolean hasReadNewFiles(Deploy deploy, ContainerDetails container) {
+		Deploy.FormerFiles former = Objects.requireNonNull(deploy.journal()).files();
+		return former != null && this.files.isHome(deploy.project())
+				&& (deploy.versions()
+					.getOrDefault(container.label(Labels.SERVICE), Map.of())
+					.keySet()
+					.stream()
+					.anyMatch(former.onHost()::containsKey) || mountsNewSnapshot(deploy, former.stored(), container))
+				&& Instant.parse(container.startedAt()).toEpochMilli() >= deploy.began();
+	}
+
+	private static boolean mountsNewSnapshot(Deploy deploy, @Nullable StoredProject former,
+			ContainerDetails container) {
+		if (former == null) {
+			return false;
+		}
+		Map<String, String> changed = new HashMap<>(DeployOptions.of(deploy.files()).snapshots());
+		changed.entrySet().removeAll(DeployOptions.of(former.files()).snapshots().entrySet());
+		List<String> roots = changed.keySet()
+			.stream()
+			.map((root) -> UnixPaths.resolve(deploy.layout().folder(), root))
+			.toList();
+		return container.mounts().anyMatch((mount) -> UnixPaths.isIn(mount.source(), roots));
+	}
+
+	/** Returns the old containers of the services that a deploy has begun to replace. */
+	private static List<ContainerDetails> findReached(Deploy.Journal journal, List<ContainerDetails> containers) {
+		Set<String> services = containers.stream()
+			.filter((one) -> journal.hasCreated(one) || journal.findRetired(one).isPresent())
+			.map((one) -> one.label(Labels.SERVICE))
+			.collect(Collectors.toSet());
+		return containers.stream()
+			.filter((one) -> !journal.hasCreated(one) && services.contains(one.label(Labels.SERVICE)))
+			.toList();
+	}
+
+}

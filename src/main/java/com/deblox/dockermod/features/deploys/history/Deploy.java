@@ -1,0 +1,273 @@
+package com.deblox.dockermod.features.deploys.history;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.StoredProject;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One deploy of a project: its journal while it runs, and what a rollback needs
+ * afterwards. Its JSON is the format between nodes and on their disks: other versions
+ * read these names.
+ *
+ * @param number counts the deploys of the project
+ * @param changed the time of this record, in milliseconds since 1970
+ * @param began the time of the request, in the same unit
+ * @param by the name of the user
+ * @param rollbackTo the number of the deploy that this one repeats, or {@code null}
+ * @param images the image of each service
+ * @param versions the versions of each service's files
+ * @param overlapping compose's hash of each service whose new replicas can start first
+ * @param waiting the services that it has left alone, because they needed an unavailable
+ * host
+ * @param journal what is left to finish or to roll back, or {@code null}
+ * @param report older nodes write none
+ */
+public record Deploy(ProjectId project, long number, State state, long changed, long began, String by,
+		@Nullable Long rollbackTo, ProjectLayout layout, Map<String, String> files, Map<String, Image> images,
+		Map<String, Map<String, String>> versions, Map<String, String> overlapping, List<String> waiting,
+		@Nullable Journal journal,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DeployReport report) implements DurableMap.Value {
+
+	/**
+	 * Accepts the records of older nodes, which lack {@code overlapping} and
+	 * {@code waiting}.
+	 */
+	public Deploy {
+		overlapping = Objects.requireNonNullElse(overlapping, Map.of());
+		waiting = Objects.requireNonNullElse(waiting, List.of());
+	}
+
+	/** Returns a deploy that has just started. */
+	public static Deploy running(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
+			ProjectLayout layout) {
+		return new Deploy(project, number, State.RUNNING, 0, began, by, rollbackTo, layout, Map.of(), Map.of(),
+				Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	public Deploy withFiles(Map<String, String> files, Map<String, Map<String, String>> versions) {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, files, this.images, versions, this.overlapping, this.waiting, this.journal, this.report);
+	}
+
+	@Override
+	public String key() {
+		return this.project.key() + "/" + this.number;
+	}
+
+	/** Returns this deploy as done. From then on, a recovery keeps the new containers. */
+	public Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping, List<String> waiting,
+			Map<String, Map<String, String>> versions) {
+		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, images, versions, overlapping, waiting, this.journal, this.report);
+	}
+
+	public Deploy with(@Nullable Journal journal) {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, journal,
+				this.report);
+	}
+
+	/** Returns the node that has run this deploy, while it has a journal. */
+	public String runner() {
+		return Objects.requireNonNullElse(Objects.requireNonNull(this.journal).node(), this.project.node());
+	}
+
+	/** Whether another deploy has left the same files and images running. */
+	boolean repeats(Deploy other) {
+		return this.files.equals(other.files) && this.waiting.equals(other.waiting)
+				&& imageIds().equals(other.imageIds());
+	}
+
+	private List<String> imageIds() {
+		return new TreeMap<>(this.images).values().stream().map(Image::id).toList();
+	}
+
+	public Deploy forgotten() {
+		return withoutContent("", null);
+	}
+
+	private Deploy withoutContent(String by, @Nullable Long rollbackTo) {
+		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, by, rollbackTo,
+				this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	/** Keeps only the report. To an older node, such a deploy is forgotten. */
+	public Deploy failed() {
+		boolean isRolledBack = this.journal != null && this.journal.whole() == null;
+		String interrupted = "The deploy was interrupted, and "
+				+ (isRolledBack ? "is rolled back." : "what it has created stays.");
+		return withoutContent(this.by, this.rollbackTo)
+			.withReport((failure() != null) ? described() : described().with(DeployReport.Failure.of(interrupted, "")));
+	}
+
+	public DeployReport described() {
+		return Objects.requireNonNullElse(this.report, DeployReport.NONE);
+	}
+
+	public DeployReport.@Nullable Failure failure() {
+		return described().failure();
+	}
+
+	public Deploy withReport(DeployReport report) {
+		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
+				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal,
+				report);
+	}
+
+	Deploy at(ProjectId project, long changed) {
+		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
+				this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report);
+	}
+
+	/** Leaves out the files, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "Deploy[" + key() + "]";
+	}
+
+	/**
+	 * How far a deploy is. A forgotten one keeps only its number, and why it has failed.
+	 */
+	public enum State {
+
+		RUNNING, DONE, FORGOTTEN
+
+	}
+
+	/**
+	 * The image that a service had.
+	 *
+	 * @param name its name in the files
+	 * @param references the names under which a rollback finds it if that tag points to
+	 * another image by then
+	 */
+	public record Image(String name, String id, List<String> references) {
+
+	}
+
+	/**
+	 * What a node needs to finish or to roll back a deploy after a crash. The containers
+	 * show the rest: a new one has the label {@link RequestId#LABEL}, and the deploy
+	 * renames an old one before it stops it.
+	 *
+	 * @param id the value of that label
+	 * @param caller the rights of the client, as nodes send them
+	 * @param replicas the containers that the project had, once the rollout has begun
+	 * @param node the node that runs the deploy. Older nodes write neither this nor the
+	 * rest
+	 * @param absent the hosts that were unavailable when the rollout began
+	 * @param files what a rollback gives back, or {@code null} once it has done so
+	 * @param whole set once a deploy without a rollback has begun to change containers
+	 */
+	public record Journal(String id, String caller, List<Replica> replicas, @Nullable String node, List<String> absent,
+			@Nullable FormerFiles files, @Nullable Whole whole) {
+
+		public Journal {
+			absent = Objects.requireNonNullElse(absent, List.of());
+		}
+
+		public static Journal open(Caller caller, NodeName runner, FormerFiles files) {
+			return new Journal(RequestId.random().value(), caller.toText(), List.of(), runner.value(), List.of(), files,
+					null);
+		}
+
+		public Journal with(List<Replica> replicas, List<String> absent) {
+			return new Journal(this.id, this.caller, replicas, this.node, absent, this.files, this.whole);
+		}
+
+		public Journal with(Whole whole) {
+			return new Journal(this.id, this.caller, this.replicas, this.node, this.absent, this.files, whole);
+		}
+
+		public Journal withoutFiles(String runner) {
+			return new Journal(this.id, this.caller, this.replicas, runner, this.absent, null, this.whole);
+		}
+
+		public boolean hasCreated(ContainerView container) {
+			return container.label(RequestId.LABEL).equals(this.id);
+		}
+
+		/**
+		 * Whether the container of this name ran before the deploy, and must run after
+		 * it.
+		 */
+		public boolean hasRun(ContainerView container) {
+			return this.replicas.stream().anyMatch((one) -> one.runs() && one.name().equals(container.name()));
+		}
+
+		/** Finds the entry of a container that the deploy has retired. */
+		public Optional<Replica> findRetired(ContainerView container) {
+			return this.replicas.stream()
+				.filter((replica) -> retiredName(replica.name()).equals(container.name()))
+				.findFirst();
+		}
+
+		public RequestContext context(RequestId request) {
+			return new RequestContext(Caller.parse(this.caller), request);
+		}
+
+		public String retiredName(String name) {
+			return TemporaryName.retired(name, this.id);
+		}
+
+	}
+
+	/**
+	 * The files before a deploy.
+	 *
+	 * @param applied whether the cluster keeps the new files also after a failure,
+	 * because the web UI still shows them, and offers the former ones
+	 * @param stored what the cluster had, or {@code null}
+	 * @param onHost the texts that the deploy replaces in the folder on the host
+	 */
+	public record FormerFiles(boolean applied, @Nullable StoredProject stored, Map<String, String> onHost) {
+
+		/** Leaves out the texts, which can hold secrets. */
+		@Override
+		public String toString() {
+			return "FormerFiles" + this.onHost.keySet();
+		}
+
+	}
+
+	/**
+	 * What it takes to repeat the start of a whole project.
+	 *
+	 * @param before the ids of the containers that the project had
+	 * @param pinned the images that some services get, whatever the files say
+	 */
+	public record Whole(List<String> before, Map<String, String> pinned) {
+	}
+
+	/**
+	 * A container before a deploy.
+	 *
+	 * @param runs whether a rollback has to make it run
+	 * @param policy its restart policy
+	 * @param overlaps whether it may run beside its successor
+	 */
+	public record Replica(String name, String node, boolean runs, JsonNode policy, boolean overlaps) {
+
+		public Replica settled() {
+			return new Replica(this.name, this.node, false, this.policy, this.overlaps);
+		}
+
+	}
+
+}

@@ -1,0 +1,242 @@
+package com.deblox.dockermod.features.deploys.history;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the last deploys of all projects on all nodes. Thread-safe.
+ */
+public final class DeployHistory {
+
+	private static final int KEPT = 5;
+
+	private static final int FAILED_OF_OWNER = 30;
+
+	private static final int LONGEST_ERROR = 15_000;
+
+	/**
+	 * If an owner's deploys exceed these sizes, the history drops the oldest ones, but
+	 * never the last one of a project.
+	 */
+	private static final int MOST_BYTES = 12_000_000;
+
+	private static final int MOST_BYTES_OF_USER = 1_000_000;
+
+	/** A node that returns within this time does not bring forgotten deploys back. */
+	private static final Duration DELETION_KEPT = Duration.ofDays(90);
+
+	private final DurableMap<Deploy> map;
+
+	private final Clock clock;
+
+	public DeployHistory(DurableMap<Deploy> map, Clock clock) {
+		this.map = map;
+		this.clock = clock;
+		map.expire((deploy) -> deploy.state() == Deploy.State.FORGOTTEN
+				&& deploy.changed() < clock.millis() - DELETION_KEPT.toMillis());
+	}
+
+	public Stream<Deploy> all() {
+		return this.map.copy().all().values().stream().filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN);
+	}
+
+	/** Returns the successful deploys of a project, the newest first. */
+	public List<Deploy> of(ProjectId project) {
+		return all().filter((deploy) -> deploy.project().equals(project) && deploy.state() == Deploy.State.DONE)
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/** Finds a successful deploy. */
+	public Optional<Deploy> find(ProjectId project, @Nullable Long number) {
+		return of(project).stream().filter((deploy) -> Objects.equals(deploy.number(), number)).findFirst();
+	}
+
+	Stream<Deploy> withFailed() {
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((deploy) -> deploy.state() != Deploy.State.FORGOTTEN || deploy.failure() != null);
+	}
+
+	/** Returns the successful and the failed deploys of a project, the newest first. */
+	public List<Deploy> ended(ProjectId project) {
+		return withFailed()
+			.filter((deploy) -> deploy.project().equals(project)
+					&& (deploy.state() == Deploy.State.DONE || deploy.failure() != null))
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/**
+	 * Notes why a deploy has failed, and forgets the failures for which there is no room.
+	 */
+	public void noteFailure(Deploy begun, String error, String log) {
+		Deploy stored = this.map.copy().get(begun.key());
+		if (stored == null || stored.began() != begun.began()) {
+			return;
+		}
+		Deploy noted = (stored.report() != null || stored.state() != Deploy.State.FORGOTTEN) ? stored : begun.failed();
+		amend(noted.withReport(noted.described()
+			.with(DeployReport.Failure.of(error.substring(0, Math.min(error.length(), LONGEST_ERROR)), log))));
+		List<Deploy> failed = withFailed().filter(
+				(one) -> one.state() == Deploy.State.FORGOTTEN && one.project().owner().equals(begun.project().owner()))
+			.sorted(Comparator.comparingLong(Deploy::began).reversed())
+			.toList();
+		Stream
+			.concat(failed.stream().skip(FAILED_OF_OWNER),
+					failed.stream().filter((one) -> one.project().equals(begun.project())).skip(KEPT))
+			.forEach((one) -> put(one.forgotten()));
+	}
+
+	/** Ends the problem of a project's failed deploys. They stay in the history. */
+	public void closeFailures(ProjectId project) {
+		for (Deploy deploy : ended(project)) {
+			DeployReport.Failure failure = deploy.failure();
+			if (failure != null && failure.open()) {
+				amend(deploy.withReport(deploy.described().with(failure.closed())));
+			}
+		}
+	}
+
+	/** Returns the deploys that run, or that something has interrupted. */
+	public List<Deploy> unfinished() {
+		return all().filter((deploy) -> deploy.journal() != null).toList();
+	}
+
+	/** Returns the deploys of a project that have a journal, the newest first. */
+	public List<Deploy> unfinished(ProjectId project) {
+		return unfinished().stream()
+			.filter((deploy) -> deploy.project().equals(project))
+			.sorted(Comparator.comparingLong(Deploy::number).reversed())
+			.toList();
+	}
+
+	/** Returns the highest number of a project's deploys, also of the unfinished ones. */
+	public long lastNumber(ProjectId project) {
+		return all().filter((deploy) -> deploy.project().equals(project)).mapToLong(Deploy::number).max().orElse(0);
+	}
+
+	/**
+	 * Returns the number for a new deploy.
+	 * @param isFresh whether to avoid the numbers of forgotten deploys, too, because a
+	 * node that is only cut off may still write under one
+	 */
+	public long nextNumber(ProjectId project, boolean isFresh) {
+		return 1 + (isFresh ? this.map.copy().all().values().stream() : withFailed())
+			.filter((deploy) -> deploy.project().equals(project))
+			.mapToLong(Deploy::number)
+			.max()
+			.orElse(0);
+	}
+
+	/**
+	 * Whether another node has ended or followed a running deploy, because its own
+	 * counted as lost.
+	 */
+	public boolean isTakenOver(Deploy deploy) {
+		Deploy stored = this.map.copy().get(deploy.key());
+		return stored == null || stored.journal() == null || stored.began() != deploy.began()
+				|| lastNumber(deploy.project()) > deploy.number();
+	}
+
+	/**
+	 * Stores a deploy that must survive a crash.
+	 * @throws DeployFailure if the disk does not take it
+	 */
+	public Deploy record(Deploy deploy) {
+		if (!put(deploy) && this.map.isStored()) {
+			throw new DeployFailure("The deploy needs a journal, and " + deploy.runner() + " " + this.map.failure());
+		}
+		return deploy;
+	}
+
+	/**
+	 * Stores how far a deploy is settled, with the earliest possible time. A node that
+	 * has not yet rejoined the cluster thus replaces nothing that the others have written
+	 * since.
+	 */
+	public void amend(Deploy deploy) {
+		Deploy before = this.map.copy().get(deploy.key());
+		this.map.put(deploy.at(deploy.project(), (before != null) ? before.changed() + 1 : now()));
+	}
+
+	public long now() {
+		return this.clock.millis();
+	}
+
+	/** Stores a deploy, and waits until all nodes have it. */
+	public boolean put(Deploy deploy) {
+		Deploy before = this.map.copy().get(deploy.key());
+		return this.map.put(deploy.at(deploy.project(), Math.max(now(), (before != null) ? before.changed() + 1 : 0)));
+	}
+
+	/**
+	 * Forgets a deploy that only repeats the last one, which gets its volumes and logs.
+	 * It stays if it tells an unfinished one that it is superseded.
+	 */
+	public void mergeRepeated(Deploy deploy) {
+		DeployReport report = deploy.described();
+		of(deploy.project()).stream()
+			.skip(1)
+			.findFirst()
+			.filter((last) -> deploy.repeats(last) && unfinished(deploy.project()).isEmpty())
+			.ifPresent((last) -> {
+				DeployReport merged = last.described()
+					.ended(report.services(), report.logs().isEmpty() ? last.described().logs() : report.logs());
+				if (!merged.equals(last.report())) {
+					put(last.withReport(merged));
+				}
+				put(deploy.forgotten());
+			});
+	}
+
+	/** Forgets the deploys for which there is no room, and returns them. */
+	public List<Deploy> trim(ProjectId project) {
+		List<Deploy> dropped = new ArrayList<>(
+				of(project).stream().skip(KEPT).filter((deploy) -> deploy.journal() == null).toList());
+		List<Deploy> ofOwner = all()
+			.filter((deploy) -> deploy.project().owner().equals(project.owner()) && !dropped.contains(deploy))
+			.sorted(Comparator.comparingLong(Deploy::began))
+			.toList();
+		long excess = ofOwner.stream().mapToLong((deploy) -> this.map.size(deploy.key())).sum()
+				- (project.owner().isEmpty() ? MOST_BYTES : MOST_BYTES_OF_USER);
+		for (Deploy deploy : ofOwner) {
+			if (excess > 0 && deploy.journal() == null && of(deploy.project()).indexOf(deploy) > 0) {
+				excess -= this.map.size(deploy.key());
+				dropped.add(deploy);
+			}
+		}
+		dropped.forEach((deploy) -> put(deploy.forgotten()));
+		return dropped;
+	}
+
+	public void forget(ProjectId project) {
+		ended(project).forEach((deploy) -> put(deploy.forgotten()));
+	}
+
+	/** Moves the deploys of a project to its new home. */
+	public void moved(ProjectId from, ProjectId to) {
+		List<Deploy> moving = withFailed().filter((deploy) -> deploy.project().equals(from)).toList();
+		if (!moving.isEmpty()) {
+			forget(to);
+		}
+		for (Deploy deploy : moving) {
+			put(deploy.at(to, 0));
+			put(deploy.forgotten());
+		}
+	}
+
+}

@@ -1,0 +1,67 @@
+package com.deblox.dockermod.features.deploys.history;
+
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a deploy has changed, and how it has ended. Other versions read these names.
+ *
+ * @param commit the git commit of the client's folder, or an empty string
+ * @param changes what has happened to each service that has changed, without any value
+ * @param newImages the ids of the images that it has given to running services
+ * @param services the services after it
+ * @param logs the last lines of the replicas that it has replaced, by their names
+ */
+public record DeployReport(String commit, Map<String, String> changes, List<String> newImages,
+		Map<String, Service> services, Map<String, String> logs, @Nullable Failure failure) {
+
+	static final DeployReport NONE = of("");
+
+	public static DeployReport of(String commit) {
+		return new DeployReport(commit, Map.of(), List.of(), Map.of(), Map.of(), null);
+	}
+
+	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
+		return new DeployReport(this.commit, changes, newImages, this.services, this.logs, this.failure);
+	}
+
+	public DeployReport ended(Map<String, Service> services, Map<String, String> logs) {
+		return new DeployReport(this.commit, this.changes, this.newImages, services, logs, this.failure);
+	}
+
+	DeployReport with(Failure failure) {
+		return new DeployReport(this.commit, this.changes, this.newImages, this.services, this.logs, failure);
+	}
+
+	/**
+	 * A service as a deploy has left it.
+	 *
+	 * @param hash the hash in the label of its containers
+	 * @param settings a digest of each setting, as the plan names them
+	 * @param volumes the anonymous volumes, by the number of the replica and by their
+	 * paths
+	 */
+	public record Service(String hash, Map<String, String> settings, Map<String, Map<String, String>> volumes) {
+	}
+
+	/**
+	 * Why a deploy has not ended with the status 0.
+	 *
+	 * @param log the end of its output
+	 * @param open whether it is still a problem
+	 */
+	public record Failure(String error, String log, boolean open) {
+
+		static Failure of(String error, String log) {
+			return new Failure(error, log, true);
+		}
+
+		Failure closed() {
+			return new Failure(this.error, this.log, false);
+		}
+
+	}
+
+}

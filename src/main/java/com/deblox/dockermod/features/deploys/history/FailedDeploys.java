@@ -1,0 +1,44 @@
+package com.deblox.dockermod.features.deploys.history;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.problems.ProblemSource;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+
+/** Finds the projects whose last deploy has failed. It answers from memory. */
+public final class FailedDeploys implements ProblemSource {
+
+	private final DeployHistory history;
+
+	FailedDeploys(DeployHistory history) {
+		this.history = history;
+	}
+
+	@Override
+	public List<Problem> problems() {
+		return this.history.withFailed()
+			.filter((deploy) -> deploy.failure() != null)
+			.map(Deploy::project)
+			.distinct()
+			.flatMap((project) -> this.history.ended(project).stream().limit(1))
+			.flatMap((last) -> Stream.ofNullable(last.failure())
+				.filter(DeployReport.Failure::open)
+				.map((failure) -> describe(last, failure)))
+			.toList();
+	}
+
+	private static Problem describe(Deploy deploy, DeployReport.Failure failure) {
+		ProjectId project = deploy.project();
+		return Problem.of(Problem.Kind.DEPLOY_FAILED, new NodeName(project.node()),
+				project.name() + " on " + project.node(), project.owner(), Instant.ofEpochMilli(deploy.began()),
+				"'dockermod rollback " + project.name() + " --show " + deploy.number() + "' "
+						+ (project.owner().isEmpty() ? "says" : "tells its owner " + project.owner())
+						+ " why, and which version runs",
+				failure.error());
+	}
+
+}

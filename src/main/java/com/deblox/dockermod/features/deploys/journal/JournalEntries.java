@@ -1,0 +1,101 @@
+package com.deblox.dockermod.features.deploys.journal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.history.DeployReport;
+import com.deblox.dockermod.features.deploys.plan.ComposePlan;
+import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.plan.Goal;
+import com.deblox.dockermod.features.deploys.plan.Obstacle;
+import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
+
+/** Describes a deploy for the history, at its start and at its success. */
+public record JournalEntries(DeployHistory history, ProjectPlaces places, ProjectContainers containers,
+		DeployImages images, DeployPlanner planner) {
+
+	/** Prepares the journal of a run, and writes nothing yet. */
+	public JournalWriter writerFor(DeployRun run, Deploy.FormerFiles former) {
+		Caller caller = run.context().caller();
+		Goal goal = run.plan().goal();
+		Long rollbackTo = run.request().rollbackTo();
+		boolean mayBeSplit = !this.places.unavailableHosts().isEmpty();
+		long number = this.history.nextNumber(run.project(), mayBeSplit);
+		String commit = this.history.find(run.project(), rollbackTo)
+			.map((earlier) -> earlier.described().commit())
+			.orElse(run.request().extras().commit());
+		Deploy first = Deploy
+			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
+			.withFiles(goal.files(), goal.versions())
+			.with(Deploy.Journal.open(caller, this.places.self(), former))
+			.withReport(DeployReport.of(commit));
+		return new JournalWriter(first, this.history, this.places, run.progress());
+	}
+
+	/**
+	 * Describes what runs now.
+	 * @param logs the last lines of the replaced containers, by their names
+	 */
+	public Deploy success(DeployRun run, Deploy running, List<DeployStep> waitingSteps, Map<String, String> logs) {
+		List<String> waiting = waitingSteps.stream().map(DeployStep::service).toList();
+		Map<String, List<ContainerSummary>> now = this.containers.list(run.project(), run.context());
+		waiting.forEach(now::remove);
+		// a waiting service has not read its new files, so the next deploy must see a
+		// change
+		Map<String, Map<String, String>> versions = new TreeMap<>(running.versions());
+		for (String service : waiting) {
+			versions.put(service,
+					this.history.of(run.project())
+						.stream()
+						.findFirst()
+						.map((last) -> last.versions().get(service))
+						.orElse(Map.of()));
+		}
+		ServiceChanges changes = this.planner.changes(run.plan().goal(), now, this.images.finder(run.context()));
+		Map<String, DeployReport.Service> services = run.model()
+			.services()
+			.keySet()
+			.stream()
+			.filter((name) -> now.containsKey(name) && !run.skips(name))
+			.collect(Collectors.toMap(Function.identity(), changes::describe));
+		boolean keepsImages = !run.request().origin().isApply();
+		return running.withReport(running.described().ended(services, logs))
+			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
+					findOverlapping(run, now), waiting, versions);
+	}
+
+	/**
+	 * Finds the services whose new replicas can start first. The history stores them for
+	 * moves, because the containers do not show {@code update_config}.
+	 */
+	private Map<String, String> findOverlapping(DeployRun run, Map<String, List<ContainerSummary>> now) {
+		ComposePlan plan = new ComposePlan(run.model(), now);
+		Map<String, String> hashes = new TreeMap<>();
+		run.current(now)
+			.stream()
+			.collect(Collectors.groupingBy((row) -> row.label(Labels.SERVICE)))
+			.forEach((name, rows) -> {
+				if (Obstacle
+					.find(run.model().entry("services", name),
+							this.containers.inspect(rows.getFirst(), run.context()).image(), rows, plan.shares(name))
+					.isEmpty()) {
+					hashes.put(name, rows.getFirst().label(Labels.CONFIG_HASH));
+				}
+			});
+		return hashes;
+	}
+
+}

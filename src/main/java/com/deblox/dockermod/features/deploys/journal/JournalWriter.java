@@ -1,0 +1,126 @@
+package com.deblox.dockermod.features.deploys.journal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+
+/** Writes how far one deploy has come, unless another node has taken it over. */
+public final class JournalWriter {
+
+	private final DeployHistory history;
+
+	private final ProjectPlaces places;
+
+	private final RunOutput progress;
+
+	private final Deploy first;
+
+	private Deploy deploy;
+
+	private List<ContainerDetails> before = List.of();
+
+	JournalWriter(Deploy first, DeployHistory history, ProjectPlaces places, RunOutput progress) {
+		this.history = history;
+		this.places = places;
+		this.progress = progress;
+		this.first = first;
+		this.deploy = first;
+	}
+
+	/** Returns the deploy without any entry that the disk has refused. */
+	public Deploy deploy() {
+		return this.deploy;
+	}
+
+	public Deploy.Journal journal() {
+		return Objects.requireNonNull(this.deploy.journal());
+	}
+
+	/** Returns the containers that the project had, once the rollout has begun. */
+	public List<ContainerDetails> before() {
+		return this.before;
+	}
+
+	public void recordStart() {
+		this.history.record(this.first);
+	}
+
+	/** Shows the final plan to the client. The next entry stores its changes. */
+	public void announce(DeployPlan plan, List<String> newImages) {
+		this.deploy = this.deploy.withReport(this.deploy.described().planned(plan.describeChanges(), newImages));
+		this.progress.add(Map.of("plan", plan.steps()));
+	}
+
+	/** From this entry on, a recovery repeats the deploy, and does not roll it back. */
+	public void recordWholeStart(DeployPlan plan) {
+		List<String> ids = plan.rows().stream().map(DockerObject::id).toList();
+		record(this.deploy.with(journal().with(new Deploy.Whole(ids, plan.request().images().pinned()))));
+	}
+
+	/** Records the containers that a rollback must bring back. */
+	public void recordReplicas(DeployPlan plan, EngineClient client) {
+		List<ContainerDetails> inspected = new ArrayList<>();
+		List<Deploy.Replica> replicas = new ArrayList<>();
+		for (ContainerSummary row : plan.rows()) {
+			ContainerDetails one = client.inspect(row.id());
+			// an older node takes no hold
+			if (!TemporaryName.original(one.name()).equals(one.name())) {
+				throw new DeployFailure(one.name() + " is part of an update or a move that goes on: wait for its end");
+			}
+			String service = one.label(Labels.SERVICE);
+			boolean mustRun = one.isRunningOrRestarting() && !plan.isJob(service);
+			boolean overlaps = plan.steps()
+				.stream()
+				.anyMatch((step) -> step.service().equals(service) && step.startsFirst() && !step.limited());
+			inspected.add(one);
+			replicas.add(new Deploy.Replica(one.name(), ProjectContainers.nodeOf(row).value(), mustRun,
+					one.restartPolicy(), overlaps));
+		}
+		this.before = inspected;
+		record(this.deploy.with(journal().with(replicas, this.places.unavailableHosts())));
+	}
+
+	public void record(Deploy next) {
+		checkOwn();
+		this.deploy = this.history.record(next);
+	}
+
+	/** Throws if another node has taken the deploy over. Any thread may call it. */
+	public void checkOwn() {
+		if (this.history.isTakenOver(this.first)) {
+			throw DeployFailure.partial(this.places.self()
+					+ " was cut off, and another node has taken over the project meanwhile: 'dockermod rollback --list' shows which version runs.",
+					List.of());
+		}
+	}
+
+	/**
+	 * Does some work. If it fails, the history gets the error and the end of the output.
+	 */
+	public void notingFailure(Runnable work) {
+		try {
+			work.run();
+		}
+		catch (DeployFailure ex) {
+			this.history.noteFailure(this.first, this.progress.conceal(String.valueOf(ex.getMessage())),
+					this.progress.tail());
+			throw ex;
+		}
+	}
+
+}

@@ -1,0 +1,72 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.request.DeployRequest;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+
+/**
+ * One execution of a plan on this node, with its client and its output.
+ *
+ * @param plan what its check has found
+ * @param context has the rights of its client
+ * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
+ */
+public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
+		Map<String, Map<String, String>> formerVolumes) {
+
+	public ProjectId project() {
+		return this.plan.project();
+	}
+
+	public DeployRequest request() {
+		return this.plan.request();
+	}
+
+	public ComposeModel model() {
+		return this.plan.model();
+	}
+
+	public boolean skips(String job) {
+		return request().extras().skipped().contains(job);
+	}
+
+	public boolean isJob(String service) {
+		return this.plan.isJob(service);
+	}
+
+	/** Whether each service that waits for a job has {@code required: false} for it. */
+	public boolean isOptionalJob(String service) {
+		return isJob(service) && model().all("services")
+			.map((other) -> other.path("depends_on").path(service))
+			.noneMatch((needed) -> needed.isObject() && needed.path("required").asBoolean(true));
+	}
+
+	/** Selects the containers of the model's services. */
+	public List<ContainerSummary> current(Map<String, List<ContainerSummary>> listed) {
+		return model().services()
+			.keySet()
+			.stream()
+			.flatMap((service) -> listed.getOrDefault(service, List.of()).stream())
+			.filter((row) -> !TemporaryName.isRetired(row.name()))
+			.toList();
+	}
+
+	public void printAcceptedObjections() {
+		this.plan.findings().objections().forEach(this.progress::print);
+	}
+
+	/** An editor needs the versions of the saved files for its next apply. */
+	public void printWarningsAndVersions() {
+		this.plan.findings().warnings().forEach(this.progress::print);
+		this.progress.add(Map.of("versions", ProjectDraft.versionsOf(request().draft().files())));
+	}
+
+}

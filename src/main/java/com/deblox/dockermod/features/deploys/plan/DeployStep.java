@@ -1,0 +1,89 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.util.List;
+import java.util.Locale;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of one service, as a plan shows it.
+ *
+ * @param containers the number of its replicas afterwards
+ * @param order how running replicas are replaced, or {@code null} if none is
+ * @param reason why its clients can lose requests or why it waits, and what would avoid
+ * that
+ * @param changes why it is recreated, without any value
+ * @param limited whether the limits of its owner allow only one replica at a time
+ */
+public record DeployStep(String service, Action action, String image, long containers,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Order order,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes, @JsonIgnore boolean limited) {
+
+	DeployStep(String service, Action action, String image, long containers, @Nullable Order order,
+			@Nullable String reason) {
+		this(service, action, image, containers, order, reason, List.of(), false);
+	}
+
+	DeployStep because(List<String> changes) {
+		return new DeployStep(this.service, this.action, this.image, this.containers, this.order, this.reason, changes,
+				this.limited);
+	}
+
+	DeployStep withNote(String note) {
+		return with(this.action, this.order, (this.reason != null) ? this.reason + " " + note : note);
+	}
+
+	DeployStep oneAtATime(@Nullable Order order) {
+		return new DeployStep(this.service, this.action, this.image, this.containers, order, this.reason, this.changes,
+				true);
+	}
+
+	DeployStep with(Action action, @Nullable Order order, @Nullable String reason) {
+		return new DeployStep(this.service, action, this.image, this.containers, order, reason, this.changes,
+				this.limited);
+	}
+
+	public boolean is(Action... actions) {
+		return List.of(actions).contains(this.action);
+	}
+
+	public boolean startsFirst() {
+		return this.order == Order.START_FIRST;
+	}
+
+	/** What happens to a service. */
+	public enum Action {
+
+		CREATE, RECREATE, SCALE, START, RESTART, REMOVE, KEEP,
+
+		/** A job runs again. */
+		RUN,
+
+		/** It stays as it is, because it needs a host that is unavailable. */
+		WAIT;
+
+		@JsonValue
+		String word() {
+			return name().toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+	/** Whether the new replicas start before the old ones stop. */
+	public enum Order {
+
+		START_FIRST, STOP_FIRST;
+
+		/** Returns the word of {@code update_config}. */
+		@JsonValue
+		String word() {
+			return name().toLowerCase(Locale.ROOT).replace('_', '-');
+		}
+
+	}
+
+}

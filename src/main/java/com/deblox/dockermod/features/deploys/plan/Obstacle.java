@@ -1,0 +1,187 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A reason why the new replica of a service does not start while the old one runs.
+ *
+ * @param reason a clause about the service
+ * @param remedy what would avoid it, or an empty string
+ */
+public record Obstacle(String reason, String remedy) {
+
+	private static final String OVERRIDE = ", or set deploy.update_config.order to start-first if two at once do no harm";
+
+	/**
+	 * Finds the first obstacle of a service.
+	 * @param image its new image, which can be missing before the pull
+	 * @param replicas its listed containers
+	 * @param shares whether it shares a namespace or all volumes with another service
+	 */
+	public static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas,
+			boolean shares) {
+		Optional<Obstacle> found = findFinal(service, shares);
+		DeployStep.Order order = UpdateConfig.of(service).order();
+		if (found.isPresent() || order == DeployStep.Order.START_FIRST) {
+			return found;
+		}
+		return (order == DeployStep.Order.STOP_FIRST) ? of("its update_config asks for stop-first", "remove that line")
+				: findData(service, image).or(() -> findOther(service, image, replicas));
+	}
+
+	/** Finds the first obstacle of a service that has no containers yet. */
+	public static Optional<Obstacle> findOfNew(JsonNode service, ImageDetails image) {
+		return find(service, image, List.of(), /* shares= */ false);
+	}
+
+	/**
+	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
+	 * not run both replicas.
+	 */
+	private static Optional<Obstacle> findFinal(JsonNode service, boolean shares) {
+		if (shares || Stream.of("network_mode", "pid", "ipc")
+			.anyMatch((key) -> service.path(key).asString("").startsWith("container:"))) {
+			return of("it shares a namespace or its volumes with another service", "connect them through a network");
+		}
+		if (service.path("networks")
+			.valueStream()
+			.anyMatch((one) -> one.has("ipv4_address") || one.has("ipv6_address"))) {
+			return of("it has a fixed address", "let clients use its name");
+		}
+		return service.path("ports")
+			.valueStream()
+			.map((port) -> port.path("published").asString(""))
+			.filter((port) -> port.matches("[1-9][\\d-]*"))
+			.findFirst()
+			.map((port) -> new Obstacle("it publishes the port " + port, "publish it on a proxy instead"));
+	}
+
+	private static Optional<Obstacle> findData(JsonNode service, ImageDetails image) {
+		Map<String, Boolean> isWritten = new TreeMap<>();
+		image.volumePaths().forEach((path) -> isWritten.put(UnixPaths.clean(path), true));
+		service.path("tmpfs")
+			.forEach((path) -> isWritten.put(UnixPaths.clean(ComposeModel.text(path).split(":", 2)[0]), false));
+		service.path("volumes")
+			.forEach((mount) -> isWritten.put(UnixPaths.clean(ComposeModel.text(mount.path("target"))),
+					List.of("volume", "bind").contains(mount.path("type").asString(""))
+							&& !mount.path("read_only").asBoolean(false)));
+		return isWritten.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.findFirst()
+			.flatMap((mount) -> of("it writes to " + mount.getKey(),
+					image.volumePaths().stream().map(UnixPaths::clean).anyMatch(mount.getKey()::equals) ? ""
+							: "add :ro if it only reads there" + OVERRIDE + " (they ruin the files of a database)"));
+	}
+
+	private static Optional<Obstacle> findOther(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+		for (String key : List.of("container_name", "mac_address", "devices")) {
+			if (service.has(key) || service.path("networks").valueStream().anyMatch((network) -> network.has(key))) {
+				return of("it has " + key, "remove that" + OVERRIDE);
+			}
+		}
+		if (service.path("network_mode").asString("").equals("host")) {
+			return of("it uses the network of its host", "give it a network of its own" + OVERRIDE);
+		}
+		if (policyOf(service) == ReschedulePolicy.EXCLUSIVE) {
+			return of("its reschedule policy never runs two copies", "use on-node-failure-or-split" + OVERRIDE);
+		}
+		return hasHealthCheck(service, image, replicas) ? Optional.empty() : of("it has no health check", "add one");
+	}
+
+	private static @Nullable ReschedulePolicy policyOf(JsonNode service) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Labels", service.path("labels"));
+		service.path("environment").forEachEntry((name, value) -> spec.withArrayProperty("Env").add(name));
+		return ReschedulePolicy.askedIn(spec);
+	}
+
+	private static boolean hasHealthCheck(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+		JsonNode check = service.path("healthcheck");
+		if (check.path("disable").asBoolean(false)) {
+			return false;
+		}
+		if (!check.has("test") && image.isMissing()) {
+			return replicas.stream().anyMatch((row) -> row.statusText().contains("health"));
+		}
+		JsonNode test = check.has("test") ? check.path("test") : image.config().path("Healthcheck").path("Test");
+		return !test.path(0).asString("NONE").equals("NONE");
+	}
+
+	/**
+	 * Finds a port or a writable volume that a service gives up, and another one gets.
+	 */
+	public static Optional<Obstacle> findHandover(ComposeModel model, String service,
+			List<? extends ContainerView> replicas) {
+		Set<String> held = new TreeSet<>();
+		for (ContainerView replica : replicas) {
+			replica.mounts()
+				.filter((mount) -> mount.isVolume() && mount.isWritable())
+				.forEach((mount) -> held.add("volume " + mount.name()));
+			new ContainerSummary(replica.json()).ports().forEach((port) -> held.add("port " + port.publicPort()));
+			replica.settings()
+				.portBindings()
+				.findValuesAsString("HostPort")
+				.forEach((port) -> held.add("port " + port));
+		}
+		held.removeAll(needs(model, service));
+		return model.services()
+			.keySet()
+			.stream()
+			.flatMap((other) -> needs(model, other).stream()
+				.filter(held::contains)
+				.map((thing) -> new Obstacle(other + " gets its " + thing, "give the two different ones")))
+			.findFirst();
+	}
+
+	private static List<String> needs(ComposeModel model, String name) {
+		JsonNode service = model.entry("services", name);
+		return Stream
+			.concat(service.path("ports")
+				.valueStream()
+				.map((port) -> "port " + port.path("published").asString("none")),
+					service.path("volumes")
+						.valueStream()
+						.map((mount) -> "volume " + ComposeModel
+							.text(model.entry("volumes", mount.path("source").asString("")).path("name"))))
+			.toList();
+	}
+
+	private static Optional<Obstacle> of(String reason, String remedy) {
+		return Optional.of(new Obstacle(reason, remedy));
+	}
+
+	/**
+	 * Explains the obstacle.
+	 * @param isDown whether all replicas stop at once
+	 */
+	String describe(boolean isDown) {
+		return isDown ? describeDowntime() : explain("Its old replicas stop first");
+	}
+
+	String describeDowntime() {
+		return explain("It has downtime");
+	}
+
+	private String explain(String effect) {
+		return effect + ", because " + this.reason
+				+ (this.remedy.isEmpty() ? "." : ". To avoid that, " + this.remedy + ".");
+	}
+
+}

@@ -1,0 +1,200 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.history.DeployReport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tells why the services of a project change. Compose's hash only tells that they do, so
+ * the history has a digest of each setting.
+ *
+ * @param history the deploys of the project that have ended, the newest first
+ * @param imageIds returns the id of an image, or an empty string
+ */
+public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<ContainerSummary>> existing,
+		UnaryOperator<String> imageIds) {
+
+	private static final String IMAGE = "image";
+
+	private static final String MOUNTED = "image at ";
+
+	private static final int MOST_PARTS = 40;
+
+	private static final int MOST_SHOWN = 6;
+
+	/** Describes a service for the history. */
+	public DeployReport.Service describe(String name) {
+		return new DeployReport.Service(
+				replicas(name).map((row) -> row.label(Labels.CONFIG_HASH)).findFirst().orElse(""), settings(name),
+				AnonymousVolumes.of(replicas(name)));
+	}
+
+	private Stream<ContainerSummary> replicas(String name) {
+		return this.existing.getOrDefault(name, List.of())
+			.stream()
+			.filter((row) -> !TemporaryName.isRetired(row.name()));
+	}
+
+	private Map<String, String> settings(String name) {
+		ObjectNode service = this.goal.model().entry("services", name).deepCopy().asObject();
+		service.remove(List.of("scale", "build", "pull_policy"));
+		service.withObjectProperty("deploy").remove("replicas");
+		Map<String, String> texts = new TreeMap<>();
+		service.forEachEntry((key, value) -> {
+			switch ((value.size() <= MOST_PARTS) ? key : "") {
+				case "environment" ->
+					value.forEachEntry((variable, text) -> texts.put("variable " + variable, text.toString()));
+				case "volumes" -> value.forEach(
+						(mount) -> texts.put("mount " + ComposeModel.text(mount.path("target")), mount.toString()));
+				default -> texts.put(key, value.toString());
+			}
+		});
+		mountedImages(service).forEach((target, image) -> texts.put(MOUNTED + target, this.imageIds
+			.apply(this.goal.model().services().containsKey(image) ? this.goal.model().imageOf(image) : image)));
+		this.goal.model().secrets().versions(name).forEach((secret, id) -> texts.put("secret " + secret, id));
+		texts.replaceAll((key, text) -> Sha256.hex(text).substring(0, DockerFormat.SHORT_ID));
+		return texts;
+	}
+
+	/**
+	 * Returns the images that a service mounts, by their paths. A service's name stands
+	 * for its image.
+	 */
+	public static Map<String, String> mountedImages(JsonNode service) {
+		return service.path("volumes")
+			.valueStream()
+			.filter((mount) -> mount.path("type").asString("").equals(IMAGE))
+			.collect(Collectors.toMap((mount) -> ComposeModel.text(mount.path("target")),
+					(mount) -> ComposeModel.text(mount.path("source")), (one, other) -> other));
+	}
+
+	private Optional<Deploy> last() {
+		return this.history.stream().filter((deploy) -> deploy.state() == Deploy.State.DONE).findFirst();
+	}
+
+	/**
+	 * Finds the record of a service, unless somebody has given it other containers since.
+	 */
+	private Optional<DeployReport.Service> recorded(String name) {
+		return last().map((deploy) -> deploy.described().services().get(name))
+			.filter((had) -> replicas(name).allMatch((row) -> row.label(Labels.CONFIG_HASH).equals(had.hash())));
+	}
+
+	/**
+	 * Returns the hash that an unchanged container of each service has. With a mounted
+	 * image, only the history can tell it, because some versions of compose hash that
+	 * image's id, and others do not.
+	 */
+	Map<String, String> hashes() {
+		Map<String, String> hashes = new HashMap<>(this.goal.hashes());
+		hashes.replaceAll((name, hash) -> replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED)) ? ""
+				: recorded(name).filter((had) -> !mountedImages(this.goal.model().entry("services", name)).isEmpty())
+					.map((had) -> had.settings().equals(settings(name)) ? had.hash() : "")
+					.orElse(hash));
+		return hashes;
+	}
+
+	List<String> newImages(List<DeployStep> plan) {
+		return plan.stream()
+			.filter((step) -> step.is(DeployStep.Action.RECREATE))
+			.flatMap((step) -> newImage(step.service()).stream())
+			.distinct()
+			.toList();
+	}
+
+	/** Returns the id of a service's image, if one of its containers has another one. */
+	private Optional<String> newImage(String name) {
+		return Optional.of(this.imageIds.apply(this.goal.model().imageOf(name)))
+			.filter((id) -> !id.isEmpty() && replicas(name).anyMatch((row) -> !row.imageId().equals(id)));
+	}
+
+	/** Adds the causes to a step, and what its client may not expect. */
+	DeployStep explain(DeployStep planned) {
+		String name = planned.service();
+		DeployStep step = planned.is(DeployStep.Action.RECREATE) ? planned.because(causes(name))
+				: planned.is(DeployStep.Action.SCALE)
+						? planned.because(List.of("from " + replicas(name).count() + " to " + planned.containers()))
+						: planned;
+		if (step.is(DeployStep.Action.RECREATE) && this.goal.request().rollbackTo() == null
+				&& newImage(name).filter((id) -> isWithdrawn(name, id)).isPresent()) {
+			step = step.withNote("It gets an image again that a rollback has withdrawn.");
+		}
+		if (this.goal.model().entry("services", name).at("/deploy/mode").asString("").equals("global")) {
+			step = step.withNote("Compose ignores 'mode: global': set deploy.replicas instead.");
+		}
+		List<String> volumes = AnonymousVolumes.leftBy(step, this.goal.model().entry("services", name), replicas(name));
+		return volumes.isEmpty() ? step
+				: step.withNote("It leaves data behind in the anonymous volume " + String.join(" and ", volumes)
+						+ ", until somebody prunes volumes." + (this.goal.project().owner().isEmpty() ? ""
+								: " Only an administrator can then reach that, and no rollback."));
+	}
+
+	private List<String> causes(String name) {
+		Set<String> causes = new LinkedHashSet<>();
+		recorded(name).ifPresent((had) -> causes.addAll(differences(had.settings(), settings(name))));
+		newImage(name).ifPresent((id) -> {
+			causes.remove(IMAGE);
+			causes.add(IMAGE + " " + id.replaceFirst("^\\w+:(.{12}).*", "$1"));
+		});
+		if (this.goal.outdated().contains(name)) {
+			causes.addAll(last()
+				.map((deploy) -> differences(deploy.versions().getOrDefault(name, Map.of()),
+						this.goal.versions().getOrDefault(name, Map.of())))
+				.filter((names) -> !names.isEmpty())
+				.orElse(List.of("files")));
+		}
+		if (replicas(name).anyMatch((row) -> row.hasLabel(Labels.EDITED))) {
+			causes.add("undoes an update");
+		}
+		if (causes.isEmpty()) {
+			causes.add(this.goal.request().draft().recreate() ? "forced"
+					: recorded(name).isPresent() ? "a network, a volume or a container that it uses" : "settings");
+		}
+		return Stream
+			.concat(causes.stream().sorted(Comparator.comparing((cause) -> !cause.startsWith(IMAGE))).limit(MOST_SHOWN),
+					Stream.of((causes.size() - MOST_SHOWN) + " more").filter((more) -> causes.size() > MOST_SHOWN))
+			.toList();
+	}
+
+	private static List<String> differences(Map<String, String> before, Map<String, String> now) {
+		return Stream.concat(before.keySet().stream(), now.keySet().stream())
+			.filter((key) -> !Objects.equals(before.get(key), now.get(key)))
+			.sorted()
+			.toList();
+	}
+
+	/** Whether the last deploy of an image has failed, or a rollback has replaced it. */
+	private boolean isWithdrawn(String service, String id) {
+		boolean isRolledBack = false;
+		for (Deploy deploy : this.history) {
+			boolean isDone = deploy.state() == Deploy.State.DONE;
+			if (deploy.described().newImages().contains(id)
+					|| Stream.ofNullable(deploy.images().get(service)).anyMatch((image) -> image.id().equals(id))) {
+				return isRolledBack || !isDone;
+			}
+			isRolledBack = isDone ? deploy.rollbackTo() != null : isRolledBack;
+		}
+		return false;
+	}
+
+}

@@ -1,0 +1,139 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.LostReplicas;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Decides which services a deploy leaves alone, because they need a host that is
+ * unavailable.
+ *
+ * @param hasHome whether the home of the project runs the deploy
+ * @param lost the replicas on unavailable hosts
+ */
+public record WaitingServices(ProjectId project, boolean hasHome, List<LostReplicas.Replica> lost) {
+
+	public Set<String> withLost(Set<String> services) {
+		return Stream.concat(services.stream(), this.lost.stream().map(LostReplicas.Replica::service))
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * Refuses a {@code WholeStart} that needs an unavailable host, because it can leave
+	 * out no service.
+	 */
+	void checkRollsOut(boolean hasNoContainers, boolean changesNetwork) {
+		Optional<String> obstacle = this.lost.stream().flatMap((one) -> Stream.ofNullable(one.obstacle())).findFirst();
+		if ((hasNoContainers || changesNetwork) && (obstacle.isPresent() || !this.hasHome)) {
+			throw refusal((changesNetwork ? "one of its networks changes, and "
+					: "no available host has a container of it, and ") + obstacle.orElse("it" + needsHome()));
+		}
+	}
+
+	/**
+	 * Turns the steps that cannot run into {@link Action#WAIT}.
+	 * @param outdated the services whose files have changed
+	 * @throws EngineException if no service is left
+	 */
+	void mark(Map<String, DeployStep> steps, ComposeModel model, Set<String> outdated) {
+		List<String> added = steps.values()
+			.stream()
+			.filter((step) -> step.is(Action.CREATE) && !withLost(Set.of()).contains(step.service()))
+			.map(DeployStep::service)
+			.toList();
+		for (LostReplicas.Replica replica : this.lost) {
+			DeployStep step = steps.getOrDefault(replica.service(),
+					new DeployStep(replica.service(), Action.REMOVE, "", 0, null, null));
+			String reason = (replica.obstacle() != null || step.containers() > 0) ? replica.obstacle() : replica.name()
+					+ " cannot be removed, because its host is unavailable. Deploy again when it is back";
+			if (reason != null && !model.keeps(replica.service())) {
+				steps.put(step.service(), step.with(Action.WAIT, null, reason + "."));
+			}
+		}
+		if (!this.hasHome) {
+			steps.replaceAll((name, step) -> needsHome(step, model, outdated)
+					? step.with(Action.WAIT, null, "It" + needsHome() + ".") : step);
+		}
+		for (long known = 0; known < waiting(steps).count();) {
+			known = waiting(steps).count();
+			steps.replaceAll((name, step) -> waiting(steps)
+				.filter((other) -> !step.is(Action.KEEP, Action.WAIT) && isTied(name, other.service(), model))
+				.findFirst()
+				.map((other) -> step.with(Action.WAIT, null, "It changes only together with " + other.service() + "."))
+				.orElse(step));
+		}
+		// a new service may be a dropped one under another name
+		waiting(steps).map(DeployStep::service)
+			.filter(added::contains)
+			.findFirst()
+			.ifPresent((next) -> steps.replaceAll((name, step) -> step.is(Action.REMOVE)
+					? step.with(Action.WAIT, null, "It stays until " + next + " can start.") : step));
+		if (waiting(steps).count() == steps.size()) {
+			throw refusal("all its services must wait.\n" + describe(waiting(steps).toList()));
+		}
+	}
+
+	private static Stream<DeployStep> waiting(Map<String, DeployStep> steps) {
+		return steps.values().stream().filter((step) -> step.is(Action.WAIT));
+	}
+
+	/**
+	 * Whether a service would get its first container on the home, or new files in the
+	 * home's folder.
+	 */
+	private static boolean needsHome(DeployStep step, ComposeModel model, Set<String> outdated) {
+		JsonNode service = model.entry("services", step.service());
+		List<String> sources = service.path("volumes")
+			.valueStream()
+			.map((mount) -> ComposeModel.text(mount.path("source")))
+			.toList();
+		if (step.is(Action.CREATE)) {
+			return service.has("devices") || service.has("network_mode")
+					|| service.path("ports").findValue("published") != null
+					|| sources.stream().anyMatch((source) -> !source.isEmpty() && !source.endsWith(FileVolume.KEY));
+		}
+		return step.is(Action.RECREATE) && outdated.contains(step.service()) && model.mountsFolder(step.service());
+	}
+
+	/**
+	 * A job runs only if what it needs is there, and if the services that need it change
+	 * with it.
+	 */
+	private static boolean isTied(String service, String waiting, ComposeModel model) {
+		boolean isJob = model.isNeeded(service, Dependency.COMPLETED);
+		return model.dependencies(service)
+			.stream()
+			.anyMatch((one) -> one.service().equals(waiting)
+					&& (isJob || List.of(Dependency.COMPLETED, Dependency.HEALTHY).contains(one.condition())))
+				|| (isJob && model.dependencies(waiting).stream().anyMatch((one) -> one.service().equals(service)));
+	}
+
+	public static String describe(List<DeployStep> waiting) {
+		return waiting.stream().map((step) -> step.service() + ": " + step.reason()).collect(Collectors.joining("\n"));
+	}
+
+	private String needsHome() {
+		return " needs " + this.project.node() + ", the project's home, which is unavailable. Bring "
+				+ this.project.node() + " back, or give up its containers and volumes with 'dockermod unregister "
+				+ this.project.node() + "'";
+	}
+
+	private EngineException refusal(String reason) {
+		return new EngineException(ErrorCode.NODE_LOST, null,
+				"The project " + this.project.name() + " cannot be deployed now: " + reason);
+	}
+
+}

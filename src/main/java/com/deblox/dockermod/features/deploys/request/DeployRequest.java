@@ -1,0 +1,132 @@
+package com.deblox.dockermod.features.deploys.request;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.projectfiles.DeployOptions;
+import com.deblox.dockermod.features.projectfiles.Findings;
+import com.deblox.dockermod.features.projectfiles.FolderChange;
+import com.deblox.dockermod.features.projectfiles.FolderUse;
+import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * A request to bring a project to the state of some files: an apply, a deploy or a
+ * rollback.
+ *
+ * @param layout where the project will be
+ * @param rollbackTo the number of the deploy whose files these are, or {@code null}
+ */
+public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout layout, Images images, Files files,
+		@Nullable Long rollbackTo, Extras extras) {
+
+	static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned) {
+		return apply(draft, layout, pinned, null);
+	}
+
+	/** Returns the request that creates all containers of an interrupted deploy again. */
+	public static DeployRequest repeat(Deploy deploy, Map<String, String> files, Map<String, String> pinned) {
+		return apply(ProjectDraft.forced(files, deploy.layout()), deploy.layout(), pinned, deploy.rollbackTo());
+	}
+
+	private static DeployRequest apply(ProjectDraft draft, ProjectLayout layout, Map<String, String> pinned,
+			@Nullable Long rollbackTo) {
+		JsonNode none = MissingNode.getInstance();
+		return new DeployRequest(draft.onHost() ? Origin.OPENED_FOLDER : Origin.OPENED_COPY, draft, layout,
+				Images.missing(pinned, none),
+				new Files(ProjectTree.of(draft.files()), ProjectTree.EMPTY, Map.of(), new Findings()), rollbackTo,
+				Extras.of(none));
+	}
+
+	/**
+	 * Whether the files belong into the folder on the host, and not only to the cluster.
+	 */
+	public boolean savesInFolder() {
+		return this.draft.onHost();
+	}
+
+	public DeployOptions options() {
+		return this.files.wanted().options();
+	}
+
+	public FolderChange change(ComposeModel model) {
+		Set<String> services = model.services().keySet();
+		List<String> texts = services.stream()
+			.flatMap((service) -> model.versions(service, this.draft.files()).keySet().stream())
+			.distinct()
+			.toList();
+		FolderUse use = new FolderUse(model.folder(), services.stream().flatMap(model::sourcesOf).toList(),
+				model.writtenPaths(), texts);
+		return new FolderChange(this.origin, this.files.wanted(), this.files.last(), this.files.host(), use,
+				model::isSecret);
+	}
+
+	/**
+	 * The sides of a {@link FolderChange}. An apply has only the first, because its
+	 * client has seen the others.
+	 *
+	 * @param findings those of the search for the folder and its settings
+	 */
+	public record Files(ProjectTree wanted, ProjectTree last, Map<String, String> host, Findings findings) {
+
+		/** Leaves out the texts, which can hold secrets. */
+		@Override
+		public String toString() {
+			return this.wanted.toString();
+		}
+
+	}
+
+	/**
+	 * The fields of a request that no later deploy inherits.
+	 *
+	 * @param commit the git commit of the client's folder, or an empty string
+	 * @param sparesData whether an unchanged database keeps its image
+	 * @param skipped the jobs that do not run
+	 * @param model the digests of the settings, as the client's compose has read them
+	 * @param data the folders that the client takes for data, and does not send
+	 */
+	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data) {
+
+		static Extras of(JsonNode json) {
+			String commit = json.at("/options/commit").asString("");
+			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
+					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
+					json.at("/options/model"), json.at("/options/data"));
+		}
+
+	}
+
+	/**
+	 * Where the images come from.
+	 *
+	 * @param pull always, missing or never
+	 * @param built the services whose images the client has built
+	 * @param pinned the images that some services get, whatever the files say
+	 * @param logins the client's own credentials, as under {@code auths} in
+	 * {@code config.json}
+	 */
+	public record Images(String pull, Set<String> built, Map<String, String> pinned, JsonNode logins) {
+
+		static Images missing(Map<String, String> pinned, JsonNode logins) {
+			return new Images("missing", Set.of(), pinned, logins);
+		}
+
+		/** Leaves out the credentials. */
+		@Override
+		public String toString() {
+			return "Images[" + this.pull + "]";
+		}
+
+	}
+
+}

@@ -1,0 +1,181 @@
+package com.deblox.dockermod.features.deploys.rollout;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.formats.GoDuration;
+import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.core.provisioning.PullResponse;
+import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.core.routing.OperationDeadlines;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Pulls each image of a deploy on one host of each architecture, before any container
+ * changes. Another host gets a copy with its first container of that image.
+ */
+public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, OperationDeadlines deadlines) {
+
+	private static final int AT_ONCE = 4;
+
+	/**
+	 * Pulls, and returns whether an image can have changed.
+	 * @throws DeployFailure if a pull fails
+	 */
+	public boolean pull(DeployRun run) {
+		if (run.request().images().pull().equals("never")) {
+			return false;
+		}
+		ComposeModel model = run.model();
+		Function<String, ImageDetails> found = this.images.finder(run.context());
+		Map<Wanted, List<ContainerSummary>> wanted = new LinkedHashMap<>();
+		for (DeployStep step : run.plan()
+			.steps()
+			.stream()
+			.filter((one) -> one.containers() > 0 && !one.is(DeployStep.Action.WAIT))
+			.toList()) {
+			JsonNode service = model.entry("services", step.service());
+			Stream<String> others = Stream.concat(
+					ServiceChanges.mountedImages(service)
+						.values()
+						.stream()
+						.filter((name) -> !model.services().containsKey(name)),
+					service.path(ProjectHooks.PRE_START)
+						.valueStream()
+						.map((hook) -> ComposeModel.text(hook.path("image"))));
+			Stream
+				.concat(Stream.of(model.imageOf(step.service()))
+					.filter((name) -> needsPull(run, step, found.apply(name))),
+						others.filter((name) -> !name.isEmpty() && found.apply(name).isMissing()))
+				.forEach((name) -> wanted
+					.computeIfAbsent(new Wanted(name, run.model().platformOf(service)), (key) -> new ArrayList<>())
+					.addAll(run.plan().containers().getOrDefault(step.service(), List.of())));
+		}
+		wanted.entrySet()
+			.stream()
+			.gather(Gatherers.windowFixed(AT_ONCE))
+			.forEach((some) -> Concurrently.forEach(some, (one) -> pull(run, one.getKey(), one.getValue())));
+		return !wanted.isEmpty();
+	}
+
+	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
+		JsonNode service = run.model().entry("services", step.service());
+		String policy = service.path("pull_policy").asString(run.request().images().pull());
+		if (!DeployImages.allowsPull(service) || run.request().images().built().contains(step.service())) {
+			return false;
+		}
+		if (image.isMissing()) {
+			return true;
+		}
+		if (!isDue(policy, image, Instant.now()) || step.image().contains("@")
+				|| this.images.isLocal(step.image(), run.context())) {
+			return false;
+		}
+		if (run.request().extras().sparesData() && !service.has("pull_policy") && step.is(DeployStep.Action.KEEP)
+				&& !image.volumePaths().isEmpty()) {
+			run.progress()
+				.print("Image " + step.image() + " is not pulled for " + step.service()
+						+ ", which keeps data and has not changed. To pull it, add --pull always.");
+			return false;
+		}
+		return true;
+	}
+
+	/** Whether a {@code pull_policy} asks for an image that the cluster has. */
+	static boolean isDue(String policy, ImageDetails image, Instant now) {
+		Duration age = GoDuration.parse(Pattern.compile("(\\d{1,4})([dw])")
+			.matcher(policy.replace("daily", "1d").replace("weekly", "1w").replace("every_", ""))
+			.replaceAll((days) -> Integer.parseInt(days.group(1)) * (days.group(2).equals("w") ? 7 : 1) * 24 + "h"));
+		return (age != null)
+				? OffsetDateTime.parse(image.json().at("/Metadata/LastTagTime").asString("1970-01-01T00:00:00Z"))
+					.toInstant()
+					.plus(age)
+					.isBefore(now)
+				: !List.of("missing", "if_not_present").contains(policy);
+	}
+
+	private void pull(DeployRun run, Wanted image, List<ContainerSummary> replicas) {
+		List<NodeName> used = replicas.stream().map(ProjectContainers::nodeOf).toList();
+		List<Node> nodes = this.cluster.nodes()
+			.stream()
+			.filter((node) -> node.state() == NodeState.UP && (node.registered() || used.contains(node.name())))
+			.sorted(Comparator.comparing((Node node) -> !used.contains(node.name()))
+				.thenComparing((node) -> !node.name().equals(this.cluster.self())))
+			.toList();
+		Set<String> architectures = new HashSet<>();
+		List<NodeName> hosts = nodes.stream()
+			.filter((node) -> architectures.add((node.engine() != null) ? node.engine().architecture() : ""))
+			.map(Node::name)
+			.toList();
+		run.progress().print("Image " + image.name() + "  Pulling");
+		List<NodeResponse> failures = this.cluster.executeOn(hosts, pullOf(run, image))
+			.stream()
+			.flatMap((response) -> Stream.ofNullable(PullResponse.failureOf(response)))
+			.toList();
+		for (NodeResponse failure : failures) {
+			if (failures.size() == hosts.size() || used.contains(failure.node())) {
+				throw new DeployFailure(failure.node() + " cannot pull " + image.name() + ": " + failure.errorMessage()
+						+ "\nNothing has changed." + (this.images.find(image.name(), run.context()).isMissing() ? ""
+								: " To deploy the images that the cluster has, add --pull never."));
+			}
+		}
+		if (this.images.find(image.name(), run.context()).isPartial()) {
+			// no host can copy such an image, and a later pull would lack the client's
+			// login
+			this.cluster.executeOn(nodes.stream().map(Node::name).filter((node) -> !hosts.contains(node)).toList(),
+					pullOf(run, image));
+		}
+	}
+
+	/** Administrators also get the logins of this host and of the cluster. */
+	private EngineRequest pullOf(DeployRun run, Wanted image) {
+		ImageReference reference = ImageReference.parse(image.name());
+		EngineRequest pull = EngineRequest.of("POST",
+				DockerPath.of("images", "create")
+					.with("fromImage", reference.name())
+					.with("tag", reference.tag())
+					.with("platform", image.platform()),
+				run.context(), this.deadlines.pull());
+		String login = new RegistryLogins(null, this.cluster.self(), run.request().images().logins(),
+				this.logins.stored())
+			.findSent(image.name());
+		login = (login == null && run.context().caller().isAdmin()) ? this.logins.find(image.name()) : login;
+		return (login != null) ? pull.withHeader(EngineRequest.REGISTRY_AUTH, login) : pull;
+	}
+
+	/** An image to pull. */
+	private record Wanted(String name, @Nullable String platform) {
+	}
+
+}

@@ -1,0 +1,135 @@
+package com.deblox.dockermod.features.deploys.rollout;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.tasks.Concurrently;
+import com.deblox.dockermod.core.projects.Dependency;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.features.deploys.history.Deploy;
+import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
+import com.deblox.dockermod.features.deploys.plan.Obstacle;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+
+/**
+ * Brings the containers of a project to its model, service by service in the order of
+ * their dependencies. It removes no old container, so that either version can stay. Each
+ * instance serves one run.
+ */
+final class Rollout {
+
+	/**
+	 * After this time, a new service starts although one that it depends on is not well
+	 * yet, because that may need it.
+	 */
+	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+
+	private final DeployRun run;
+
+	private final RolloutState state;
+
+	private final NewReplicas fresh;
+
+	private final OldReplicas old;
+
+	private final RolloutClients clients;
+
+	private final RolloutSites sites;
+
+	private final List<ServiceRollout> changed = new CopyOnWriteArrayList<>();
+
+	Rollout(DeployRun run, Deploy.Journal journal, RolloutState state, NewReplicas fresh, Lifecycle lifecycle) {
+		this.run = run;
+		this.state = state;
+		this.fresh = fresh;
+		this.clients = new RolloutClients(run, state, lifecycle);
+		this.old = new OldReplicas(journal, state, this.clients, lifecycle.traffic(), run.progress());
+		this.sites = new RolloutSites(run.model(), state, fresh, this.old, lifecycle.routes());
+	}
+
+	/**
+	 * Executes the steps of a plan.
+	 * @throws DeployFailure if a service does not run
+	 */
+	void run(List<DeployStep> plan) {
+		this.run.model()
+			.dropVolumesOf(plan.stream().filter((step) -> step.is(Action.WAIT)).map(DeployStep::service).toList());
+		plan.stream()
+			.filter((step) -> step.is(Action.CREATE, Action.RECREATE, Action.SCALE))
+			.forEach((step) -> this.fresh.plannedImage(step.service()));
+		this.sites.findRenamed(plan);
+		makeRoom(plan);
+		changeAll(plan.stream().collect(Collectors.toMap(DeployStep::service, Function.identity())));
+		this.clients.restartStale();
+		this.state.awaitAll(this.sites.outgoing());
+		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
+		this.sites.handOver(this.state.started());
+	}
+
+	/** Retires the containers whose ports or volumes another service may need. */
+	private void makeRoom(List<DeployStep> plan) {
+		Set<String> serveToTheEnd = this.sites.outgoing();
+		this.old.retire(plan.stream()
+			.filter((step) -> step.is(Action.REMOVE) || (step.is(Action.RECREATE) && givesUpResource(step.service())))
+			.flatMap((step) -> this.state.replicas(step.service()).stream())
+			.filter((one) -> !serveToTheEnd.contains(one.id()))
+			.toList(), List.of());
+	}
+
+	private boolean givesUpResource(String service) {
+		return Obstacle.findHandover(this.run.model(), service, this.state.replicas(service)).isPresent();
+	}
+
+	/**
+	 * As in compose, a service waits only for its own dependencies, because one without
+	 * {@code depends_on} may not run until a later one does.
+	 */
+	private void changeAll(Map<String, DeployStep> steps) {
+		Map<String, CompletableFuture<?>> done = new HashMap<>();
+		for (String service : this.run.model().levels().stream().flatMap(List::stream).toList()) {
+			DeployStep step = Objects.requireNonNull(steps.get(service));
+			CompletableFuture<?>[] needed = this.run.model()
+				.dependencies(service)
+				.stream()
+				.flatMap((one) -> Stream.ofNullable(done.get(one.service())).map((end) -> whenMet(one, step, end)))
+				.toArray(CompletableFuture<?>[]::new);
+			done.put(service, CompletableFuture.allOf(needed)
+				.thenRunAsync(() -> change(step, steps), Thread::startVirtualThread));
+		}
+		done.values().forEach(CompletableFuture::join);
+		this.state.checkWanted();
+	}
+
+	private CompletableFuture<?> whenMet(Dependency dependency, DeployStep step, CompletableFuture<?> end) {
+		boolean mayStartEarly = step.is(Action.CREATE) && dependency.condition().equals("service_started");
+		return mayStartEarly ? CompletableFuture.anyOf(end,
+				this.state.begun(dependency.service()).thenApplyAsync(Function.identity(), LATER)) : end;
+	}
+
+	private void change(DeployStep step, Map<String, DeployStep> steps) {
+		try {
+			this.state.checkWanted();
+			ServiceRollout one = new ServiceRollout(step, this.run, this.state, this.fresh, this.old, this.clients,
+					this.sites);
+			this.changed.add(one);
+			one.run(DeployPlanner.restarts(step.service(), this.run.model(), steps));
+		}
+		catch (RuntimeException ex) {
+			this.state.fail(ex);
+		}
+	}
+
+}

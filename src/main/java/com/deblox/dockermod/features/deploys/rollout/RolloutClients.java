@@ -1,0 +1,131 @@
+package com.deblox.dockermod.features.deploys.rollout;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.projects.Hooks;
+import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
+import com.deblox.dockermod.features.deploys.containers.StaticProxies;
+import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.plan.ReplacementOrder;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+
+/**
+ * Leads the containers that look an address up only once to the new replicas of a
+ * rollout. Thread-safe.
+ */
+final class RolloutClients {
+
+	private final DeployRun run;
+
+	private final RolloutState state;
+
+	private final Lifecycle lifecycle;
+
+	private final StaticProxies proxies;
+
+	/** The service of each new container, by its id. */
+	private final Map<String, String> created = new ConcurrentHashMap<>();
+
+	/** The ids of the containers that may use an address which is gone. */
+	private final Set<String> stale = ConcurrentHashMap.newKeySet();
+
+	RolloutClients(DeployRun run, RolloutState state, Lifecycle lifecycle) {
+		this.run = run;
+		this.state = state;
+		this.lifecycle = lifecycle;
+		this.proxies = new StaticProxies(state.client());
+	}
+
+	void created(String id, String service) {
+		this.created.put(id, service);
+	}
+
+	/**
+	 * Reloads nginx in the other services. That can fail while a further service is
+	 * stopped, so only the reload of the settlement counts.
+	 */
+	void reload(String service) {
+		this.proxies.reload(old(service).toList());
+		// a new container may not have started its nginx at the last look
+		new StaticProxies(this.state.client()).reload(fresh(Predicate.not(service::equals)).toList());
+	}
+
+	/**
+	 * Notes who must restart, because a replaced service has not kept its addresses.
+	 * Docker gives a container the lowest free one.
+	 */
+	void replaced(DeployStep step) {
+		String service = step.service();
+		boolean wasMeantToKeep = String.valueOf(step.reason()).contains(ReplacementOrder.ONCE);
+		StaticProxies ofFresh = new StaticProxies(this.state.client());
+		List<String> clients = Stream.concat(old(service).filter((one) -> switch (this.proxies.kindOf(one)) {
+			case STATIC -> true;
+			case RELOADED -> false;
+			case UNKNOWN -> wasMeantToKeep && this.run.model()
+				.dependencies(one.label(Labels.SERVICE))
+				.stream()
+				.anyMatch((needed) -> needed.service().equals(service));
+		}), fresh(Predicate.not(service::equals)).filter((one) -> ofFresh.kindOf(one) == StaticProxies.Kind.STATIC))
+			.map(DockerObject::id)
+			.toList();
+		if (!clients.isEmpty()
+				&& !addresses(fresh(service::equals)).containsAll(addresses(this.state.replicas(service).stream()))) {
+			this.stale.addAll(clients);
+		}
+	}
+
+	void restart(ContainerDetails replica) {
+		Hooks hooks = ProjectHooks.of(this.run.model().entry("services", replica.label(Labels.SERVICE)));
+		this.run.progress().print(replica.name(), "Restarting");
+		this.stale.remove(replica.id());
+		try {
+			this.lifecycle.restart(replica, hooks, this.state.client());
+		}
+		catch (DaemonError ex) {
+			throw new DeployFailure(replica.name() + " does not run after its restart: " + ex.getMessage());
+		}
+	}
+
+	void restartStale() {
+		this.stale.removeAll(this.state.retired());
+		List.copyOf(this.stale)
+			.stream()
+			.map(this.state.client()::inspect)
+			.filter(ContainerDetails::isRunning)
+			.forEach(this::restart);
+	}
+
+	private static List<String> addresses(Stream<ContainerDetails> containers) {
+		return containers.flatMap((one) -> one.networks().map((network) -> one.endpoint(network).address()))
+			.filter((address) -> !address.isEmpty())
+			.toList();
+	}
+
+	private Stream<ContainerDetails> old(String except) {
+		Set<String> retired = this.state.retired();
+		return this.state.before()
+			.stream()
+			.filter((one) -> one.isRunning() && !retired.contains(one.id())
+					&& !one.label(Labels.SERVICE).equals(except));
+	}
+
+	private Stream<ContainerDetails> fresh(Predicate<String> services) {
+		return this.created.entrySet()
+			.stream()
+			.filter((one) -> services.test(one.getValue()))
+			.flatMap((one) -> Stream.ofNullable(this.state.client().find(one.getKey())))
+			.filter(ContainerDetails::isRunning);
+	}
+
+}

@@ -1,0 +1,69 @@
+package com.deblox.dockermod.features.deploys.runs;
+
+import com.deblox.dockermod.base.engine.DockerPath;
+
+/** What one node asks another to do with a project, at {@code /host/compose/VERB}. */
+public enum ComposeVerb {
+
+	/** Reads the files. */
+	OPEN("open"),
+
+	/** Deploys the files that a client has opened and edited, as the web UI does. */
+	APPLY("up"), PREVIEW_APPLY("check"),
+
+	/** Deploys the files of a client's folder. */
+	DEPLOY("deploy"), PREVIEW_DEPLOY("preview-deploy"),
+
+	/** Deploys the files and the images of an earlier deploy. */
+	ROLLBACK("rollback"), PREVIEW_ROLLBACK("preview-rollback"),
+
+	/** Removes the containers and the networks. */
+	DOWN("down"), PREVIEW_DOWN("preview-down"),
+
+	/** Follows the output of the last run. */
+	PROGRESS("progress"),
+
+	/** Reads the hooks of the services. */
+	HOOKS("hooks");
+
+	private final String word;
+
+	ComposeVerb(String word) {
+		this.word = word;
+	}
+
+	/** Returns the end of the path, which other versions send and read. */
+	public String word() {
+		return this.word;
+	}
+
+	public DockerPath path() {
+		return DockerPath.of("host", "compose", this.word);
+	}
+
+	boolean concernsApply() {
+		return this == APPLY || this == PREVIEW_APPLY;
+	}
+
+	public boolean concernsDeploy() {
+		return this == DEPLOY || this == PREVIEW_DEPLOY;
+	}
+
+	public boolean concernsRollback() {
+		return this == ROLLBACK || this == PREVIEW_ROLLBACK;
+	}
+
+	/** Whether it builds on the files and the options of an earlier deploy. */
+	public boolean usesStoredFiles() {
+		return concernsApply() || concernsRollback();
+	}
+
+	public boolean needsSecrets() {
+		return concernsApply() || concernsDeploy() || concernsRollback();
+	}
+
+	public boolean changesProject() {
+		return this == APPLY || this == DEPLOY || this == ROLLBACK || this == DOWN;
+	}
+
+}

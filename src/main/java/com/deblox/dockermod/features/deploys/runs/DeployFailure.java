@@ -1,0 +1,52 @@
+package com.deblox.dockermod.features.deploys.runs;
+
+import java.util.List;
+
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A deploy has not brought all services to their new version.
+ */
+public final class DeployFailure extends EngineException {
+
+	private final transient List<String> waiting;
+
+	private final boolean isPartial;
+
+	/** Describes a failure before any container has changed, or after all are back. */
+	public DeployFailure(String message) {
+		this(message, false, List.of());
+	}
+
+	private DeployFailure(String message, boolean isPartial, List<String> waiting) {
+		super(ErrorCode.CONFLICT, null, message);
+		this.isPartial = isPartial;
+		this.waiting = waiting;
+	}
+
+	/**
+	 * Describes a project that is neither as it was, nor as it should be.
+	 * @param message says which version runs
+	 * @param waiting the services that need an unavailable host
+	 */
+	public static DeployFailure partial(String message, List<String> waiting) {
+		return new DeployFailure(message, true, waiting);
+	}
+
+	/** Describes a failure that leaves the new version running. */
+	public static DeployFailure afterSuccess(@Nullable String reason, ProjectId project, List<String> waiting) {
+		return partial(reason + "\nApart from that, the new version of " + project.name() + " runs.", waiting);
+	}
+
+	public boolean isPartial() {
+		return this.isPartial;
+	}
+
+	List<String> waiting() {
+		return this.waiting;
+	}
+
+}

@@ -1,0 +1,190 @@
+package com.deblox.dockermod.features.deploys.runs;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+import com.deblox.dockermod.base.bytes.ProducedStream;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.labels.TemporaryName;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The output of one run of compose, as lines of JSON. Clients can start to read it at any
+ * time, and none of them delays the run. Thread-safe.
+ */
+public final class RunOutput {
+
+	private static final int MOST_LINES = 500;
+
+	private static final int LONGEST_LINE = 1000;
+
+	private static final int LONGEST_TAIL = 6000;
+
+	/** An empty line after this time keeps proxies from closing the connection. */
+	private static final Duration SILENCE = Duration.ofSeconds(10);
+
+	private final Deque<String> lines = new ArrayDeque<>();
+
+	private final Runnable whenOver;
+
+	private volatile UnaryOperator<String> concealer = UnaryOperator.identity();
+
+	private long written;
+
+	private boolean isOver;
+
+	private @Nullable RuntimeException failure;
+
+	/**
+	 * Creates the output of a run.
+	 * @param whenOver runs before any client learns that the run is over
+	 */
+	public RunOutput(Runnable whenOver) {
+		this.whenOver = whenOver;
+	}
+
+	/**
+	 * Hides the secrets of a project from now on, which a container's log or a daemon's
+	 * error can quote.
+	 */
+	public void concealWith(UnaryOperator<String> concealer) {
+		this.concealer = concealer;
+	}
+
+	public String conceal(String text) {
+		return this.concealer.apply(text);
+	}
+
+	public RuntimeException conceal(RuntimeException failure) {
+		String message = String.valueOf(failure.getMessage());
+		return conceal(message).equals(message) ? failure : new DeployFailure(conceal(message));
+	}
+
+	public synchronized void print(String line) {
+		if (!line.isBlank() && !this.isOver) {
+			add(Map.of("line", shorten(conceal(line))));
+		}
+	}
+
+	/** Prints what happens to a container, as compose does. */
+	public void print(String container, String event) {
+		print("Container " + TemporaryName.withoutRetiredSuffix(TemporaryName.withoutComposePrefix(container)) + "  "
+				+ event);
+	}
+
+	private static String shorten(String line) {
+		return line.substring(0, Math.min(line.length(), LONGEST_LINE)).strip();
+	}
+
+	/** Ends the run, with its failure or {@code null}. */
+	public synchronized void end(@Nullable RuntimeException failure) {
+		this.whenOver.run();
+		this.isOver = true;
+		this.failure = failure;
+		Map<String, Object> last = new LinkedHashMap<>(Map.of("done", true));
+		if (failure != null) {
+			last.put("error", conceal(String.valueOf(failure.getMessage())));
+		}
+		if (failure instanceof DeployFailure partial && partial.isPartial()) {
+			last.put("partial", true);
+			last.put("waiting", partial.waiting());
+		}
+		add(last);
+	}
+
+	/** Waits for the end of the run, and throws its failure. */
+	public synchronized void await(Duration limit) throws InterruptedException {
+		Deadline deadline = Deadline.in(limit);
+		while (!this.isOver && !deadline.isExpired()) {
+			wait(deadline.remaining().toMillis() + 1);
+		}
+		if (!this.isOver) {
+			throw new DeployFailure(
+					"Compose has not ended after " + limit.toMinutes() + " minutes, and goes on: wait for its end");
+		}
+		if (this.failure != null) {
+			throw conceal(this.failure);
+		}
+	}
+
+	/** Returns the end of the printed text. */
+	public synchronized String tail() {
+		return endOf(this.lines.stream()
+			.map((line) -> JsonMapper.shared().readTree(line).path("line").asString(""))
+			.filter((line) -> !line.isEmpty())
+			.collect(Collectors.joining("\n")), LONGEST_TAIL);
+	}
+
+	public static String endOf(String text, int most) {
+		return (text.length() <= most) ? text : "…" + text.substring(text.offsetByCodePoints(text.length() - most, 1));
+	}
+
+	/**
+	 * Leaves out the errors that compose repeats in its last line, and thus in the
+	 * failure.
+	 */
+	public void printOfCompose(String line) {
+		if (!line.contains("Error response from daemon")) {
+			print(line);
+		}
+	}
+
+	synchronized boolean isOver() {
+		return this.isOver;
+	}
+
+	public synchronized void add(Map<String, ?> message) {
+		if (this.lines.size() == MOST_LINES) {
+			this.lines.removeFirst();
+		}
+		this.lines.addLast(JsonMapper.shared().writeValueAsString(message));
+		this.written++;
+		notifyAll();
+	}
+
+	/** Returns the lines so far, and all further ones. */
+	public InputStream follow() {
+		return new Follower();
+	}
+
+	private final class Follower extends ProducedStream {
+
+		private long read;
+
+		@Override
+		@SuppressWarnings("WaitNotInLoop")
+		protected byte @Nullable [] next() throws IOException {
+			synchronized (RunOutput.this) {
+				if (this.read == RunOutput.this.written) {
+					if (isOver()) {
+						return null;
+					}
+					try {
+						RunOutput.this.wait(SILENCE.toMillis());
+					}
+					catch (InterruptedException ex) {
+						Thread.currentThread().interrupt();
+						throw new IOException("The reader of the progress has left", ex);
+					}
+				}
+				long known = Math.max(0, RunOutput.this.lines.size() - (RunOutput.this.written - this.read));
+				this.read = RunOutput.this.written;
+				return RunOutput.this.lines.stream()
+					.skip(known)
+					.collect(Collectors.joining("\n", "", "\n"))
+					.getBytes(StandardCharsets.UTF_8);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,145 @@
+package com.deblox.dockermod.features.deploys.containers;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.FakeEngine;
+import com.deblox.dockermod.base.engine.Requests;
+import com.deblox.dockermod.features.deploys.runs.DeployFailure;
+import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A run succeeds only if its containers run.
+ */
+class ServiceHealthTests {
+
+	private static final String SECRET = "s3cret  ".repeat(200).strip();
+
+	private static final ContainerSummary ROW = new ContainerSummary(JsonMapper.shared().readTree("""
+			{"Id": "a1", "Names": ["/shop-web-1"], "State": "running", "Status": "Exited (3) 1 second ago"}"""));
+
+	private static final String HEALTHY = "'Running': true, 'Health': {'Status': 'healthy'}";
+
+	private static final String RESTARTING = "'Running': true, 'Restarting': true, 'ExitCode': 3, 'Health': {'Status': 'unhealthy'}";
+
+	private static final String EXITED = "'Status': 'exited', 'ExitCode': 3";
+
+	private static final String LOG = ". Its last lines:\nno database";
+
+	private final FakeEngine engine = new FakeEngine("node1");
+
+	private String owner = "";
+
+	private Map<String, List<ContainerSummary>> before = Map.of();
+
+	private Duration restarts = Duration.ZERO;
+
+	@Test
+	void awaitWhenContainerExitsHasItsCodeAndLog() {
+		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: it ended with exit code 3" + LOG);
+	}
+
+	@Test
+	void awaitWhenContainerExitsWithZeroSucceeds() {
+		assertThat(await(0, "'Status': 'exited', 'ExitCode': 0")).isNull();
+		assertThat(await(0, "'Status': 'created', 'ExitCode': 0")).isNotNull();
+	}
+
+	@Test
+	void awaitWhenKeptContainerIsUnhealthyFails() {
+		this.before = Map.of("web", List.of(ROW));
+		assertThat(await(0, "'Running': true, 'Health': {'Status': 'unhealthy', 'Log': [{'Output': 'refused'}]}"))
+			.endsWith("its health check fails: refused" + LOG);
+	}
+
+	@Test
+	void awaitWhenKeptContainerRestartedLongAgoSucceeds() {
+		this.before = Map.of("web", List.of(ROW));
+		assertThat(await(2, HEALTHY)).isNull();
+	}
+
+	@Test
+	void awaitWhenHealthCheckTakesLongerThanTheLimitFails() {
+		assertThat(await(0, "'Running': true, 'Health': {'Status': 'starting'}")).contains("not healthy yet", LOG);
+	}
+
+	@Test
+	void awaitWhenContainerRestartsFailsOnlyIfItGoesOn() {
+		assertThat(await(1, RESTARTING)).endsWith(
+				"exit code 3, and Docker keeps restarting it. If it needs another service first, name that in depends_on"
+						+ LOG);
+		this.restarts = Duration.ofHours(1);
+		assertThat(await(1, RESTARTING, RESTARTING, HEALTHY)).isNull();
+	}
+
+	@Test
+	void awaitWhenGroupDoesNotOwnTheContainerHidesItsLog() {
+		this.owner = "@crew";
+		assertThat(await(0, EXITED)).isEqualTo("The container shop-web-1 has failed: read its log");
+	}
+
+	@Test
+	void awaitHidesASecretBeforeItShortensTheText() {
+		assertThat(
+				await(0, "'Running': true, 'Health': {'Status': 'unhealthy', 'Log': [{'Output': '" + SECRET + "'}]}"))
+			.contains("fails: ***");
+	}
+
+	@Test
+	void awaitWhenDaemonIsDownFails() {
+		this.engine.fails(ErrorCode.ENGINE_DOWN);
+		assertThat(failure()).contains("cannot tell whether the containers run");
+	}
+
+	@Test
+	void explainWhenComposeNamesAFailedContainerAddsItsLog() {
+		answer(0, EXITED);
+		assertThat(health().explain("dependency failed to start: container shop-web-1 exited (3)", List.of(ROW)))
+			.endsWith(LOG);
+		assertThat(health().explain("no such image", List.of(ROW))).isEqualTo("no such image");
+	}
+
+	private @Nullable String await(int restartCount, String... states) {
+		answer(restartCount, states);
+		return failure();
+	}
+
+	/** The container has one state after the other, and keeps the last. */
+	private void answer(int restartCount, String... states) {
+		Deque<String> next = new ArrayDeque<>(List.of(states));
+		this.engine.answers((request) -> request.path().segments().getLast().equals("logs")
+				? this.engine.answer(200, "2026-01-01T00:00:00.000000000Z no database\n")
+				: this.engine.answer(200,
+						"{'Id': 'a1', 'Name': '/shop-web-1', 'RestartCount': %d, 'State': {%s}}"
+							.formatted(restartCount, (next.size() > 1) ? next.removeFirst() : next.getFirst())
+							.replace('\'', '"')));
+	}
+
+	private @Nullable String failure() {
+		try {
+			health().await(List.of(ROW), new RunOutput(() -> {
+			}));
+			return null;
+		}
+		catch (DeployFailure ex) {
+			return ex.getMessage();
+		}
+	}
+
+	private ServiceHealth health() {
+		return new ServiceHealth(new ProjectId("shop", this.owner, "node1"), this.engine, Requests.ORIGIN, this.before,
+				Duration.ZERO, this.restarts, (text) -> text.replace(SECRET, "***"));
+	}
+
+}

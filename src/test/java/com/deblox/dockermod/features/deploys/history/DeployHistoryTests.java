@@ -1,0 +1,90 @@
+package com.deblox.dockermod.features.deploys.history;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+import com.deblox.dockermod.base.storage.DurableFile;
+import com.deblox.dockermod.cluster.membership.TestNode;
+import com.deblox.dockermod.cluster.replication.DurableMap;
+import com.deblox.dockermod.cluster.replication.SealedFile;
+import com.deblox.dockermod.features.problems.Problem;
+import com.deblox.dockermod.features.projectfiles.ProjectId;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.server.security.ClusterSecret;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link DeployHistory}.
+ */
+class DeployHistoryTests {
+
+	private static final ProjectId SHOP = new ProjectId("shop", "ann", "node1");
+
+	private static final TestNode node = TestNode.start("node1", null);
+
+	private final DeployHistory history = new DeployHistory(new DurableMap<>(node.hazelcast, node.handlers,
+			UUID.randomUUID().toString(), new SealedFile(new DurableFile(null), new ClusterSecret(null)), Deploy.class),
+			Clock.systemUTC());
+
+	@AfterAll
+	static void stop() {
+		node.close();
+	}
+
+	@Test
+	void trimKeepsTheLastFive() {
+		LongStream.rangeClosed(1, 7).forEach((number) -> this.history.put(deploy(SHOP, number, "x")));
+		assertThat(this.history.trim(SHOP)).map(Deploy::number).containsExactly(2L, 1L);
+		assertThat(this.history.of(SHOP)).map(Deploy::number).containsExactly(7L, 6L, 5L, 4L, 3L);
+	}
+
+	@Test
+	void trimWhenAUserHasTooMuchKeepsTheLastDeployOfEachProject() {
+		ProjectId blog = new ProjectId("blog", "ann", "node1");
+		String large = "x".repeat(300_000);
+		this.history.put(deploy(blog, 1, large));
+		LongStream.rangeClosed(2, 5).forEach((number) -> this.history.put(deploy(SHOP, number, large)));
+		this.history.trim(SHOP);
+		assertThat(this.history.of(blog)).hasSize(1);
+		assertThat(this.history.of(SHOP)).map(Deploy::number).containsExactly(5L, 4L);
+	}
+
+	@Test
+	void movedGivesTheDeploysToTheNewHomeAlone() {
+		ProjectId moved = new ProjectId("shop", "ann", "node2");
+		this.history.put(deploy(SHOP, 1, "x"));
+		this.history.moved(SHOP, moved);
+		assertThat(this.history.of(SHOP)).isEmpty();
+		assertThat(this.history.of(moved)).map(Deploy::files).containsExactly(Map.of("compose.yaml", "x"));
+	}
+
+	private static Deploy deploy(ProjectId project, long number, String text) {
+		return new Deploy(project, number, Deploy.State.DONE, 0, number, "ann", null, ProjectLayout.of("/srv"),
+				Map.of("compose.yaml", text), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+	}
+
+	@Test
+	void failedDeploysAreBoundedAndAProblemUntilALaterOneSucceeds() {
+		for (int i = 0; i < 7; i++) {
+			Deploy failed = deploy(SHOP, this.history.nextNumber(SHOP, false), "secret").failed();
+			this.history.put(failed);
+			this.history.noteFailure(failed, "no database", "");
+		}
+		assertThat(this.history.ended(SHOP)).allMatch((one) -> one.files().isEmpty())
+			.map(Deploy::number)
+			.containsExactly(7L, 6L, 5L, 4L, 3L);
+		assertThat(new FailedDeploys(this.history).problems()).map(Problem::reason)
+			.singleElement()
+			.asString()
+			.contains(" --show 7'");
+		this.history.put(deploy(SHOP, 8, "x"));
+		assertThat(new FailedDeploys(this.history).problems()).isEmpty();
+	}
+
+}

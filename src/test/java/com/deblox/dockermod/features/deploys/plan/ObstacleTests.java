@@ -1,0 +1,63 @@
+package com.deblox.dockermod.features.deploys.plan;
+
+import java.time.Duration;
+import java.util.List;
+
+import com.deblox.dockermod.base.client.ImageDetails;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for {@link Obstacle} and {@link UpdateConfig}.
+ */
+class ObstacleTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			{}                                                                      | ""
+			{'ports':[{'target':80}]}                                               | ""
+			{'ports':[{'published':'80'}]}                                          | publishes the port 80
+			{'ports':[{'published':'80-82'}],FIRST}                                 | publishes the port 80-82
+			{'networks':{'a':{'ipv4_address':'10.0.0.2'}},FIRST}                    | has a fixed address
+			{'volumes':[{'type':'volume','target':'/data'}]}                        | writes to /data
+			{'volumes':[{'type':'volume','target':'/data'}],FIRST}                  | ""
+			{'volumes':[{'type':'bind','target':'/conf','read_only':true}]}         | ""
+			{'tmpfs':[]}                                                            | writes to /cache
+			{'networks':{'a':{'mac_address':'02:00:00:00:00:01'}}}                  | has mac_address
+			{'network_mode':'container:vpn',FIRST}                                  | with another service
+			{'container_name':'web'}                                                | has container_name
+			{'environment':{'reschedule:on-node-failure':''}}                       | never runs two copies
+			{'environment':{'reschedule:on-node-failure-or-split':''}}              | ""
+			{'healthcheck':{'disable':true}}                                        | has no health check
+			{'healthcheck':{'test':['NONE']}}                                       | has no health check
+			{'deploy':{'update_config':{'order':'stop-first'}}}                     | asks for stop-first
+			""")
+	void findNamesWhatForbidsTwoReplicasAtOnce(String service, String reason) {
+		ObjectNode json = json("{'tmpfs':['/cache:size=1m']}")
+			.setAll(json(service.replace("FIRST", "'deploy':{'update_config':{'order':'start-first'}}")));
+		ImageDetails image = new ImageDetails(
+				json("{'Config':{'Volumes':{'/cache':{}},'Healthcheck':{'Test':['CMD','true']}}}"));
+		String found = Obstacle.find(json, image, List.of(), false).map(Obstacle::reason).orElse("");
+		assertThat(found).endsWith(reason).matches((text) -> text.isEmpty() == reason.isEmpty());
+	}
+
+	@Test
+	void updateConfigReadsTheTimesOfGoAndRefusesEndlessOnes() {
+		assertThat(UpdateConfig
+			.of(json("{'deploy':{'update_config':{'parallelism':2,'delay':'1m1.5s','monitor':'500ms'}}}")))
+			.isEqualTo(new UpdateConfig(null, 2, Duration.ofMillis(61_500), Duration.ofMillis(500)));
+		assertThatThrownBy(() -> UpdateConfig.of(json("{'deploy':{'update_config':{'delay':'1h0m0s'}}}")))
+			.hasMessageContaining("at most 10m");
+	}
+
+	private static ObjectNode json(String text) {
+		return JsonMapper.shared().readValue(text.replace('\'', '"'), ObjectNode.class);
+	}
+
+}
