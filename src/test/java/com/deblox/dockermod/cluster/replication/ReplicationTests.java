@@ -224,7 +224,8 @@ class ReplicationTests {
 	private void allAreRight() {
 		Map<String, Item> truth = truth();
 		for (ShardHost host : this.live) {
-			await().untilAsserted(() -> assertThat(host.map.all()).as("the copy of " + host.name()).isEqualTo(truth));
+			await().untilAsserted(
+					() -> assertThat(new HashMap<>(host.map.all())).as("the copy of " + host.name()).isEqualTo(truth));
 		}
 		this.live.forEach((host) -> this.reads.put(host, host.serializer.read.getAndSet(0)));
 		ShardHost reader = this.live.get(1);
