@@ -111,6 +111,10 @@ need_keepalived_and_htpasswd() {
   { has keepalived && has htpasswd; } || install_packages keepalived apache2-utils
 }
 
+need_haproxy() {
+  has haproxy || install_packages haproxy
+}
+
 need_traefik() {
   need_from_conda traefik traefik traefik
 }

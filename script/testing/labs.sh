@@ -63,6 +63,8 @@ need_lab_programs() {
   need_pebble
   need_traefik
   need_keepalived_and_htpasswd
+  need_haproxy
+  need_nginx
 }
 
 prepare_package() {

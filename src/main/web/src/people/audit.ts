@@ -51,6 +51,7 @@ const NAMED: Record<string, string> = {
   'DELETE /cluster/registries/{registry}': 'registry logout',
   'POST /cluster/ingress/hosts': 'ingress add',
   'DELETE /cluster/ingress/hosts/{name}': 'ingress remove',
+  'PUT /cluster/ingress/trusted-proxies': 'ingress trust',
   'POST /cluster/ingress/certificates': 'ingress add-certificate',
   'DELETE /cluster/ingress/certificates/{name}': 'ingress remove-certificate',
   'PUT /cluster/ingress/middlewares/{name}': 'ingress add-middleware',

@@ -83,6 +83,9 @@ class DryRunTests {
 			unregister node2                     | 0 | the cluster would forget it
 			ingress add node1                    | 0 | would run a proxy on node1.
 			ingress add node9                    | 1 | Nothing is here
+			ingress trust ::1,10.0.0.1           | 0 | trust the headers of ::1, 10.0.0.1.
+			ingress trust --proxy-protocol a b   | 0 | trust the PROXY protocol of a, b.
+			ingress trust                        | 2 | either addresses or --none
 			ingress add-middleware a hazelcast.yaml | 0 | would check and store hazelcast.yaml.
 			ingress add-middleware a mvnw        | 1 | mvnw is no YAML map (line
 			domains grant a.test @pom.xml        | 0 | a.test would be granted to @pom.xml.

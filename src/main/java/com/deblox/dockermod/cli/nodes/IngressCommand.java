@@ -42,19 +42,19 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code dockermod ingress}: chooses the hosts that serve the domains, and adds
  * certificates and middlewares.
  */
-@Command(name = "ingress",
+@Command(name = "ingress", subcommands = TrustCommand.class,
 		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates and middlewares that you have added. Only administrators may use it.")
 public final class IngressCommand implements Runnable {
 
-	private static final DockerPath PATH = DockerPath.of("cluster", "ingress");
+	static final DockerPath PATH = DockerPath.of("cluster", "ingress");
 
 	/** The time for a pull and a start. */
-	private static final Duration START_TIME = Duration.ofMinutes(11);
+	static final Duration START_TIME = Duration.ofMinutes(11);
 
 	/** The time in which a new proxy joins the networks of the sites. */
 	private static final Duration JOIN_TIME = Duration.ofSeconds(30);
 
-	private static final Duration POLL = Duration.ofMillis(500);
+	static final Duration POLL = Duration.ofMillis(500);
 
 	@ParentCommand
 	@SuppressWarnings("NullAway.Init")
@@ -79,6 +79,8 @@ public final class IngressCommand implements Runnable {
 					host.has("problem") ? CliJson.text(host, "problem") : Listing.NONE));
 		listing.print(this.parent.out());
 		if (!this.output.isSet()) {
+			TrustCommand.describe(ingress.path("trustedProxies"))
+				.ifPresent((trusted) -> this.parent.out().printNow("The cluster trusts " + trusted + "."));
 			ingress.path("certificates").forEach(this::printCertificate);
 			ingress.path("middlewares")
 				.forEach((middleware) -> this.parent.out()
@@ -92,7 +94,7 @@ public final class IngressCommand implements Runnable {
 			description = "Starts a proxy on hosts, and waits until it serves. With this, you accept the terms of the CA, which is Let's Encrypt by default.")
 	int add(@Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes of the hosts") List<String> nodes,
 			@Option(names = "--email", paramLabel = "ADDRESS",
-					description = "The contact for the new account at the CA") @Nullable String email,
+					description = "The contact for the new account at the CA, or an empty text for none") @Nullable String email,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) throws InterruptedException {
 		if (dryRun) {
 			nodes.forEach(new DryRun(this.parent)::node);
@@ -114,14 +116,16 @@ public final class IngressCommand implements Runnable {
 			}
 			else {
 				this.parent.err()
-					.printNow(node + " is an ingress host, but does not serve yet, because " + (host.has("problem")
-							? CliJson.text(host, "problem") : "its node has not reported: see 'dockermod nodes'")
-							+ ".");
+					.printNow(node + " is an ingress host, but does not serve yet, because " + reasonOf(host) + ".");
 			}
 		}
 		boolean reachesAll = reportSites(serving);
 		return (serving.size() < nodes.size()) ? ExitStatus.FAILED
 				: reachesAll ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	static String reasonOf(JsonNode host) {
+		return host.has("problem") ? CliJson.text(host, "problem") : "its node has not reported: see 'dockermod nodes'";
 	}
 
 	private boolean reportSites(List<String> nodes) throws InterruptedException {
@@ -257,7 +261,11 @@ public final class IngressCommand implements Runnable {
 				file + " is no YAML map" + place + ": write it as in \"ipAllowList: {sourceRange: [192.0.2.0/24]}\"");
 	}
 
-	private int preview(String change) {
+	DockerModCommand parent() {
+		return this.parent;
+	}
+
+	int preview(String change) {
 		ask("GET", PATH, null);
 		this.parent.out().printNow("The cluster would " + change + ".");
 		return ExitStatus.SUCCESS;
@@ -281,7 +289,7 @@ public final class IngressCommand implements Runnable {
 		}
 	}
 
-	private JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
+	JsonNode ask(String method, DockerPath path, @Nullable JsonNode body) {
 		return this.parent.node()
 			.exchangeIfKnown(method, path, body, NodeClient.TIMEOUT, "serves no domains: upgrade it first");
 	}

@@ -33,7 +33,10 @@ public enum Capability {
 	MIDDLEWARES,
 
 	/** It can restore a project under another name. */
-	RESTORE_COPIES;
+	RESTORE_COPIES,
+
+	/** It stores the trusted load balancers, and names them to its proxy. */
+	TRUSTED_PROXIES;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -34,6 +34,7 @@ import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStore;
@@ -66,14 +67,21 @@ record AcmeClient(IngressProperties properties, Map<String, String> environment)
 			throw new IngressException(
 					"the order at " + this.properties.acmeDirectory().getHost() + " has failed ("
 							+ Objects.toString(cause.getMessage(), "it does not answer") + ")",
-					"check dockermod.ingress.acme-directory and the way to it" + again(domain),
-					(cause instanceof AcmeRateLimitedException limited) ? limited.getRetryAfter().orElse(Instant.EPOCH)
-							: Instant.EPOCH);
+					remedyFor(cause) + again(domain), (cause instanceof AcmeRateLimitedException limited)
+							? limited.getRetryAfter().orElse(Instant.EPOCH) : Instant.EPOCH);
 		}
 		finally {
 			order.cancel(true);
 			http.shutdownNow();
 		}
+	}
+
+	static String remedyFor(Throwable cause) {
+		return (cause instanceof AcmeServerException refusal && refusal.getType()
+			.toString()
+			.matches("urn:ietf:params:acme:error:(invalid|unsupported)Contact"))
+					? "the CA refuses the email address, so run 'dockermod ingress add HOST --email ADDRESS' with another one, or with an empty one"
+					: "check dockermod.ingress.acme-directory and the way to it";
 	}
 
 	private static String again(String domain) {

@@ -37,22 +37,36 @@ record AcmeIssuer(IngressProperties properties) implements Renewals.Issuer {
 		}
 	}
 
-	/** Asks a server what the CA will ask it. */
+	/**
+	 * Asks a server what the CA will ask it. After a redirect, it asks the same server
+	 * with HTTPS, and leaves any other place to the CA.
+	 */
 	static void fetchToken(String server, Account account) {
 		String token = UUID.randomUUID().toString();
 		try {
-			OutgoingHttp.Answer answer = new OutgoingHttp(Map.of(), null).send("GET",
-					URI.create("http://" + server + ChallengeResponder.PREFIX + token), Map.of(), null, CHECK_TIME,
-					MOST_BYTES);
-			if (!answer.body().equals(ChallengeResponder.answerTo(token, account))) {
+			OutgoingHttp.Answer answer = fetch("http://" + server, token);
+			if (isRedirect(answer)) {
+				answer = fetch("https://" + server, token);
+			}
+			if (!isRedirect(answer) && !answer.body().equals(ChallengeResponder.answerTo(token, account))) {
 				throw new IngressException(
 						"it leads to a server that does not pass a test challenge (status " + answer.status() + ")",
 						FIX);
 			}
 		}
 		catch (OutgoingException ex) {
-			// not every host can reach its own public address, so the CA decides
+			// not every host can reach its own public address, and the CA accepts any
+			// certificate, so it decides
 		}
+	}
+
+	private static OutgoingHttp.Answer fetch(String origin, String token) throws OutgoingException {
+		return new OutgoingHttp(Map.of(), null).send("GET", URI.create(origin + ChallengeResponder.PREFIX + token),
+				Map.of(), null, CHECK_TIME, MOST_BYTES);
+	}
+
+	private static boolean isRedirect(OutgoingHttp.Answer answer) {
+		return answer.status() / 100 == 3;
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,7 +16,6 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Nodes;
-import com.deblox.dockermod.features.ingress.IngressEntry.Report;
 import com.deblox.dockermod.server.rest.ApiController;
 import com.deblox.dockermod.server.rest.JsonBodies;
 import com.deblox.dockermod.server.rest.MessageField;
@@ -67,14 +67,14 @@ class IngressController {
 				this.store.ownCertificates().map(ShownCertificate::of).toList(),
 				this.store.middlewares()
 					.map((each) -> new ShownMiddleware(each.name(), each.type(), each.flaw()))
-					.toList());
+					.toList(),
+				this.store.trusted());
 	}
 
 	private Host describe(NodeName host) {
-		Report report = this.store.report(host);
-		IngressProblem problem = (report != null) ? report.proxyProblem() : null;
+		IngressProblem problem = this.sites.proxyProblem(host);
 		return new Host(host.value(), this.sites.stateOf(host).name().toLowerCase(Locale.ROOT),
-				(problem != null) ? problem.reason() : null, this.sites.unreachedBy(host));
+				(problem != null) ? problem.reason() : null, this.sites.unreachedBy(host), this.sites.isOutdated(host));
 	}
 
 	@PostMapping("/cluster/ingress/hosts")
@@ -88,7 +88,7 @@ class IngressController {
 		if (hosts.isEmpty()) {
 			throw BadRequests.badRequest("The body names no node: write it as in {\"nodes\": [\"host-a\"]}");
 		}
-		if (email != null && !EMAIL.matcher(email).matches()) {
+		if (email != null && !email.isEmpty() && !EMAIL.matcher(email).matches()) {
 			throw BadRequests
 				.badRequest("\"" + BadRequests.shown(email) + "\" is no email address: write it as in ops@example.com");
 		}
@@ -99,6 +99,7 @@ class IngressController {
 		if (this.store.middlewares().findAny().isPresent()) {
 			checkMiddlewaresAreKnown();
 		}
+		checkTrustIsKnown(this.store.trusted());
 		this.store.addHosts(hosts, email);
 		return show(request);
 	}
@@ -112,6 +113,28 @@ class IngressController {
 			.findFirst()
 			.orElseThrow(() -> missing("ingress host", name)));
 		return show(request);
+	}
+
+	@PutMapping("/cluster/ingress/trusted-proxies")
+	Ingress trust(HttpServletRequest request) throws IOException {
+		JsonNode body = read(request, MessageField.texts("headers"), MessageField.texts("proxyProtocol"));
+		// another order must not restart the proxies
+		Function<String, List<String>> addresses = (
+				field) -> DockerFormat.texts(body.path(field)).stream().distinct().sorted().toList();
+		TrustedProxies trusted = new TrustedProxies(addresses.apply("headers"), addresses.apply("proxyProtocol"));
+		trusted.findFlaw().ifPresent((flaw) -> {
+			throw BadRequests.badRequest(flaw);
+		});
+		checkTrustIsKnown(trusted);
+		this.store.putTrusted(trusted);
+		return show(request);
+	}
+
+	private void checkTrustIsKnown(TrustedProxies trusted) {
+		List<NodeName> older = this.nodes.lacking(Capability.TRUSTED_PROXIES);
+		if (!older.isEmpty() && !trusted.equals(TrustedProxies.NONE)) {
+			throw NodeCalls.older(older.getFirst(), "knows no trusted proxies");
+		}
 	}
 
 	@PostMapping("/cluster/ingress/certificates")
@@ -211,7 +234,8 @@ class IngressController {
 	}
 
 	/** The ingress hosts, and what administrators have added. */
-	record Ingress(List<Host> hosts, List<ShownCertificate> certificates, List<ShownMiddleware> middlewares) {
+	record Ingress(List<Host> hosts, List<ShownCertificate> certificates, List<ShownMiddleware> middlewares,
+			TrustedProxies trustedProxies) {
 	}
 
 	/** A middleware without its options. */
@@ -221,7 +245,7 @@ class IngressController {
 
 	/** An ingress host. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Host(String name, String state, @Nullable String problem, List<String> unreached) {
+	record Host(String name, String state, @Nullable String problem, List<String> unreached, boolean outdated) {
 	}
 
 }

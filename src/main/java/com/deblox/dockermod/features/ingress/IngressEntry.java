@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record IngressEntry(String key, long changed, @Nullable String host, @Nullable Account account, @Nullable Report report,
 		@Nullable SiteCertificate certificate, @Nullable Attempt attempt, @Nullable Grant grant,
-		@Nullable Middleware middleware) implements DurableMap.Value {
+		@Nullable Middleware middleware, @Nullable TrustedProxies trusted) implements DurableMap.Value {
 
 	static IngressEntry of(String key, long changed, @Nullable Object value) {
 		return new IngressEntry(key, changed, (value instanceof String host) ? host : null,
 				(value instanceof Account account) ? account : null, (value instanceof Report report) ? report : null,
 				(value instanceof SiteCertificate certificate) ? certificate : null,
 				(value instanceof Attempt attempt) ? attempt : null, (value instanceof Grant grant) ? grant : null,
-				(value instanceof Middleware middleware) ? middleware : null);
+				(value instanceof Middleware middleware) ? middleware : null,
+				(value instanceof TrustedProxies trusted) ? trusted : null);
 	}
 
 	/**
@@ -64,9 +65,14 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 * @param reached the ids of the containers that its proxy serves, and that accept
 	 * connections; {@code null} from an older node
 	 * @param lastPort the last {@link RoutePorts route port} that it has given out
+	 * @param trusted those with which its proxy has started, if it knows them
 	 */
 	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems,
-			@Nullable List<String> reached, @Nullable Integer lastPort) {
+			@Nullable List<String> reached, @Nullable Integer lastPort, @Nullable TrustedProxies trusted) {
+
+		boolean trusts(TrustedProxies wanted) {
+			return wanted.equals(Objects.requireNonNullElse(this.trusted, TrustedProxies.NONE));
+		}
 
 		/** Whether its proxy is known to reach none of some containers. */
 		boolean misses(List<String> ids) {

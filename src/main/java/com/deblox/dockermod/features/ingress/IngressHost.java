@@ -28,6 +28,9 @@ final class IngressHost implements AutoCloseable {
 	/** The time between the checks of an unchanged proxy, and between two starts. */
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
+	/** The time in which a load balancer notices that another host's proxy is back. */
+	private static final Duration HANDOVER = Duration.ofSeconds(15);
+
 	private final IngressStore store;
 
 	private final Sites sites;
@@ -41,6 +44,10 @@ final class IngressHost implements AutoCloseable {
 	private final ChallengeResponder challenges;
 
 	private Deadline nextStart = Deadline.in(Duration.ZERO);
+
+	private Deadline turn = Deadline.in(Duration.ZERO);
+
+	private volatile @Nullable TrustedProxies trusted;
 
 	private volatile Deadline nextCheck = Deadline.in(Duration.ZERO);
 
@@ -69,6 +76,11 @@ final class IngressHost implements AutoCloseable {
 
 	boolean isServing() {
 		return this.served != null;
+	}
+
+	/** Returns those with which the proxy has started, if they are known. */
+	@Nullable TrustedProxies trusted() {
+		return this.trusted;
 	}
 
 	List<String> reached() {
@@ -110,12 +122,18 @@ final class IngressHost implements AutoCloseable {
 	}
 
 	private void reconcile() {
-		TraefikFile file = currentFile();
+		TrustedProxies wanted = this.store.trusted();
+		if (this.sites.waitsForEarlierProxy()) {
+			this.turn = Deadline.in(HANDOVER);
+		}
+		TraefikFile file = currentFile(wanted);
 		if (file.equals(this.served) && !this.nextCheck.isExpired()) {
 			return;
 		}
 		this.nextCheck = Deadline.in(CHECK_INTERVAL);
-		if (!this.proxy.isRunning()) {
+		ProxyContainer.State state = this.proxy.state(wanted);
+		if (state == ProxyContainer.State.STOPPED
+				|| (state == ProxyContainer.State.OUTDATED && this.turn.isExpired())) {
 			this.served = null;
 			if (!this.nextStart.isExpired() || !this.proxy.hasImage()) {
 				return;
@@ -123,18 +141,22 @@ final class IngressHost implements AutoCloseable {
 			this.nextStart = Deadline.in(CHECK_INTERVAL);
 			// a daemon that has restarted has given out other addresses
 			this.local.refresh();
-			file = currentFile();
-			this.proxy.start(file);
+			file = currentFile(wanted);
+			this.proxy.start(file, wanted);
+			state = this.proxy.state(wanted);
 		}
 		else if (!this.proxy.serves(file)) {
 			this.proxy.update(file);
+		}
+		if (state == ProxyContainer.State.CURRENT) {
+			this.trusted = wanted;
 		}
 		IngressException refusal = this.proxy.refusal();
 		this.served = file;
 		this.failure = (refusal != null) ? problemOf(refusal) : null;
 	}
 
-	private TraefikFile currentFile() {
+	private TraefikFile currentFile(TrustedProxies trusted) {
 		LocalReplicas.Snapshot host = Objects.requireNonNullElseGet(this.local.snapshot(), this.local::refresh);
 		List<Site> all = this.sites.with(host.replicas());
 		Map<SiteAddress, List<String>> targets = this.routes.choose(all, host);
@@ -151,7 +173,7 @@ final class IngressHost implements AutoCloseable {
 					.filter(Objects::nonNull)
 					.distinct()
 					.toList(),
-				this.challenges.open());
+				trusted, this.challenges.open());
 	}
 
 	/** Removes the proxy of a host that is no ingress host. */

@@ -29,6 +29,8 @@ final class IngressStore {
 
 	private static final String ACCOUNT = "account";
 
+	private static final String TRUSTED = "trusted-proxies";
+
 	private static final String REPORT = "report/";
 
 	private static final String GRANT = "grant/";
@@ -101,6 +103,19 @@ final class IngressStore {
 
 	@Nullable Account account() {
 		return find(ACCOUNT, IngressEntry::account);
+	}
+
+	TrustedProxies trusted() {
+		return Objects.requireNonNullElse(find(TRUSTED, IngressEntry::trusted), TrustedProxies.NONE);
+	}
+
+	/** Returns when they were set, in seconds since 1970. */
+	long trustedSince() {
+		return Objects.requireNonNullElse(find(TRUSTED, (entry) -> entry.changed() / 1000), 0L);
+	}
+
+	void putTrusted(TrustedProxies trusted) {
+		putOnDisk(TRUSTED, trusted);
 	}
 
 	Stream<Grant> grants() {

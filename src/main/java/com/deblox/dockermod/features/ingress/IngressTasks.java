@@ -133,7 +133,8 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 				.forEach(problems::add);
 		}
 		return new Report(this.self.value(), (host != null) ? host.replicas() : known, this.parts.host().isServing(),
-				problems, this.parts.host().reached(), (host != null) ? Integer.valueOf(host.lastPort()) : knownPort);
+				problems, this.parts.host().reached(), (host != null) ? Integer.valueOf(host.lastPort()) : knownPort,
+				this.parts.host().trusted());
 	}
 
 	private void supply() {

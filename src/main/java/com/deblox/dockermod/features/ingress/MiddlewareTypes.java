@@ -111,7 +111,7 @@ final class MiddlewareTypes {
 	}
 
 	/** Java also reads {@code 10.1} and {@code 010.0.0.1}, which Go refuses. */
-	private static boolean isNetwork(String text) {
+	static boolean isNetwork(String text) {
 		String[] parts = text.split("/", 2);
 		try {
 			InetAddress address = InetAddress.ofLiteral(parts[0]);

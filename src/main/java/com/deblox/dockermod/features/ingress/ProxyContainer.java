@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -114,18 +115,19 @@ final class ProxyContainer {
 		}
 	}
 
-	/**
-	 * Whether the proxy runs, and can stay. An outdated one stays until a new image is
-	 * here, and works.
-	 */
-	boolean isRunning() {
+	State state(TrustedProxies trusted) {
 		ContainerDetails container = find(NAME);
-		String version = version();
+		String version = version(trusted);
 		if (!version.equals(this.refused)) {
 			this.refusal = null;
 		}
-		return container != null && container.isRunning()
-				&& (container.label(Labels.INGRESS).equals(version) || this.refusal != null || !hasImage());
+		if (container == null || !container.isRunning()) {
+			return State.STOPPED;
+		}
+		if (container.label(Labels.INGRESS).equals(version)) {
+			return State.CURRENT;
+		}
+		return (this.refusal != null || !hasImage()) ? State.KEPT : State.OUTDATED;
 	}
 
 	/** Says why the proxy is outdated, if it is. */
@@ -133,8 +135,12 @@ final class ProxyContainer {
 		return this.refusal;
 	}
 
-	private String version() {
-		return Sha256.hex(this.daemon.findImage(this.image).id() + ARGUMENTS);
+	private static List<String> arguments(TrustedProxies trusted) {
+		return Stream.concat(ARGUMENTS.stream(), trusted.arguments().stream()).toList();
+	}
+
+	private String version(TrustedProxies trusted) {
+		return Sha256.hex(this.daemon.findImage(this.image).id() + arguments(trusted));
 	}
 
 	private @Nullable ContainerDetails find(String name) {
@@ -147,16 +153,16 @@ final class ProxyContainer {
 	 * Starts a new container, and waits until it serves a file. If it does not, one of
 	 * another version starts again.
 	 */
-	void start(TraefikFile file) {
+	void start(TraefikFile file, TrustedProxies trusted) {
 		remove(TRIAL);
 		ContainerDetails old = find(NAME);
 		if (old != null) {
 			this.daemon.stop(old);
 		}
 		checkPorts();
-		String version = version();
+		String version = version(trusted);
 		try {
-			this.daemon.create(TRIAL, spec(version));
+			this.daemon.create(TRIAL, spec(version, trusted));
 			launch(TRIAL, file);
 		}
 		catch (IngressException | DaemonError ex) {
@@ -198,9 +204,9 @@ final class ProxyContainer {
 		await(name, file);
 	}
 
-	private ObjectNode spec(String version) {
+	private ObjectNode spec(String version, TrustedProxies trusted) {
 		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Image", this.image);
-		ARGUMENTS.forEach(spec.putArray("Cmd")::add);
+		arguments(trusted).forEach(spec.putArray("Cmd")::add);
 		spec.putObject("Labels").put(Labels.INGRESS, version);
 		// in the host's network, it sees the addresses of clients, and reaches each
 		// bridge
@@ -284,6 +290,16 @@ final class ProxyContainer {
 			this.daemon.stop(container);
 			this.daemon.remove(container.id(), true);
 		}
+	}
+
+	/** What the container is, compared with the image and the arguments that it needs. */
+	enum State {
+
+		STOPPED, CURRENT, OUTDATED,
+
+		/** It is outdated, and stays until a new image is here, and works. */
+		KEPT
+
 	}
 
 }

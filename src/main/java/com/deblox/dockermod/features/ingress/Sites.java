@@ -141,6 +141,36 @@ public final class Sites implements Check {
 		return (report != null && report.proxyProblem() != null) ? HostState.FAILING : HostState.STARTING;
 	}
 
+	/**
+	 * Whether the node of an ingress host has yet to give its proxy the trusted proxies.
+	 */
+	boolean isOutdated(NodeName host) {
+		Report report = this.store.report(host);
+		return isMember(host.value()) && report != null && !report.trusts(this.store.trusted());
+	}
+
+	/** The proxies restart one after the other, in the order of their hosts' names. */
+	boolean waitsForEarlierProxy() {
+		return this.store.hosts()
+			.stream()
+			.takeWhile((host) -> !host.equals(this.nodes.self()))
+			.anyMatch((host) -> isOutdated(host) && proxyProblem(host) == null);
+	}
+
+	@Nullable IngressProblem proxyProblem(NodeName host) {
+		Report report = this.store.report(host);
+		return (report != null && report.proxyProblem() != null) ? report.proxyProblem()
+				: findDistrust(host).orElse(null);
+	}
+
+	private Optional<IngressProblem> findDistrust(NodeName host) {
+		return (isOutdated(host) && this.nodes.lacking(Capability.TRUSTED_PROXIES).contains(host)) ? Optional
+			.of(new IngressProblem(Subject.HOST, host.value(), host.value(), "", this.store.trustedSince(),
+					"it has an older version of DockerMod, which takes a load balancer for the visitor",
+					"upgrade " + host))
+				: Optional.empty();
+	}
+
 	/** Returns the reports of the ingress hosts that are serving. */
 	Stream<Report> serving() {
 		return this.store.hosts()
@@ -198,6 +228,7 @@ public final class Sites implements Check {
 	public List<IngressProblem> problems() {
 		List<IngressProblem> problems = new ArrayList<>();
 		reports().filter((report) -> isMember(report.node())).forEach((report) -> problems.addAll(report.problems()));
+		this.store.hosts().forEach((host) -> findDistrust(host).ifPresent(problems::add));
 		List<Replica> replicas = reports().flatMap((report) -> report.replicas().stream()).toList();
 		replicas.stream()
 			.filter(intrudesAmong(replicas))

@@ -7,8 +7,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -38,6 +40,10 @@ abstract class AbstractIngressLabTests extends LabTests {
 	static final String SERVER = "mkdir -p /www/cgi-bin /www/api; echo page of $V | tee /www/api/index.html >/www/index.html; "
 			+ "(echo \"#!/bin/sh\"; echo \"echo Content-Type: text/plain; echo; env\") >/www/cgi-bin/env; chmod +x /www/cgi-bin/env; exec httpd -f -h /www";
 
+	static final String NAME = String.valueOf(lab.folder().getFileName()).replaceFirst("-lab$", "");
+
+	private final List<Process> programs = new ArrayList<>();
+
 	/** The nodes keep their certificates, so each test has names of its own. */
 	final String zone = "z" + UUID.randomUUID().toString().substring(0, 8) + ".test";
 
@@ -53,7 +59,11 @@ abstract class AbstractIngressLabTests extends LabTests {
 	}
 
 	@AfterEach
-	void removeIngress() {
+	void removeIngress() throws InterruptedException {
+		for (Process process : this.programs) {
+			process.destroy();
+			assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+		}
 		repair();
 		Lab.NODES.forEach((node) -> node1.send("DELETE", "/cluster/ingress/hosts/" + node));
 		node1.send("GET", "/cluster/domains")
@@ -137,6 +147,34 @@ abstract class AbstractIngressLabTests extends LabTests {
 			.send("POST", "http://" + lab.registry().replace(":5000", ":8055") + "/add-a",
 					"{\"host\": \"" + domain + "\", \"addresses\": [\"" + URI.create(host.uri()).getHost() + "\"]}")
 			.status()).isEqualTo(200);
+	}
+
+	/** Returns the only fence of the page that has a text. */
+	static String fence(String text) {
+		List<String> found = Stream.of(contentOf(Path.of("docs/domains.md").toFile()).split("(?m)^ *```.*\n", -1))
+			.filter((part) -> part.contains(text))
+			.toList();
+		assertThat(found).as(text).hasSize(1);
+		return found.getFirst().stripTrailing().stripIndent() + "\n";
+	}
+
+	/** Starts a program that ends with the test, or dies with its host. */
+	void startOn(String host, String... command) throws IOException {
+		ProcessBuilder program = new ProcessBuilder("env", "DOCKERMOD_LAB_PART=" + NAME + "/" + host, "nsenter",
+				"--net=/run/netns/" + NAME + "-" + host);
+		program.command().addAll(List.of(command));
+		this.programs.add(program.redirectErrorStream(true)
+			.redirectOutput(
+					ProcessBuilder.Redirect.appendTo(lab.folder().resolve(host + "/" + command[0] + ".log").toFile()))
+			.start());
+	}
+
+	/** Restarts node1 with the check of DNS records, which it reads from a file. */
+	void checkDnsIn(Path names) {
+		breaks("stop", "node1");
+		Lab.execute(List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + names, "script/cluster", "start",
+				"node1", "--dockermod.ingress.check-dns=true"));
+		awaitWhole();
 	}
 
 	static long orders() {

@@ -72,6 +72,22 @@ class IngressApiTests extends ServedApi {
 		assertThat(send("DELETE", MIDDLEWARES + "office").body()).doesNotContain("office");
 	}
 
+	@Test
+	void trustWhenVisitorsCouldClaimAnAddressIsRefused() {
+		assertThat(trust("{'headers': ['0.0.0.0/0']}")).contains("could claim any address");
+		assertThat(trust("{'headers': ['::1'], 'proxyProtocol': ['::1']}")).contains("choose the one");
+		assertThat(trust("{'headers': ['10.0.0.1`)']}")).contains("is no address");
+		assertThat(trust("{'headers': ['10.0.0.2', '10.0.0.1']}")).containsSubsequence("10.0.0.1", "10.0.0.2");
+		assertThat(trust("{}")).contains("trustedProxies").doesNotContain("10.0.0");
+	}
+
+	private String trust(String body) {
+		return send(
+				request("PUT", "/cluster/ingress/trusted-proxies").PUT(BodyPublishers.ofString(body.replace('\'', '"')))
+					.build())
+			.body();
+	}
+
 	private String put(String name, String definition) {
 		return send(request("PUT", MIDDLEWARES + name).PUT(BodyPublishers.ofString(definition)).build()).body();
 	}

@@ -7,11 +7,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Dockermod;
 import com.deblox.dockermod.lab.Lab;
@@ -19,30 +16,16 @@ import com.deblox.dockermod.lab.LabNode;
 import com.deblox.dockermod.lab.MoveLab;
 import com.deblox.dockermod.lab.OverlayLab;
 import com.deblox.dockermod.lab.Person;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 /**
  * Runs the recipes with the files that {@code docs/domains.md} shows.
  */
 @Tag("release-variants")
 class IngressRecipesLabTests extends AbstractIngressLabTests {
-
-	private static final String NAME = String.valueOf(lab.folder().getFileName()).replaceFirst("-lab$", "");
-
-	private final List<Process> keepalived = new ArrayList<>();
-
-	@AfterEach
-	void stopKeepalived() throws InterruptedException {
-		for (Process process : this.keepalived) {
-			process.destroy();
-			assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-		}
-	}
 
 	@Test
 	void twoProjectsShareTheHostsAndOneGetsAPassword() throws IOException {
@@ -158,15 +141,6 @@ class IngressRecipesLabTests extends AbstractIngressLabTests {
 				"sh", "-c", script));
 	}
 
-	/** Returns the only fence of the page that has a text. */
-	private static String fence(String text) {
-		List<String> found = Stream.of(contentOf(Path.of("docs/domains.md").toFile()).split("(?m)^ *```.*\n", -1))
-			.filter((part) -> part.contains(text))
-			.toList();
-		assertThat(found).as(text).hasSize(1);
-		return found.getFirst().stripTrailing().stripIndent() + "\n";
-	}
-
 	/** Deploys a project of the page, with busybox in the place of its images. */
 	private Dockermod deploy(String project, String label) {
 		String compose = fence("name: " + project + "\n").replace("example.com", this.zone)
@@ -195,17 +169,12 @@ class IngressRecipesLabTests extends AbstractIngressLabTests {
 		}
 	}
 
-	/** With this variable, it dies with its host. */
 	private void startKeepalived(String host, String address) throws IOException {
 		Path own = Files.createTempDirectory(this.folder, host);
 		Path file = Files.writeString(own.resolve("keepalived.conf"),
 				fence("vrrp_instance").replace("192.0.2.10", address));
-		this.keepalived.add(new ProcessBuilder("env", "DOCKERMOD_LAB_PART=" + NAME + "/" + host, "nsenter",
-				"--net=/run/netns/" + NAME + "-" + host, "keepalived", "--dont-fork", "--log-console", "--no-syslog",
-				"--vrrp", "--use-file=" + file, "--pid=" + own.resolve("pid"), "--vrrp_pid=" + own.resolve("vrrp.pid"))
-			.redirectErrorStream(true)
-			.redirectOutput(ProcessBuilder.Redirect.appendTo(lab.folder().resolve(host + "/keepalived.log").toFile()))
-			.start());
+		startOn(host, "keepalived", "--dont-fork", "--log-console", "--no-syslog", "--vrrp", "--use-file=" + file,
+				"--pid=" + own.resolve("pid"), "--vrrp_pid=" + own.resolve("vrrp.pid"));
 	}
 
 	private static String addressesOf(String host) {

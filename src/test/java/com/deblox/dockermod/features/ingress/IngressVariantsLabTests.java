@@ -163,11 +163,8 @@ class IngressVariantsLabTests extends AbstractIngressLabTests {
 	@Test
 	void missingDnsRecordCostsNoOrder() throws IOException {
 		Path names = Files.writeString(this.folder.resolve("hosts"), "127.0.0.1 localhost node1\n");
-		breaks("stop", "node1");
 		try {
-			Lab.execute(List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + names, "script/cluster", "start",
-					"node1", "--dockermod.ingress.check-dns=true"));
-			awaitWhole();
+			checkDnsIn(names);
 			long before = orders();
 			run("ingress", "add", "node1");
 			serve("web", "node1", this.shop, "--expose 80");

@@ -42,7 +42,7 @@ class RoutePortsTests {
 		this.ports.resume(new IngressEntry.Report("node1",
 				List.of(new Replica("web", "node1", "", "", "web", new SiteAddress("a.test", ""), 1,
 						new Replica.Endpoint("default", "", "a", 62_000, 80), true, null)),
-				false, List.of(), null, 62_007));
+				false, List.of(), null, 62_007, null));
 		assertThat(this.ports.portOf("web", Set.of())).isEqualTo(62_000);
 		assertThat(this.ports.portOf("new", Set.of())).isEqualTo(62_008);
 		assertThat(this.ports.open(List.of(WEB))).isEmpty();

@@ -174,13 +174,13 @@ class SitesTests extends ServedApi {
 	void deployLearnsWhetherAnIngressHostReachesItsContainers() {
 		SitePlans plans = new SitePlans(this.store, this.sites);
 		Deadline now = Deadline.in(Duration.ZERO);
-		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), List.of("old"), null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), List.of("old"), null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("node1 cannot connect",
 				"dockermod.port");
 		assertThat(plans.awaitRequests(List.of("new", "old"), now)).isEmpty();
-		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), null, null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), null, null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now)).isEmpty();
-		this.store.publish(new IngressEntry.Report("node1", List.of(), false, List.of(), List.of(), null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(), false, List.of(), List.of(), null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("no ingress host is serving");
 	}
 
@@ -270,7 +270,7 @@ class SitesTests extends ServedApi {
 
 	private void reach(boolean isServing, String id) {
 		this.store.publish(new IngressEntry.Report("node1", List.of(guarded(new Replica.Guard(List.of(), true))),
-				isServing, List.of(), List.of(id), null));
+				isServing, List.of(), List.of(id), null, null));
 	}
 
 	private static ContainerDetails container(String id, String domain) {
@@ -310,7 +310,7 @@ class SitesTests extends ServedApi {
 	}
 
 	private void publish(Replica... replicas) {
-		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of(), null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of(), null, null));
 	}
 
 	private static Replica replica(String owner, String project, String site, long claimed) {

@@ -42,6 +42,9 @@ class TraefikFileTests {
 			"""
 					{"redirectRegex": {"regex": "^http://moved[.]test/(.{1,9})", "replacement": "https://shop.test/${1}",
 					"permanent": true}}""",
+			"www",
+			"""
+					{"redirectRegex": {"regex": "^https://www[.]test/(.*)", "replacement": "https://shop.test/${1}"}}""",
 			"strip", """
 					{"stripPrefix": {"prefixes": ["/api", "/a,b"]}}""", "retry", """
 					{"compress": {}}""", "broken", """
@@ -49,16 +52,25 @@ class TraefikFileTests {
 
 	private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
+	private static final String BALANCER = "127.0.0.2";
+
+	private static final String TCP_BALANCER = "127.0.0.3";
+
+	private static final TrustedProxies TRUSTED = new TrustedProxies(List.of(BALANCER), List.of(TCP_BALANCER));
+
 	@TempDir
 	private Path folder;
 
 	private int port;
+
+	private int plainPort;
 
 	@Test
 	void eachSiteGetsItsMiddlewaresOrNoRequests() throws Exception {
 		assumeTrue(Files.exists(Visitor.TRAEFIK), "'script/cluster ingress' installs Traefik");
 		HttpServer application = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", (exchange) -> {
 			try (exchange) {
+				exchange.getResponseHeaders().set("X-Seen", exchange.getRequestHeaders().entrySet().toString());
 				exchange.sendResponseHeaders(200, 0);
 				exchange.getResponseBody()
 					.write(("page " + exchange.getRequestURI() + " for "
@@ -74,6 +86,8 @@ class TraefikFileTests {
 				.untilAsserted(() -> assertThat(get("shop.test", "/", "")).as(log()).contains("page /"));
 			checkSites();
 			checkDetours();
+			checkHeaders();
+			checkProxyProtocol();
 			assertThat(log()).doesNotContain("ERR");
 		}
 		finally {
@@ -116,31 +130,80 @@ class TraefikFileTests {
 		assertThat(get("shop.test", "/admin/a%2Fb", Visitor.login("ada", "secret"))).contains("page /admin/a%2Fb");
 	}
 
+	private void checkHeaders() throws IOException {
+		String secure = "X-Forwarded-Proto: https\r\nX-Forwarded-For: ";
+		for (int port : List.of(this.port, this.plainPort)) {
+			assertThat(from(BALANCER, port, "office.test", "/",
+					secure + "192.0.2.1\r\nX-Real-Ip: forged\r\nX-Forwarded-Host: forged\r\n"))
+				.contains("page /", "192.0.2.1, " + BALANCER, "[https]")
+				.doesNotContain("forged");
+			for (String forged : List.of("192.0.2.1, 198.51.100.1", "192.0.2.1\r\nX-Forwarded-For: 198.51.100.1")) {
+				assertThat(from(BALANCER, port, "office.test", "/", secure + forged + "\r\n"))
+					.startsWith("HTTP/1.0 403");
+			}
+			// the allow list of /api covers the load balancer itself
+			for (String path : List.of("/api", "/admin%2Fusers")) {
+				assertThat(from(BALANCER, port, "shop.test", path, secure + "198.51.100.1\r\n"))
+					.startsWith("HTTP/1.0 403");
+			}
+			assertThat(from(BALANCER, port, "shop.test", "/admin", secure + "192.0.2.1\r\n"))
+				.startsWith("HTTP/1.0 401");
+			assertThat(from(BALANCER, port, "www.test", "/a", secure + "192.0.2.1\r\n"))
+				.contains("Location: https://shop.test/a");
+			assertThat(from(BALANCER, port, "10.0.0.1", TraefikFile.HEALTH, "")).startsWith("HTTP/1.0 200");
+			assertThat(from(BALANCER, port, "office.test", ChallengeResponder.PREFIX + "a".repeat(22), ""))
+				.startsWith("HTTP/1.0 200");
+		}
+		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.1\r\n")).contains("page /");
+		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.2\r\n")).contains("page /");
+		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.1\r\n")).startsWith("HTTP/1.0 429");
+		assertThat(from(BALANCER, this.plainPort, "shop.test", "/", "")).contains("Location: https://shop.test/");
+		assertThat(from("127.0.0.1", this.plainPort, "shop.test", "/", secure + "192.0.2.1\r\n"))
+			.contains("Location: https://shop.test/");
+	}
+
+	private void checkProxyProtocol() throws IOException {
+		assertThat(proxied(TCP_BALANCER, "192.0.2.7")).contains("page /", "[192.0.2.7]");
+		assertThat(proxied(TCP_BALANCER, "198.51.100.1")).startsWith("HTTP/1.0 403");
+		assertThat(proxied("127.0.0.1", "192.0.2.7")).doesNotContain("page /");
+		assertThat(from(TCP_BALANCER, this.port, "shop.test", "/api", "X-Forwarded-For: 127.0.0.9\r\n"))
+			.startsWith("HTTP/1.0 403");
+	}
+
+	private String proxied(String source, String visitor) throws IOException {
+		try (Socket socket = connect(source, this.port)) {
+			Visitor.send(socket, "PROXY TCP4 " + visitor + " 127.0.0.1 1000 443\r\n");
+			return Visitor.get(socket, "office.test", "/", "X-Forwarded-For: 192.0.2.1\r\n");
+		}
+	}
+
 	private Path write(int application) throws IOException {
 		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
 				replica("shop.test/admin"), replica("shop.test/admin/open"),
 				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
 				replica("shop.test/@team/a.b", "password"), replica("office.test/public"),
 				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
-				replica("moved.test", "moved"), replica("slow.test", "slow")));
+				replica("moved.test", "moved"), replica("www.test", "www"), replica("slow.test", "slow")));
 		TraefikFile file = TraefikFile.of(sites,
 				sites.stream().collect(Collectors.toMap(Site::address, (site) -> List.of("127.0.0.1:" + application))),
 				MIDDLEWARES.entrySet().stream().map((each) -> new Middleware(each.getKey(), each.getValue())).toList(),
-				List.of(), application);
+				List.of(), TRUSTED, application);
 		return Files.writeString(this.folder.resolve("routes.yml"), file.text());
 	}
 
 	private Process start(Path file) throws IOException {
-		try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK)) {
+		try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK);
+				ServerSocket plain = new ServerSocket(0, 0, LOOPBACK)) {
+			this.plainPort = plain.getLocalPort();
 			this.port = free.getLocalPort();
 		}
-		return new ProcessBuilder(Visitor.TRAEFIK.toString(), "--providers.file.filename=" + file,
-				"--providers.file.watch=false", "--entryPoints." + TraefikFile.HTTP + ".address=127.0.0.1:0",
+		ProcessBuilder traefik = new ProcessBuilder(Visitor.TRAEFIK.toString(), "--providers.file.filename=" + file,
+				"--providers.file.watch=false",
+				"--entryPoints." + TraefikFile.HTTP + ".address=127.0.0.1:" + this.plainPort,
 				"--entryPoints." + TraefikFile.HTTPS + ".address=127.0.0.1:" + this.port,
-				"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--log.noColor=true")
-			.redirectErrorStream(true)
-			.redirectOutput(this.folder.resolve("log").toFile())
-			.start();
+				"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--log.noColor=true");
+		traefik.command().addAll(TRUSTED.arguments());
+		return traefik.redirectErrorStream(true).redirectOutput(this.folder.resolve("log").toFile()).start();
 	}
 
 	private String log() throws IOException {
@@ -148,10 +211,19 @@ class TraefikFileTests {
 	}
 
 	private String get(String domain, String path, String headers) throws IOException {
-		try (Socket socket = new Socket(LOOPBACK, this.port)) {
-			socket.setSoTimeout(30_000);
+		return from("127.0.0.1", this.port, domain, path, headers);
+	}
+
+	private static String from(String source, int port, String domain, String path, String headers) throws IOException {
+		try (Socket socket = connect(source, port)) {
 			return Visitor.get(socket, domain, path, headers);
 		}
+	}
+
+	private static Socket connect(String source, int port) throws IOException {
+		Socket socket = new Socket(LOOPBACK, port, InetAddress.ofLiteral(source), 0);
+		socket.setSoTimeout(30_000);
+		return socket;
 	}
 
 	private static Replica replica(String site, String... middlewares) {

@@ -1,0 +1,180 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes the routers, services and middlewares of the sites into a {@link TraefikFile}.
+ * Traefik's middlewares take a visitor's address either from the connection or from a
+ * header, so the requests of {@link TrustedProxies} have routers of their own.
+ */
+final class SiteRouters {
+
+	/** Traefik repeats only a request of which it has sent nothing. */
+	private static final int ATTEMPTS = 4;
+
+	private static final String CLOSED = "closed";
+
+	private static final String REFUSE = "refuse";
+
+	private static final String DIRECT = "own-";
+
+	private static final String FORWARDED = "forwarded-";
+
+	/** Load balancers pass these on as the visitor has written them. */
+	private static final List<String> UNCHECKED = List.of("X-Real-Ip", "Forwarded", "X-Forwarded-Prefix",
+			"X-Forwarded-Uri", "X-Forwarded-Method", "X-Forwarded-Tls-Client-Cert", "X-Forwarded-Tls-Client-Cert-Info");
+
+	private final TraefikHttp http;
+
+	private final Map<String, Middleware> stored;
+
+	private final TrustedProxies trusted;
+
+	SiteRouters(TraefikHttp http, List<Middleware> stored, TrustedProxies trusted) {
+		this.http = http;
+		this.stored = stored.stream()
+			.filter((middleware) -> middleware.flaw() == null)
+			.collect(Collectors.toMap(Middleware::name, Function.identity()));
+		this.trusted = trusted;
+	}
+
+	/** A site gets no requests unless all its middlewares are usable. */
+	void write(List<Site> sites, Map<SiteAddress, List<String>> targets) {
+		this.http.middleware("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
+		this.http.middleware("retry").putObject("retry").put("attempts", ATTEMPTS);
+		this.http.answer(REFUSE, HttpStatus.FORBIDDEN);
+		this.http.service(CLOSED, List.of());
+		Map<String, Long> paths = sites.stream()
+			.collect(Collectors.groupingBy((site) -> site.address().domain(), Collectors.counting()));
+		List<Entrance> entrances = entrances();
+		for (Site site : sites) {
+			SiteAddress address = site.address();
+			this.http.router(nameOf(address) + "-http", TraefikFile.HTTP, ruleOf(address), 1)
+				.sendTo(TraefikHttp.NO_SERVICE, List.of("to-https"));
+			this.http.service(nameOf(address), targets.getOrDefault(address, List.of()));
+			entrances.forEach((entrance) -> route(site, entrance));
+			if (paths.getOrDefault(address.domain(), 0L) > 1
+					&& site.middlewares().stream().anyMatch((name) -> Middleware.protects(this.stored.get(name)))) {
+				entrances.forEach((entrance) -> refuseDetours(address, entrance));
+			}
+		}
+	}
+
+	private List<Entrance> entrances() {
+		if (this.trusted.all().isEmpty()) {
+			return List.of(new Entrance("", TraefikFile.HTTPS, "", this::direct));
+		}
+		String isTrusted = this.trusted.all()
+			.stream()
+			.map((address) -> "ClientIP(`" + address + "`)")
+			.collect(Collectors.joining(" || ", "(", ")"));
+		return List.of(new Entrance("", TraefikFile.HTTPS, " && !" + isTrusted, this::direct),
+				new Entrance("-forwarded", TraefikFile.HTTPS, " && " + isTrusted, this::forwarded),
+				// TLS has ended at the load balancer, so a redirect would loop
+				new Entrance("-decrypted", TraefikFile.HTTP,
+						" && HeaderRegexp(`X-Forwarded-Proto`, `^(https|wss)$`) && " + isTrusted, this::forwarded));
+	}
+
+	private void route(Site site, Entrance entrance) {
+		SiteAddress address = site.address();
+		String name = nameOf(address);
+		if (!site.middlewares().isEmpty()) {
+			// Traefik drops a router that it cannot build, and a shorter path would win
+			router(entrance, name + "-closed", ruleOf(address), priorityOf(address) - 1).sendTo(CLOSED, List.of());
+		}
+		if (this.stored.keySet().containsAll(site.middlewares())) {
+			List<String> chain = new ArrayList<>(entrance.middlewares().apply(site));
+			chain.add("retry");
+			router(entrance, name, ruleOf(address), priorityOf(address)).sendTo(name, chain);
+		}
+	}
+
+	private List<String> direct(Site site) {
+		site.middlewares().forEach((name) -> define(DIRECT, name));
+		return site.middlewares().stream().map(DIRECT::concat).toList();
+	}
+
+	/** The visitor is the last address in {@code X-Forwarded-For} that is not trusted. */
+	private List<String> forwarded(Site site) {
+		String cleaning = "headers-" + nameOf(site.address());
+		ObjectNode headers = this.http.middleware(cleaning).putObject("headers").putObject("customRequestHeaders");
+		headers.put("X-Forwarded-Host", site.address().domain()).put("X-Forwarded-Port", "443");
+		UNCHECKED.forEach((header) -> headers.put(header, ""));
+		for (String name : site.middlewares()) {
+			ObjectNode definition = define(FORWARDED, name);
+			if (definition.has("ipAllowList")) {
+				this.trusted.all().forEach(definition.withArray("/ipAllowList/ipStrategy/excludedIPs")::add);
+			}
+			if (definition.path("redirectRegex") instanceof ObjectNode redirect) {
+				// this middleware takes the scheme from the connection
+				redirect.put("regex", redirect.path("regex").asString().replaceFirst("^(\\^?https):", "$1?:"));
+			}
+			if (definition.has("rateLimit")) {
+				this.trusted.all()
+					.forEach(definition.withArray("/rateLimit/sourceCriterion/ipStrategy/excludedIPs")::add);
+			}
+		}
+		return Stream.concat(Stream.of(cleaning), site.middlewares().stream().map(FORWARDED::concat)).toList();
+	}
+
+	private ObjectNode define(String prefix, String name) {
+		return this.http.middleware(prefix + name)
+			.setAll((ObjectNode) Objects.requireNonNull(this.stored.get(name)).json());
+	}
+
+	/**
+	 * Refuses the requests that would reach a protected path through another site of its
+	 * domain, which can run the same application.
+	 */
+	private void refuseDetours(SiteAddress address, Entrance entrance) {
+		String rule = "Host(`" + address.domain() + "`) && PathRegexp(`";
+		router(entrance, nameOf(address) + "-dots", rule + PathSpellings.DOT_SEGMENT + "`)", TraefikHttp.FIRST)
+			.sendTo(CLOSED, List.of(REFUSE));
+		if (!address.path().isEmpty()) {
+			router(entrance, nameOf(address) + "-spellings", rule + PathSpellings.of(address) + "`)",
+					priorityOf(address) - 2)
+				.sendTo(CLOSED, List.of(REFUSE));
+		}
+	}
+
+	private TraefikHttp.Router router(Entrance entrance, String name, String rule, int priority) {
+		return this.http.router(name + entrance.suffix(), entrance.entryPoint(), rule + entrance.condition(), priority);
+	}
+
+	private static String nameOf(SiteAddress address) {
+		return address.domain().replace('.', '-') + "-" + Sha256.hex(address.toString()).substring(0, 16);
+	}
+
+	/** Leaves room for two more routers of the site above those of a shorter path. */
+	private static int priorityOf(SiteAddress address) {
+		return 3 * (address.path().length() + 1);
+	}
+
+	/** A prefix alone would also give {@code /apiary} to {@code /api}. */
+	private static String ruleOf(SiteAddress site) {
+		return "Host(`" + site.domain() + "`)" + (site.path().isEmpty() ? ""
+				: " && (Path(`" + site.path() + "`) || PathPrefix(`" + site.path() + "/`))");
+	}
+
+	/**
+	 * One way in which the requests for a site arrive.
+	 *
+	 * @param suffix ends the names of its routers
+	 * @param condition ends their rules
+	 * @param middlewares defines those of a site, and returns their names
+	 */
+	private record Entrance(String suffix, String entryPoint, String condition,
+			Function<Site, List<String>> middlewares) {
+	}
+
+}
