@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,7 +28,6 @@ import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
-import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.history.Deployed;
 import com.deblox.dockermod.features.deploys.runs.ComposeVerb;
 import com.deblox.dockermod.features.projectfiles.DeployOptions;
@@ -176,19 +174,7 @@ public final class Projects implements Secrets.Deployments {
 		return this.history.ended(find(target))
 			.stream()
 			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
-			.map((deploy) -> {
-				Map<String, String> images = new TreeMap<>();
-				deploy.images().forEach((service, image) -> images.put(service, image.name()));
-				DeployReport report = deploy.described();
-				DeployReport.Failure failure = report.failure();
-				boolean hasLogs = withLogs != null && withLogs == deploy.number();
-				return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(),
-						images, deploy.rollbackTo(),
-						(withFiles != null && withFiles == deploy.number()) ? deploy.files() : null, report.commit(),
-						report.changes(), deploy.state() != Deploy.State.DONE,
-						(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
-						hasLogs ? report.logs() : null);
-			})
+			.map((deploy) -> Deployed.of(deploy, withFiles, withLogs))
 			.toList();
 	}
 

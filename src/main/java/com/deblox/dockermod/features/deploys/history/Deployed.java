@@ -1,6 +1,8 @@
 package com.deblox.dockermod.features.deploys.history;
 
+import java.time.Instant;
 import java.util.Map;
+import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -16,5 +18,21 @@ import org.jspecify.annotations.Nullable;
 public record Deployed(long number, String time, String by, Map<String, String> images, @Nullable Long rollbackTo,
 		@Nullable Map<String, String> files, String commit, Map<String, String> changes, boolean failed,
 		@Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced) {
+
+	/**
+	 * Adds the files or the logs only if the client has named the number of this deploy.
+	 */
+	public static Deployed of(Deploy deploy, @Nullable Long withFiles, @Nullable Long withLogs) {
+		Map<String, String> images = new TreeMap<>();
+		deploy.images().forEach((service, image) -> images.put(service, image.name()));
+		DeployReport report = deploy.described();
+		DeployReport.Failure failure = report.failure();
+		boolean hasLogs = withLogs != null && withLogs == deploy.number();
+		return new Deployed(deploy.number(), Instant.ofEpochMilli(deploy.began()).toString(), deploy.by(), images,
+				deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null,
+				report.commit(), report.changes(), deploy.state() != Deploy.State.DONE,
+				(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
+				hasLogs ? report.logs() : null);
+	}
 
 }
