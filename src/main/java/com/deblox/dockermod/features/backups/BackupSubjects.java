@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,8 +58,13 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	 * among them, and neither is one in which a node runs.
 	 */
 	List<Found> projects() {
+		return projects((container) -> true);
+	}
+
+	private List<Found> projects(Predicate<ContainerEntry> filter) {
 		return this.containers.all()
 			.stream()
+			.filter(filter)
 			.map(ContainerEntry::project)
 			.filter((project) -> !project.isEmpty())
 			.distinct()
@@ -108,9 +114,8 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 	 */
 	@Nullable Found find(MoveOrder order) {
 		List<Found> found = !List.of(MoveOrder.PROJECT, "name").contains(order.kind()) ? List.of()
-				: projects().stream()
-					.filter((one) -> one.subject().name().equals(order.name())
-							&& (order.owner() == null || order.owner().equals(one.subject().owner())))
+				: projects((container) -> order.name().equals(container.labels().get(Labels.PROJECT))).stream()
+					.filter((one) -> order.owner() == null || order.owner().equals(one.subject().owner()))
 					.toList();
 		if (found.isEmpty() && !order.kind().equals(MoveOrder.PROJECT)) {
 			found = others(order.kind().equals(MoveOrder.VOLUME) ? MoveOrder.VOLUME : MoveOrder.CONTAINER,

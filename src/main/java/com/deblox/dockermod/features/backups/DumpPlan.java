@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostVolumes;
 import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.MountReport;
@@ -46,17 +47,31 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 					+ ", and no restore could load that dump: add the label " + Labels.LOAD);
 		}
 		checkEnded(container, command, self);
-		DatabasePaths paths = DatabasePaths.of(container, self.client().findImageOf(container),
-				Dump.commandOf(Labels.DUMP_REPLACES, container, self));
-		List<Replaced> replaced = paths.all().stream().map((path) -> locate(container, path, reports)).toList();
+		String label = Dump.commandOf(Labels.DUMP_REPLACES, container, self);
+		DatabasePaths paths = DatabasePaths.of(container, self.client().findImageOf(container), label);
+		List<Replaced> replaced = paths.all()
+			.stream()
+			.filter((path) -> !label.isEmpty() || hasFiles(container, path, self))
+			.map((path) -> locate(container, path, reports))
+			.toList();
 		return new DumpPlan(container, command, replaced,
 				(paths.postgres() != null) ? locate(container, paths.postgres(), reports).tree() : null,
 				new Dump(container.name(), load, replaced.stream().map(Replaced::tree).toList()));
 	}
 
+	/** A container can use a server's image only to dump the database of another. */
+	private static boolean hasFiles(ContainerDetails container, String path, DataHost self) {
+		String source = sourceOf(DatabasePaths.mountOf(container, path).orElseThrow());
+		return DiskSurvey.of(self, new DiskSurvey.Question(List.of(source), 0)).get(source).hasContent();
+	}
+
+	private static String sourceOf(MountPoint mount) {
+		return mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
+	}
+
 	private static Replaced locate(ContainerDetails container, String path, List<MountReport> reports) {
 		MountPoint mount = DatabasePaths.mountOf(container, path).orElseThrow();
-		String source = mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
+		String source = sourceOf(mount);
 		String rest = path.substring(mount.destination().length());
 		checkAlone(container, source + rest, reports);
 		String tree = reports.stream()

@@ -60,12 +60,14 @@ class CompleteBackupLabTests extends LabTests {
 							  unknown: {image: busybox, IDLE, volumes: [/d, 'more:/d/more'], labels: *dump}
 							  file: {image: busybox, IDLE, volumes: ['file:/d'], labels: {<<: *dump, dockermod.backup.replaces: /d/app.db}}
 							  nested: {image: nested, IDLE, volumes: ['nested:/d', './certs:/d/certs'], labels: *dump}
+							client: {image: nested, IDLE, labels: *dump}
 							volumes: {more: {}, file: {}, nested: {}}
 							""");
 			sh("unknown", "cd /d; touch attachment more/photo");
 			sh("file", "cd /d; echo SQLite format 3 >app.db; touch app.db-wal app.db-notes attachment");
 			sh("nested", "cd /d; mkdir -p 18/docker; touch 18/docker/table certs/key export");
-			dockermod(0, "backup", "wiki", "-o", tar());
+			assertThat(dockermod(0, "backup", "wiki", "-o", tar()).out()).contains("wiki-client-1, and all its files",
+					"wiki-nested-1 in place of volumes/wiki_nested/18/docker");
 			sh("nested", "rm /d/certs/key");
 			MoveLab.clear();
 			await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
