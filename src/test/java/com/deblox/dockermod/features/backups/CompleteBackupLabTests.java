@@ -175,8 +175,7 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	private static String sh(String service, String script) {
-		String name = "wiki-" + service + "-1";
-		return MoveLab.onDaemon(MoveLab.hostOf(name), "exec " + name + " sh -c", script);
+		return done(lab.docker("node1", "exec", "wiki-" + service + "-1", "sh", "-c", script)).strip();
 	}
 
 	private static Dockermod dockermod(int status, String... words) {
