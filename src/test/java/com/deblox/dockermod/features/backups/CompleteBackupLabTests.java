@@ -60,7 +60,7 @@ class CompleteBackupLabTests extends LabTests {
 							  unknown: {image: busybox, IDLE, volumes: [/d, 'more:/d/more'], labels: *dump}
 							  file: {image: busybox, IDLE, volumes: ['file:/d'], labels: {<<: *dump, dockermod.backup.replaces: /d/app.db}}
 							  nested: {image: nested, IDLE, volumes: ['nested:/d', './certs:/d/certs'], labels: *dump}
-							client: {image: nested, IDLE, labels: *dump}
+							  client: {image: nested, IDLE, labels: *dump}
 							volumes: {more: {}, file: {}, nested: {}}
 							""");
 			sh("unknown", "cd /d; touch attachment more/photo");
@@ -175,7 +175,7 @@ class CompleteBackupLabTests extends LabTests {
 	}
 
 	private static String sh(String service, String script) {
-		return done(lab.docker("node1", "exec", "wiki-" + service + "-1", "sh", "-c", script)).strip();
+		return done(lab.docker("node1", "exec", "wiki-" + service + "-1", "sh", "-c", script));
 	}
 
 	private static Dockermod dockermod(int status, String... words) {
