@@ -1,6 +1,5 @@
 package com.deblox.dockermod.cluster.membership;
 
-import java.io.Reader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

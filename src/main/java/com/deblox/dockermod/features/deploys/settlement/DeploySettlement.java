@@ -80,9 +80,7 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 		Set<NodeName> missing = new TreeSet<>();
 		List<ContainerSummary> rows = this.containers.listAlsoOn(hosts.stream(), deploy.project(), context,
 				missing::add);
-		// any other host can have a new container, if it was there when the rollout began
-		missing.removeIf((host) -> !hosts.contains(host)
-				&& (isDone || hosts.isEmpty() || journal.absent().contains(host.value())));
+		missing.removeIf((host) -> !hosts.contains(host) && (isDone || !mayHaveNewContainer(journal, host)));
 		EngineClient client = this.containers.client(context);
 		DeployRollback containers = new DeployRollback(journal, rows, client, this.lifecycle,
 				() -> this.containers.health(deploy.project(), Map.of(), context, progress),
@@ -107,6 +105,11 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 		missing.forEach((host) -> faults.add(host + ", which does not answer, and whose part follows when it is back"));
 		store(deploy, isOver ? null : rest(deploy, containers, hasFiles.get(), missing));
 		return new Outcome(isOver, faults);
+	}
+
+	/** Any host can have one, if it was there when the rollout began. */
+	private static boolean mayHaveNewContainer(Deploy.Journal journal, NodeName host) {
+		return !journal.replicas().isEmpty() && !journal.absent().contains(host.value());
 	}
 
 	private Retirement.Crash crashOf(Deploy.Journal journal, List<ContainerSummary> rows) {
