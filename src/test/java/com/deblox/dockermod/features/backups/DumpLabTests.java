@@ -97,12 +97,7 @@ class DumpLabTests extends LabTests {
 				.isEqualTo("report # own");
 			assertThat(sh("try-web-1", "nc -w 2 db 5432 </dev/null && echo $WORD $(cat /site.conf)"))
 				.isEqualTo("the-word first");
-			String own = sh("try-web-1", "hostname -i");
-			for (String address : List.of(own.replaceFirst("\\d+$", "1") + " 15432",
-					sh("books-db-1", "hostname -i") + " 5432", URI.create(node1.uri()).getHost() + " 15432")) {
-				assertThat(sh("try-web-1", "nc -w 1 " + address + " </dev/null 2>/dev/null; echo $?")).as(address)
-					.isEqualTo("1");
-			}
+			checkCopyIsIsolated();
 			assertThat(sh("books-db-1", "cat /tmp/log")).doesNotContain("ended", "abort", "error");
 			assertThat(dockermod(0, "projects").out()).containsPattern("books .* ago\n");
 			done(lab.docker("node1", "compose", "-p", "try", "down", "--volumes"));
@@ -115,6 +110,15 @@ class DumpLabTests extends LabTests {
 				.lines()
 				.filter((image) -> !before.contains(image) && !image.contains("<none>"))
 				.forEach((image) -> MoveLab.onDaemon("node1", "rmi", image));
+		}
+	}
+
+	private void checkCopyIsIsolated() {
+		String own = sh("try-web-1", "hostname -i");
+		for (String address : List.of(own.replaceFirst("\\d+$", "1") + " 15432",
+				sh("books-db-1", "hostname -i") + " 5432", URI.create(node1.uri()).getHost() + " 15432")) {
+			assertThat(sh("try-web-1", "nc -w 1 " + address + " </dev/null 2>/dev/null; echo $?")).as(address)
+				.isEqualTo("1");
 		}
 	}
 
