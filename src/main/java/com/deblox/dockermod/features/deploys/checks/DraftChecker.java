@@ -94,7 +94,6 @@ public final class DraftChecker {
 		Map<String, List<ContainerSummary>> existing = this.containers.list(project, context);
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		DeployPlan plan;
-		Set<String> rewritten;
 		try (Workspace workspace = new Workspace()) {
 			ModelLoader loader = loader(workspace, project, layout, context);
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
@@ -115,7 +114,7 @@ public final class DraftChecker {
 			Goal goal = this.planner.goal(project, request, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
 			Findings findings = new Findings();
-			rewritten = this.snapshots.check(project, request, model, findings);
+			Set<String> rewritten = this.snapshots.check(project, request, model, findings);
 			goal.outdated().addAll(rewritten);
 			// the settings that only the host has explain a difference
 			if (request.options().ofHost().isEmpty()) {
@@ -123,14 +122,14 @@ public final class DraftChecker {
 			}
 			plan = new DeployPlan(goal, existing, images, this.planner.plan(goal, existing, context), findings);
 			plan.findings().warnings().addAll(loader.warnings());
+			FolderChecks.checkWaitingMounts(plan, rewritten);
 
 		}
-		check(plan, rewritten, context);
+		check(plan, context);
 		return plan;
 	}
 
-	private void check(DeployPlan plan, Set<String> rewritten, RequestContext context)
-			throws IOException, InterruptedException {
+	private void check(DeployPlan plan, RequestContext context) throws IOException, InterruptedException {
 		ProjectId project = plan.project();
 		DeployRequest request = plan.request();
 		ProjectDraft draft = request.draft();
@@ -145,7 +144,7 @@ public final class DraftChecker {
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,
 				plan.findings());
 		new MissingData(this.files, project, plan).report(request, context);
-		new FolderChecks(this.files).report(plan, rewritten, context);
+		new FolderChecks(this.files).report(plan, context);
 		EnvReferences references = new EnvReferences(draft.files());
 		if (request.origin().isApply()) {
 			checkEnvFiles(references, request, plan.findings());

@@ -28,11 +28,8 @@ import tools.jackson.databind.JsonNode;
  */
 record FolderChecks(ProjectFiles files) {
 
-	/**
-	 * Adds its findings to those of a plan.
-	 * @param rewritten the services whose mounts a helper changes
-	 */
-	void report(DeployPlan plan, Set<String> rewritten, RequestContext context) {
+	/** Adds its findings to those of a plan. */
+	void report(DeployPlan plan, RequestContext context) {
 		DeployRequest request = plan.request();
 		Findings findings = plan.findings();
 		checkOutside(plan.project(), request, findings, context);
@@ -44,7 +41,7 @@ record FolderChecks(ProjectFiles files) {
 			findings.warnings().addAll(request.files().findings().warnings());
 			change.reportTexts(plan.project().node(), findings);
 			checkData(change, plan.model(), findings);
-			checkWaiting(plan, this.files.isHome(plan.project()) ? change.replacedTexts() : Map.of(), rewritten);
+			checkWaitingTexts(plan, this.files.isHome(plan.project()) ? change.replacedTexts() : Map.of());
 		}
 	}
 
@@ -144,22 +141,31 @@ record FolderChecks(ProjectFiles files) {
 
 	/**
 	 * Objects if the folder would get new files for a service that keeps its container.
+	 * @param rewritten the services whose mounts a helper changes
 	 */
-	private static void checkWaiting(DeployPlan plan, Map<String, String> replaced, Set<String> rewritten) {
-		for (DeployStep step : plan.steps().stream().filter((one) -> one.is(DeployStep.Action.WAIT)).toList()) {
-			String start = "The service " + step.service() + " must wait, and its old container would get the new ";
+	static void checkWaitingMounts(DeployPlan plan, Set<String> rewritten) {
+		for (DeployStep step : plan.waiting()) {
 			if (rewritten.contains(step.service()) && plan.request().origin().isRemote()) {
-				plan.findings()
-					.object(start + "mounted files: leave them as they were, or deploy when all hosts are back.");
+				objectToNew(plan, step, "mounted files: leave them as they were");
 			}
+		}
+	}
+
+	private static void checkWaitingTexts(DeployPlan plan, Map<String, String> replaced) {
+		for (DeployStep step : plan.waiting()) {
 			plan.model()
 				.versions(step.service(), replaced)
 				.keySet()
 				.stream()
 				.filter(replaced::containsKey)
-				.forEach((name) -> plan.findings()
-					.object(start + name + ": leave that file as it was, or deploy when all hosts are back."));
+				.forEach((name) -> objectToNew(plan, step, name + ": leave that file as it was"));
 		}
+	}
+
+	private static void objectToNew(DeployPlan plan, DeployStep step, String advice) {
+		plan.findings()
+			.object("The service " + step.service() + " must wait, and its old container would get the new " + advice
+					+ ", or deploy when all hosts are back.");
 	}
 
 }
