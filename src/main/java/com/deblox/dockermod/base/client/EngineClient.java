@@ -279,13 +279,13 @@ public record EngineClient(Engine engine, Supplier<RequestContext> contexts, Sup
 		post(DockerPath.of("containers", id, "update"), body);
 	}
 
-	/**
-	 * Removes a container, even a running one.
-	 * @param withVolumes whether to remove its anonymous volumes, too
-	 */
-	public void remove(String id, boolean withVolumes) {
-		DockerPath path = DockerPath.of("containers", id).with("force", 1);
-		executeIfFound("DELETE", withVolumes ? path.with("v", 1) : path);
+	/** Removes a container, even a running one. Its anonymous volumes stay. */
+	public void remove(String id) {
+		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1));
+	}
+
+	public void removeWithVolumes(String id) {
+		executeIfFound("DELETE", DockerPath.of("containers", id).with("force", 1).with("v", 1));
 	}
 
 	/**

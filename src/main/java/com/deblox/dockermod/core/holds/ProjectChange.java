@@ -23,7 +23,11 @@ public record ProjectChange(Kind kind, String id, String by, List<HoldScope> sco
 	}
 
 	public static ProjectChange of(Kind kind, RequestContext context, List<HoldScope> scopes) {
-		return new ProjectChange(kind, context.id().value(), context.caller().name(), scopes, false);
+		return of(kind, context.id().value(), context.caller().name(), scopes);
+	}
+
+	public static ProjectChange of(Kind kind, String id, String by, List<HoldScope> scopes) {
+		return new ProjectChange(kind, id, by, scopes, false);
 	}
 
 	public ProjectChange asReservation() {

@@ -206,7 +206,7 @@ public final class Retirement {
 
 	/** Removes a retired container. Its anonymous volumes stay for its successor. */
 	public void discard(String id) {
-		this.client.remove(id, false);
+		this.client.remove(id);
 	}
 
 	/**
@@ -231,6 +231,14 @@ public final class Retirement {
 	 * @param policy its restart policy, or {@code null} if the change leaves that alone
 	 */
 	public record Retiree(String id, String name, boolean runs, @Nullable JsonNode policy) {
+
+		/**
+		 * Describes a container that must run again, and still has its restart policy.
+		 */
+		public static Retiree running(String id, String name) {
+			return new Retiree(id, name, true, null);
+		}
+
 	}
 
 }

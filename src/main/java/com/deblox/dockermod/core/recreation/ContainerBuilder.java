@@ -144,7 +144,7 @@ public record ContainerBuilder(EngineClient client) {
 			return id;
 		}
 		catch (DaemonError ex) {
-			this.client.remove(id, true);
+			this.client.removeWithVolumes(id);
 			throw ex;
 		}
 	}

@@ -85,7 +85,7 @@ class BackupsController {
 		}
 		response.setHeader("Content-Disposition", "attachment");
 		response.setHeader("Cache-Control", "no-store");
-		StreamedResponse.send(request, response, archive, null, false);
+		StreamedResponse.send(request, response, archive);
 	}
 
 	private MergedBackup.Listener listener(MoveOrder order, boolean isConfirmedLater, RequestContext context,

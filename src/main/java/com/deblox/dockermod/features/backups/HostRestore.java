@@ -54,7 +54,7 @@ record HostRestore(BackupFilter.Services services) {
 		String work = this.services.toolContainers().begin();
 		try {
 			HelperContainer helper = HelperContainer.start(self, work, "restore",
-					List.of(new HelperContainer.Mount("", "", true)));
+					List.of(HelperContainer.Mount.writableRoot("")));
 			JsonNode saved = unpack(helper, tar, asked.folders());
 			ProjectCopy copy = (asked.copy() != null)
 					? ProjectCopy.of(saved, ProjectRestore.of(saved, self, this.services), asked, context) : null;

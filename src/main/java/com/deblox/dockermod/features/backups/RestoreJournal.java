@@ -70,7 +70,7 @@ record RestoreJournal(ProjectChange change, String request, List<String> volumes
 						+ String.join(", ", this.folders) + ", because " + reason
 						+ ". They can be incomplete: repeat the restore, which names those that differ."));
 		}
-		rows.stream().filter(this::isPlaceholder).forEach((row) -> self.client().remove(row.id(), false));
+		rows.stream().filter(this::isPlaceholder).forEach((row) -> self.client().remove(row.id()));
 		if (isLate && !created.isEmpty()) {
 			// a container that is gone again can have written to them
 			store.retire(store.withData(created), this.change.scopes().getFirst().name(), "");

@@ -117,8 +117,7 @@ final class StoppedContainers {
 			ContainerDetails container = host.client().find(id);
 			String name = (container != null) ? container.name() : id;
 			try {
-				boolean exists = retirement.resume(new Retirement.Retiree(id, name, true, null), false,
-						host.client()::start);
+				boolean exists = retirement.resume(Retirement.Retiree.running(id, name), false, host.client()::start);
 				started.add(id);
 				if (!exists) {
 					errors.accept("Somebody removed or replaced a container on " + host.name()

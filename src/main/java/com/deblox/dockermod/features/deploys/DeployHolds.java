@@ -109,12 +109,10 @@ final class DeployHolds {
 		Caller caller = context.caller();
 		String home = (this.places.homes(project.name(), caller).size() > 1) ? project.node() : HoldScope.ANYWHERE;
 		// the prefix keeps a client from naming the id of another kind of reservation
-		return new ProjectChange(kind, (turn != null) ? "turn-" + Sha256.hex(turn) : context.id().value(),
-				caller.name(),
+		return ProjectChange.of(kind, (turn != null) ? "turn-" + Sha256.hex(turn) : context.id().value(), caller.name(),
 				this.places.owners(project, caller)
 					.map((owner) -> HoldScope.project(owner, project.name(), home))
-					.toList(),
-				/* reservation= */ false);
+					.toList());
 	}
 
 	ProjectChange changeOf(Deploy deploy) {

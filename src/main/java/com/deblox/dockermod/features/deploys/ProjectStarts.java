@@ -136,8 +136,7 @@ public final class ProjectStarts {
 
 	private DeployRequest read(ProjectId project, Map<String, String> images, RequestContext context) {
 		OpenedProject opened = this.projects.open(project, List.of(), context);
-		return this.requests.apply(project, new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
-				/* recreate= */ false, /* accept= */ false), images, context);
+		return this.requests.apply(project, ProjectDraft.unchanged(opened), images, context);
 	}
 
 }

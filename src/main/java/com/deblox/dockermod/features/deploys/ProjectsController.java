@@ -19,7 +19,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -65,9 +64,7 @@ class ProjectsController {
 	@PostMapping("/cluster/projects/{name}/check")
 	void check(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_APPLY, null, null,
-				request.getInputStream()), response);
+		preview(name, node, ComposeVerb.PREVIEW_APPLY, null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/up")
@@ -82,10 +79,8 @@ class ProjectsController {
 			@RequestParam(defaultValue = "0") int wait, @RequestParam(defaultValue = "false") boolean rollback,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		ObservedRequests.onlyReads(request);
-		StreamedResponse.send(request, response,
-				this.projects.awaitTurn(target(name, node, request),
-						rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)),
-				null, /* endless= */ true);
+		StreamedResponse.sendEndless(request, response, this.projects.awaitTurn(target(name, node, request),
+				rollback ? ProjectChange.Kind.ROLLBACK : ProjectChange.Kind.DEPLOY, Duration.ofSeconds(wait)));
 	}
 
 	@PostMapping("/cluster/projects/{name}/deploy")
@@ -98,9 +93,7 @@ class ProjectsController {
 	@PostMapping("/cluster/projects/{name}/deploy/preview")
 	void previewDeploy(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_DEPLOY, null, null,
-				request.getInputStream()), response);
+		preview(name, node, ComposeVerb.PREVIEW_DEPLOY, null, request, response);
 	}
 
 	@PostMapping("/cluster/projects/{name}/rollback")
@@ -114,9 +107,7 @@ class ProjectsController {
 	void previewRollback(@PathVariable String name, @RequestParam(required = false) @Nullable String node,
 			@RequestParam(required = false) @Nullable Long to, HttpServletRequest request, HttpServletResponse response)
 			throws IOException {
-		ObservedRequests.onlyReads(request);
-		write(this.projects.send(target(name, node, request), ComposeVerb.PREVIEW_ROLLBACK, to, null,
-				request.getInputStream()), response);
+		preview(name, node, ComposeVerb.PREVIEW_ROLLBACK, to, request, response);
 	}
 
 	@GetMapping("/cluster/projects/{name}/deploys")
@@ -149,10 +140,15 @@ class ProjectsController {
 		follow(target(name, node, request), ComposeVerb.PROGRESS, null, null, request, response);
 	}
 
+	private void preview(String name, @Nullable String node, ComposeVerb verb, @Nullable Long to,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		ObservedRequests.onlyReads(request);
+		write(this.projects.send(target(name, node, request), verb, to, null, request.getInputStream()), response);
+	}
+
 	private void follow(Projects.Target target, ComposeVerb verb, @Nullable Long to, @Nullable String turn,
 			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
-		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()),
-				null, /* endless= */ false);
+		StreamedResponse.send(request, response, this.projects.send(target, verb, to, turn, request.getInputStream()));
 	}
 
 	private Projects.Target target(String name, @Nullable String node, HttpServletRequest request) {

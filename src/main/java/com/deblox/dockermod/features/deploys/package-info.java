@@ -1,8 +1,10 @@
 /**
  * Deploys compose projects, rolls them back, and removes them. Start with
  * {@code DeploySequence}, which has the phases, and rolls back if one of them fails.
- * {@code plan.ComposePlan} decides whether a service is replaced, and
- * {@code projectfiles.FolderPlan} whether a file is overwritten.
+ * {@code plan.DeployPlanner} decides whether a service is replaced: to what
+ * {@code plan.ComposePlan} finds in settings and images, it adds changed files and
+ * networks. {@code FolderPlan}, in the feature {@code projectfiles}, decides whether a
+ * file is overwritten.
  * <p>
  * Each folder uses only those before it: extensions, runs, history, containers, request,
  * plan, files, checks, journal, rollout, settlement. This package joins them, and holds

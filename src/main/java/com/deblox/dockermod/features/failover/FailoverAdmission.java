@@ -81,7 +81,7 @@ record FailoverAdmission(LocalCopies local, GuardedCopies guarded, WitnessSelect
 	void confirm(String id) {
 		ContainerDetails container = this.local.client().find(id);
 		if (container != null && this.local.labelOf(container) == null) {
-			this.local.client().remove(id, true);
+			this.local.client().removeWithVolumes(id);
 			throw PortabilityCheck.refusal(
 					this.local.self() + " has no record of its create, and cannot read its image",
 					"let an administrator run 'dockermod doctor', or pull the image again");

@@ -60,7 +60,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 		String reason = order.reason() + lostSettings(id, spec);
 		if (!reason.equals(order.reason())) {
 			// the reason is part of a label, which only a new container can get
-			this.local.client().remove(id, false);
+			this.local.client().remove(id);
 			label = next(old, spec, order, reason);
 			label.write(spec);
 			id = builder.create(old.name(), record);
@@ -83,7 +83,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			return lost.isEmpty() ? "" : ". The Docker engine of " + this.local.self() + " has dropped its " + lost;
 		}
 		catch (RuntimeException ex) {
-			client.remove(id, false);
+			client.remove(id);
 			throw ex;
 		}
 	}
@@ -187,7 +187,7 @@ record Takeover(LocalCopies local, GuardedCopies guarded, WitnessSelector witnes
 			return container;
 		}
 		catch (RuntimeException ex) {
-			client.remove(id, false);
+			client.remove(id);
 			throw ex;
 		}
 	}

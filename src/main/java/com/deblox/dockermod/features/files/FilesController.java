@@ -79,7 +79,7 @@ class FilesController {
 			}
 		}
 		else {
-			StreamedResponse.send(request, response, content, null, false);
+			StreamedResponse.send(request, response, content);
 		}
 	}
 

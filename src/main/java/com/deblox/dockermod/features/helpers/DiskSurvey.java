@@ -33,7 +33,7 @@ public record DiskSurvey(long freeBytes, Map<String, Entry> entries) {
 	/**
 	 * The helper measures free space in a new volume, as volumes can have their own disk.
 	 */
-	private static final HelperContainer.Mount NEW_VOLUME = new HelperContainer.Mount("", "", true);
+	private static final HelperContainer.Mount NEW_VOLUME = HelperContainer.Mount.writableRoot("");
 
 	private static final int KIB = 1024;
 

@@ -161,7 +161,7 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 
 	@Override
 	public void close() {
-		this.host.client().remove(this.name, true);
+		this.host.client().removeWithVolumes(this.name);
 	}
 
 	/**
@@ -174,6 +174,10 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 	 * that is missing
 	 */
 	public record Mount(String source, String tree, boolean isWritable) {
+
+		public static Mount writableRoot(String source) {
+			return new Mount(source, "", true);
+		}
 
 		private void addTo(ObjectNode hostConfig) {
 			String target = UnixPaths.clean(ROOT + "/" + this.tree);

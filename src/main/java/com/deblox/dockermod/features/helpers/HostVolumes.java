@@ -139,7 +139,7 @@ public record HostVolumes(DataHost host, String work) {
 		}
 		closeFolders();
 		return HelperContainer.startAsHostRoot(this.host, this.work, "volumes",
-				List.of(new HelperContainer.Mount(path.substring(0, path.length() - end.length()), "", true)));
+				List.of(HelperContainer.Mount.writableRoot(path.substring(0, path.length() - end.length()))));
 	}
 
 	/** Removes that helper, which also ends a command that still runs in it. */

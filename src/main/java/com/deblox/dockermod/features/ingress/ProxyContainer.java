@@ -288,7 +288,7 @@ final class ProxyContainer {
 		ContainerDetails container = find(name);
 		if (container != null) {
 			this.daemon.stop(container);
-			this.daemon.remove(container.id(), true);
+			this.daemon.removeWithVolumes(container.id());
 		}
 	}
 

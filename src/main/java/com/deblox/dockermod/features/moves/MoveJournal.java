@@ -121,7 +121,7 @@ record MoveJournal(String request, Subject subject, String target, List<Member> 
 	}
 
 	void remove(DataHost source, Phase phase) {
-		source.client().remove(name(phase), false);
+		source.client().remove(name(phase));
 	}
 
 	String name(Phase phase) {

@@ -168,7 +168,7 @@ record TargetCopy(DataHost host, MoveJournal journal) {
 		else {
 			eraseFolders(others);
 		}
-		Concurrently.forEach(containers, (row) -> this.host.client().remove(row.id(), false));
+		Concurrently.forEach(containers, (row) -> this.host.client().remove(row.id()));
 		removeHelpers();
 		volumes.forEach((volume) -> this.host.delete("volumes", volume.name()));
 		SourceCopy.removeNetworks(this.host, this.journal.places().newNetworks());

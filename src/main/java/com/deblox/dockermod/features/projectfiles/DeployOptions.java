@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -126,8 +127,7 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 			return (text.equals(stored.get(name)) && (had.mode() | GROUP_WRITES) == (mode.mode() | GROUP_WRITES)) ? had
 					: mode;
 		});
-		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, kept, this.outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies, this.inodes);
+		return copy((next) -> next.modes = kept);
 	}
 
 	/**
@@ -138,13 +138,17 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 		Map<String, String> digests = new TreeMap<>(this.unsent);
 		digests.replaceAll((path, digest) -> "");
 		digests.putAll(seen.unsent);
-		return new DeployOptions(composeFiles, this.envFiles, this.profiles, this.variables, this.modes, this.outside,
-				home, digests, ofHost, this.ownFolder, this.snapshots, this.proxies, seen.inodes);
+		return copy((next) -> {
+			next.composeFiles = composeFiles;
+			next.home = home;
+			next.unsent = digests;
+			next.ofHost = ofHost;
+			next.inodes = seen.inodes;
+		});
 	}
 
 	public DeployOptions inOwnFolder() {
-		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
-				this.outside, this.home, this.unsent, this.ofHost, true, this.snapshots, this.proxies, this.inodes);
+		return copy((next) -> next.ownFolder = true);
 	}
 
 	public boolean cameFromOwnFolder() {
@@ -152,14 +156,19 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 	}
 
 	public DeployOptions withOutside(Map<String, String> outside) {
-		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes, outside,
-				this.home, this.unsent, this.ofHost, this.ownFolder, this.snapshots, this.proxies, this.inodes);
+		return copy((next) -> next.outside = outside);
 	}
 
 	public DeployOptions withSnapshots(Map<String, String> snapshots) {
-		return new DeployOptions(this.composeFiles, this.envFiles, this.profiles, this.variables, this.modes,
-				this.outside, this.home, this.unsent, this.ofHost, this.ownFolder, snapshots, this.proxies,
-				this.inodes);
+		return copy((next) -> next.snapshots = snapshots);
+	}
+
+	private DeployOptions copy(Consumer<Copy> change) {
+		Copy next = new Copy();
+		change.accept(next);
+		return new DeployOptions(next.composeFiles, this.envFiles, this.profiles, this.variables, next.modes,
+				next.outside, next.home, next.unsent, next.ofHost, next.ownFolder, next.snapshots, this.proxies,
+				next.inodes);
 	}
 
 	/** Returns the snapshots by their paths in the project. */
@@ -205,6 +214,29 @@ public record DeployOptions(List<String> composeFiles, List<String> envFiles, Li
 	 * @param group its gid
 	 */
 	public record Mode(long mode, @Nullable Long user, @Nullable Long group) {
+
+	}
+
+	/** The options that a node changes. */
+	private final class Copy {
+
+		private List<String> composeFiles = composeFiles();
+
+		private Map<String, Mode> modes = modes();
+
+		private Map<String, String> outside = outside();
+
+		private String home = home();
+
+		private Map<String, String> unsent = unsent();
+
+		private List<String> ofHost = ofHost();
+
+		private @Nullable Boolean ownFolder = ownFolder();
+
+		private Map<String, String> snapshots = snapshots();
+
+		private Map<String, String> inodes = inodes();
 
 	}
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -75,7 +76,7 @@ public final class EnvReferences {
 
 	/** Uses no recursion, because a chain of aliases can be deeper than the stack. */
 	private void visit(String file, Node document) {
-		Deque<Value> waiting = new ArrayDeque<>(List.of(new Value(document, false)));
+		Deque<Value> waiting = new ArrayDeque<>(List.of(Value.root(document)));
 		while (!waiting.isEmpty()) {
 			Value value = waiting.pop();
 			if (value.node() instanceof ScalarNode scalar) {
@@ -140,9 +141,13 @@ public final class EnvReferences {
 
 	/** Whether the files for the variables of the compose files set one. */
 	public boolean isInEnvFile(String variable, ProjectLayout layout) {
+		return assignments(layout).anyMatch(variable::equals);
+	}
+
+	private Stream<String> assignments(ProjectLayout layout) {
 		return envTexts(layout).stream()
 			.flatMap((text) -> ASSIGNMENT.matcher(text).results())
-			.anyMatch((found) -> found.group(1).equals(variable));
+			.map((found) -> found.group(1));
 	}
 
 	/**
@@ -167,13 +172,16 @@ public final class EnvReferences {
 		unset.removeAll(Set.of("PWD", "COMPOSE_PROJECT_NAME"));
 		DeployOptions options = DeployOptions.of(this.files);
 		unset.removeAll(options.variables().keySet());
-		for (String text : envTexts(layout)) {
-			ASSIGNMENT.matcher(text).results().forEach((found) -> unset.remove(found.group(1)));
-		}
+		assignments(layout).forEach(unset::remove);
 		return unset;
 	}
 
 	private record Value(Node node, boolean isEnvFile) {
+
+		static Value root(Node document) {
+			return new Value(document, false);
+		}
+
 	}
 
 }

@@ -180,10 +180,20 @@ record FolderPlan(NavigableMap<String, TreeFile> wanted, Set<String> dropped, Ma
 		return entries;
 	}
 
-	/** What becomes of a path. Only the first three change it. */
+	/** What becomes of a path. */
 	enum Verdict {
 
-		CHANGE, OVERWRITE, REMOVE, STAYS, BEHIND_LINK, NEWER, SKIP, SAME;
+		/** Written or removed without a question: no user's content is lost. */
+		CHANGE,
+
+		/** A user's content is replaced or removed, if the client accepts that. */
+		OVERWRITE, REMOVE,
+
+		/** Left as the host has it, with an objection or a warning. */
+		STAYS, BEHIND_LINK, NEWER,
+
+		/** Left as the host has it, as the client expects. */
+		SKIP, SAME;
 
 		boolean writes() {
 			return this == CHANGE || this == OVERWRITE || this == REMOVE;

@@ -137,8 +137,7 @@ public record HostTree(HelperContainer helper) {
 	public record Opener(DataHosts hosts, ToolContainers tools) {
 
 		public <T> T use(String folder, Function<HostTree, T> work) {
-			List<HelperContainer.Mount> mounts = List
-				.of(new HelperContainer.Mount(folder, "", /* isWritable= */ true));
+			List<HelperContainer.Mount> mounts = List.of(HelperContainer.Mount.writableRoot(folder));
 			try {
 				return this.tools.use((id) -> work.apply(new HostTree(HelperContainer
 					.startAsHostRoot(this.hosts.self(RequestContext.ofNode()), id, "folder", mounts))));

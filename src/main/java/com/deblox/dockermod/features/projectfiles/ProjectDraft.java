@@ -57,6 +57,12 @@ public record ProjectDraft(Map<String, String> files, Map<String, String> versio
 				/* recreate= */ true, /* accept= */ true);
 	}
 
+	/** Returns a draft of opened files that forces nothing. */
+	public static ProjectDraft unchanged(OpenedProject opened) {
+		return new ProjectDraft(opened.files(), opened.versions(), opened.onHost(),
+				/* recreate= */ false, /* accept= */ false);
+	}
+
 	/** Parses a body that may have only some fields. */
 	public static JsonNode parse(byte @Nullable [] body, List<String> fields) {
 		JsonNode json;

@@ -47,10 +47,10 @@ public record StoredProject(ProjectId project, ProjectLayout layout, Map<String,
 	}
 
 	StoredProject withMounted(Collection<MountedFile> mounted) {
-		List<Mounted> all = mounted.stream()
-			.map((file) -> file.text().equals(this.files.get(file.name())) ? new Mounted(file.withText(""), true)
-					: new Mounted(file, false))
-			.toList();
+		List<Mounted> all = mounted.stream().map((file) -> {
+			boolean isCurrent = file.text().equals(this.files.get(file.name()));
+			return new Mounted(isCurrent ? file.withText("") : file, isCurrent);
+		}).toList();
 		return new StoredProject(this.project, this.layout, this.files, this.changed, this.by, this.previous,
 				all.isEmpty() ? null : all, this.inFolder);
 	}

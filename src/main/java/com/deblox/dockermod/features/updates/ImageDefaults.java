@@ -44,7 +44,7 @@ final class ImageDefaults {
 			return new ImageDetails(sample.json());
 		}
 		finally {
-			client.remove(id, true);
+			client.removeWithVolumes(id);
 		}
 	}
 

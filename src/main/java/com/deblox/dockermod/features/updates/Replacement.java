@@ -103,7 +103,7 @@ final class Replacement {
 			return new Recreation.Pair(id, record);
 		}
 		catch (RuntimeException ex) {
-			this.client.remove(id, true);
+			this.client.removeWithVolumes(id);
 			throw ex;
 		}
 	}

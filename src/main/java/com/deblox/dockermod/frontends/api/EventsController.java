@@ -59,7 +59,7 @@ class EventsController {
 			return;
 		}
 		SseStream stream = new SseStream();
-		StreamedResponse.send(request, response, follow(stream, filter, emptyToNull(lastEventId)), null, true);
+		StreamedResponse.sendEndless(request, response, follow(stream, filter, emptyToNull(lastEventId)));
 	}
 
 	private EngineResponse follow(SseStream stream, EventFilter filter, @Nullable String lastEventId) {

@@ -29,6 +29,18 @@ public final class StreamedResponse {
 	private StreamedResponse() {
 	}
 
+	/** Sends a stream without an end of its own, so that a shutdown may end it. */
+	public static void sendEndless(HttpServletRequest request, HttpServletResponse response, EngineResponse answer)
+			throws IOException, ServletException {
+		send(request, response, answer, null, true);
+	}
+
+	/** Sends a stream that ends by itself. */
+	public static void send(HttpServletRequest request, HttpServletResponse response, EngineResponse answer)
+			throws IOException, ServletException {
+		send(request, response, answer, null, false);
+	}
+
 	/**
 	 * Sends a response as a stream, and returns at once. To Tomcat this is an upgrade,
 	 * even if the client sees plain HTTP: see {@link Relay}.

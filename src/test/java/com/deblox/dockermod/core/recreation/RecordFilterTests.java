@@ -97,7 +97,7 @@ class RecordFilterTests {
 	@Test
 	void sweepRemovesOnlyTheRecordsOfRemovedContainers() throws IOException {
 		CreateRecords records = open(OLD_SECRET);
-		containers(records).remove(create(records, "A=1"), false);
+		containers(records).remove(create(records, "A=1"));
 		String id = create(records, "A=2");
 		try (RecordMaintenance maintenance = new RecordMaintenance(records, this.daemon)) {
 			maintenance.sweep();

@@ -67,11 +67,11 @@ final class MissingFiles {
 			service.path("volumes")
 				.valueStream()
 				.filter((mount) -> mount.path("type").asString("").equals("bind"))
-				.forEach((mount) -> add(name, mount.path("source"), false, uses));
+				.forEach((mount) -> add(name, mount.path("source"), Expected.FILE_OR_FOLDER, uses));
 			for (String section : List.of("configs", "secrets")) {
 				service.path(section)
 					.forEach((use) -> add(name, this.model.entry(section, use.path("source").asString("")).path("file"),
-							true, uses));
+							Expected.FILE, uses));
 			}
 		});
 		Set<String> found = uses.isEmpty() ? Set.of()
@@ -81,7 +81,7 @@ final class MissingFiles {
 			.forEach((use) -> findings.objectOrWarn(!use.isMounted(), describe(use)));
 	}
 
-	private void add(String service, JsonNode source, boolean isFile, List<Use> uses) {
+	private void add(String service, JsonNode source, Expected expected, List<Use> uses) {
 		String path = ComposeModel.text(source);
 		String folder = this.model.folder() + "/";
 		if (!path.startsWith(folder)) {
@@ -92,7 +92,7 @@ final class MissingFiles {
 		DeployOptions options = DeployOptions.of(this.files);
 		boolean isKnown = this.files.containsKey(name) || options.snapshots().containsKey(name)
 				|| (isMounted && this.layout.hasFilesOnHost());
-		if (!isKnown && (isFile
+		if (!isKnown && (expected == Expected.FILE
 				|| (options.isInSnapshot(name) && !this.layout.hasFilesOnHost() && !this.model.mayWrite(name))
 				|| name.contains("\\") || FILE.matcher(path).matches() || !similar(name).isEmpty())) {
 			uses.add(new Use(service, name, isMounted));
@@ -126,6 +126,12 @@ final class MissingFiles {
 		return mounts + "./" + use.file()
 				+ ", which is not in the project, so it gets an empty folder or does not start: "
 				+ (similar.isEmpty() ? "add the file." : "add the file, or write ./" + similar + " instead.");
+	}
+
+	private enum Expected {
+
+		FILE, FILE_OR_FOLDER
+
 	}
 
 	private record Use(String service, String file, boolean isMounted) {

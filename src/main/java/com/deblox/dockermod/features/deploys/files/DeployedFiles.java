@@ -151,8 +151,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		if (journal.files() == null && journal.node() != null) {
 			return true;
 		}
-		Deploy.FormerFiles former = Objects.requireNonNullElse(journal.files(),
-				new Deploy.FormerFiles(/* applied= */ true, null, Map.of()));
+		Deploy.FormerFiles former = Objects.requireNonNullElse(journal.files(), Deploy.FormerFiles.UNKNOWN);
 		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
 			this.store.revert(deploy.project(), deploy.files(), former.stored());
 		}

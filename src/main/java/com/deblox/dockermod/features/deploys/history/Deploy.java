@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.Caller;
@@ -56,13 +57,14 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	/** Returns a deploy that has just started. */
 	public static Deploy running(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
 			ProjectLayout layout) {
-		return new Deploy(project, number, State.RUNNING, 0, began, by, rollbackTo, layout, Map.of(), Map.of(),
-				Map.of(), Map.of(), List.of(), null, null);
+		return new Builder().build(project, number, began, by, rollbackTo, layout);
 	}
 
 	public Deploy withFiles(Map<String, String> files, Map<String, Map<String, String>> versions) {
-		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, files, this.images, versions, this.overlapping, this.waiting, this.journal, this.report);
+		return copy((next) -> {
+			next.files = files;
+			next.versions = versions;
+		});
 	}
 
 	@Override
@@ -73,14 +75,17 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	/** Returns this deploy as done. From then on, a recovery keeps the new containers. */
 	public Deploy succeeded(Map<String, Image> images, Map<String, String> overlapping, List<String> waiting,
 			Map<String, Map<String, String>> versions) {
-		return new Deploy(this.project, this.number, State.DONE, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, images, versions, overlapping, waiting, this.journal, this.report);
+		return copy((next) -> {
+			next.state = State.DONE;
+			next.images = images;
+			next.overlapping = overlapping;
+			next.waiting = waiting;
+			next.versions = versions;
+		});
 	}
 
 	public Deploy with(@Nullable Journal journal) {
-		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, journal,
-				this.report);
+		return copy((next) -> next.journal = journal);
 	}
 
 	/** Returns the node that has run this deploy, while it has a journal. */
@@ -103,8 +108,10 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	}
 
 	private Deploy withoutContent(String by, @Nullable Long rollbackTo) {
-		return new Deploy(this.project, this.number, State.FORGOTTEN, this.changed, this.began, by, rollbackTo,
-				this.layout, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), null, null);
+		return running(this.project, this.number, this.began, by, rollbackTo, this.layout).copy((next) -> {
+			next.state = State.FORGOTTEN;
+			next.changed = this.changed;
+		});
 	}
 
 	/** Keeps only the report. To an older node, such a deploy is forgotten. */
@@ -125,14 +132,30 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	}
 
 	public Deploy withReport(DeployReport report) {
-		return new Deploy(this.project, this.number, this.state, this.changed, this.began, this.by, this.rollbackTo,
-				this.layout, this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal,
-				report);
+		return copy((next) -> next.report = report);
 	}
 
 	Deploy at(ProjectId project, long changed) {
-		return new Deploy(project, this.number, this.state, changed, this.began, this.by, this.rollbackTo, this.layout,
-				this.files, this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report);
+		return copy(project, (next) -> next.changed = changed);
+	}
+
+	private Deploy copy(Consumer<Builder> change) {
+		return copy(this.project, change);
+	}
+
+	private Deploy copy(ProjectId project, Consumer<Builder> change) {
+		Builder next = new Builder();
+		next.state = this.state;
+		next.changed = this.changed;
+		next.files = this.files;
+		next.images = this.images;
+		next.versions = this.versions;
+		next.overlapping = this.overlapping;
+		next.waiting = this.waiting;
+		next.journal = this.journal;
+		next.report = this.report;
+		change.accept(next);
+		return next.build(project, this.number, this.began, this.by, this.rollbackTo, this.layout);
 	}
 
 	/** Leaves out the files, which can hold secrets. */
@@ -238,6 +261,9 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 */
 	public record FormerFiles(boolean applied, @Nullable StoredProject stored, Map<String, String> onHost) {
 
+		/** Stands in for the entry that the journal of an older node lacks. */
+		public static final FormerFiles UNKNOWN = new FormerFiles(true, null, Map.of());
+
 		/** Leaves out the texts, which can hold secrets. */
 		@Override
 		public String toString() {
@@ -266,6 +292,35 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 
 		public Replica settled() {
 			return new Replica(this.name, this.node, false, this.policy, this.overlaps);
+		}
+
+	}
+
+	/** The fields that change during a deploy, as they are at its start. */
+	private static final class Builder {
+
+		private State state = State.RUNNING;
+
+		private long changed;
+
+		private Map<String, String> files = Map.of();
+
+		private Map<String, Image> images = Map.of();
+
+		private Map<String, Map<String, String>> versions = Map.of();
+
+		private Map<String, String> overlapping = Map.of();
+
+		private List<String> waiting = List.of();
+
+		private @Nullable Journal journal;
+
+		private @Nullable DeployReport report;
+
+		Deploy build(ProjectId project, long number, long began, String by, @Nullable Long rollbackTo,
+				ProjectLayout layout) {
+			return new Deploy(project, number, this.state, this.changed, began, by, rollbackTo, layout, this.files,
+					this.images, this.versions, this.overlapping, this.waiting, this.journal, this.report);
 		}
 
 	}

@@ -106,10 +106,10 @@ public final class ComposePlan {
 		this.model.services()
 			.forEach((name, service) -> steps
 				.add(new DeployStep(name, action(name, ComposeModel.replicas(service), changed),
-						ComposeModel.text(service.path("image")), ComposeModel.replicas(service), null, null)));
+						ComposeModel.text(service.path("image")), ComposeModel.replicas(service))));
 		this.containers.forEach((name, listed) -> {
 			if (!this.model.services().containsKey(name) && !this.model.keeps(name)) {
-				steps.add(new DeployStep(name, Action.REMOVE, listed.getFirst().imageName(), 0, null, null));
+				steps.add(new DeployStep(name, Action.REMOVE, listed.getFirst().imageName(), 0));
 			}
 		});
 		return steps;

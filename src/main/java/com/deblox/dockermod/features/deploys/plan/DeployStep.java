@@ -23,9 +23,8 @@ public record DeployStep(String service, Action action, String image, long conta
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason,
 		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> changes, @JsonIgnore boolean limited) {
 
-	DeployStep(String service, Action action, String image, long containers, @Nullable Order order,
-			@Nullable String reason) {
-		this(service, action, image, containers, order, reason, List.of(), false);
+	DeployStep(String service, Action action, String image, long containers) {
+		this(service, action, image, containers, null, null, List.of(), false);
 	}
 
 	DeployStep because(List<String> changes) {

@@ -37,7 +37,11 @@ public record Obstacle(String reason, String remedy) {
 	 */
 	public static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas,
 			boolean shares) {
-		Optional<Obstacle> found = findFinal(service, shares);
+		return shares ? ofSharing() : find(service, image, replicas);
+	}
+
+	private static Optional<Obstacle> find(JsonNode service, ImageDetails image, List<ContainerSummary> replicas) {
+		Optional<Obstacle> found = findFinal(service);
 		DeployStep.Order order = UpdateConfig.of(service).order();
 		if (found.isPresent() || order == DeployStep.Order.START_FIRST) {
 			return found;
@@ -48,17 +52,21 @@ public record Obstacle(String reason, String remedy) {
 
 	/** Finds the first obstacle of a service that has no containers yet. */
 	public static Optional<Obstacle> findOfNew(JsonNode service, ImageDetails image) {
-		return find(service, image, List.of(), /* shares= */ false);
+		return find(service, image, List.of());
+	}
+
+	private static Optional<Obstacle> ofSharing() {
+		return of("it shares a namespace or its volumes with another service", "connect them through a network");
 	}
 
 	/**
 	 * Finds an obstacle that {@code update_config} cannot override, because Docker could
 	 * not run both replicas.
 	 */
-	private static Optional<Obstacle> findFinal(JsonNode service, boolean shares) {
-		if (shares || Stream.of("network_mode", "pid", "ipc")
+	private static Optional<Obstacle> findFinal(JsonNode service) {
+		if (Stream.of("network_mode", "pid", "ipc")
 			.anyMatch((key) -> service.path(key).asString("").startsWith("container:"))) {
-			return of("it shares a namespace or its volumes with another service", "connect them through a network");
+			return ofSharing();
 		}
 		if (service.path("networks")
 			.valueStream()

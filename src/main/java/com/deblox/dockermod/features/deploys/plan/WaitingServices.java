@@ -56,7 +56,7 @@ public record WaitingServices(ProjectId project, boolean hasHome, List<LostRepli
 			.toList();
 		for (LostReplicas.Replica replica : this.lost) {
 			DeployStep step = steps.getOrDefault(replica.service(),
-					new DeployStep(replica.service(), Action.REMOVE, "", 0, null, null));
+					new DeployStep(replica.service(), Action.REMOVE, "", 0));
 			String reason = (replica.obstacle() != null || step.containers() > 0) ? replica.obstacle() : replica.name()
 					+ " cannot be removed, because its host is unavailable. Deploy again when it is back";
 			if (reason != null && !model.keeps(replica.service())) {

@@ -33,9 +33,6 @@ import com.deblox.dockermod.features.deploys.runs.RunOutput;
 public record DeployEndings(DeploySettlement settlement, DeployHistory history, DeployedFiles files,
 		DeployImages images, ProjectContainers containers) {
 
-	private static final DeploySettlement.Outcome NOTHING_TO_SETTLE = new DeploySettlement.Outcome(
-			/* isOver= */ true, List.of());
-
 	/** Tries to end the interrupted deploys of a project before its next one. */
 	public void settleEarlier(DeployCall call, RunOutput progress) {
 		this.settlement.settleEarlier(call.project(), call.context(), progress);
@@ -73,7 +70,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 	/** Removes the old containers, and what the history no longer needs. */
 	public void cleanUp(DeployRun run, Deploy done) {
 		DeploySettlement.Outcome outcome = (done.journal() != null)
-				? this.settlement.settle(done, run.context(), run.progress()) : NOTHING_TO_SETTLE;
+				? this.settlement.settle(done, run.context(), run.progress()) : DeploySettlement.Outcome.OVER;
 		this.settlement.settleEarlier(run.project(), run.context(), run.progress());
 		List<String> faults = new ArrayList<>(outcome.faults());
 		faults.addAll(repeatFailedReload(run, done));

@@ -195,8 +195,7 @@ final class DeployRollback {
 					});
 					this.retirement.resume(
 							new Retirement.Retiree(one.id(), replica.name(), replica.runs(), replica.policy()),
-							replica.overlaps(),
-							(id) -> start(one, replica.name(), serving.stream().anyMatch(ContainerDetails::isWell)));
+							replica.overlaps(), (id) -> start(one, replica.name(), serving));
 					started.add(one);
 				}));
 		if (!hasFiles || (!serving.isEmpty() && started.size() < old.size())) {
@@ -227,14 +226,13 @@ final class DeployRollback {
 				this.unwell.add(one.name() + ", which has ended meanwhile");
 				return;
 			}
-			this.retirement.resume(
-					new Retirement.Retiree(one.id(), one.name(), /* runs= */ true, null),
-					findByName(one).orElseThrow().overlaps(),
-					(id) -> start(one, one.name(), /* mustBeWell= */ false));
+			this.retirement.resume(Retirement.Retiree.running(one.id(), one.name()),
+					findByName(one).orElseThrow().overlaps(), (id) -> start(one, one.name(), List.of()));
 		}
 	}
 
-	private void start(ContainerDetails old, String name, boolean mustBeWell) {
+	private void start(ContainerDetails old, String name, List<ContainerDetails> serving) {
+		boolean mustBeWell = serving.stream().anyMatch(ContainerDetails::isWell);
 		this.progress.print(name, "Starting the old one");
 		this.retirement.restart(old, this.lifecycle.traffic());
 		try {
@@ -275,7 +273,7 @@ final class DeployRollback {
 			.withoutReplicas(created.stream().filter(ContainerDetails::isWell).toList(),
 					() -> Concurrently.forEach(created, (one) -> attempt(one.name(), () -> {
 						this.retirement.retire(one.id());
-						this.client.remove(one.id(), /* withVolumes= */ true);
+						this.client.removeWithVolumes(one.id());
 						this.removed.add(one.id());
 						this.progress.print(one.name(), "Removed the new one");
 					})));

@@ -69,7 +69,7 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 			return attempt(deploy, Objects.requireNonNull(deploy.journal()).context(request.id()), progress, occasion);
 		}
 		catch (DaemonError | EngineException ex) {
-			return new Outcome(/* isOver= */ false, List.of(deploy.project().name() + ": " + ex.getMessage()));
+			return Outcome.unfinished(deploy.project().name() + ": " + ex.getMessage());
 		}
 	}
 
@@ -187,6 +187,13 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 	 * @param faults what is not as it should be. Each one can follow "because of"
 	 */
 	public record Outcome(boolean isOver, List<String> faults) {
+
+		static final Outcome OVER = new Outcome(true, List.of());
+
+		static Outcome unfinished(String fault) {
+			return new Outcome(false, List.of(fault));
+		}
+
 	}
 
 }

@@ -35,11 +35,11 @@ class ReplacementOrderTests {
 			DeployStep.Order order, String reason) {
 		ComposeModel model = new ComposeModel("shop", "/srv", json("{'services':{'web':{'healthcheck':{'test':['CMD']},"
 				+ fields + "},'proxy':{'depends_on':{'web':{'restart':" + restarts + "}}}}}"));
-		DeployStep web = new DeployStep("web", Action.RECREATE, "", 1, null, null);
+		DeployStep web = new DeployStep("web", Action.RECREATE, "", 1);
 		List<ContainerSummary> running = List
 			.of(new ContainerSummary(json("{'State':'running','Labels':{'traefik.http.routers.a.rule':'old'}}")));
 		DeployStep step = new ReplacementOrder(model,
-				Map.of("web", web, "proxy", new DeployStep("proxy", proxy, "", 1, null, null)),
+				Map.of("web", web, "proxy", new DeployStep("proxy", proxy, "", 1)),
 				Map.of("web", running, "proxy", running), spans, (container) -> StaticProxies.Kind.UNKNOWN)
 			.choose(web, new ImageDetails(json("{}")), false);
 		assertThat(step.order()).isEqualTo(order);

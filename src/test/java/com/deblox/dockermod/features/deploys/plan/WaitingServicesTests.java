@@ -44,7 +44,7 @@ class WaitingServicesTests {
 	void markKeepsADroppedServiceWhileANewOneWaits() {
 		Map<String, DeployStep> steps = new TreeMap<>();
 		Map.of("db", Action.KEEP, "proxy", Action.CREATE, "front", Action.REMOVE)
-			.forEach((name, action) -> steps.put(name, new DeployStep(name, action, "", 1, null, null)));
+			.forEach((name, action) -> steps.put(name, new DeployStep(name, action, "", 1)));
 		new WaitingServices(SHOP, false, List.of()).mark(steps, MODEL, Set.of());
 		assertThat(steps.values()).map(DeployStep::action).containsExactly(Action.KEEP, Action.WAIT, Action.WAIT);
 	}
@@ -65,7 +65,7 @@ class WaitingServicesTests {
 
 	private static String mark(String lost, Action action) {
 		Map<String, DeployStep> steps = new TreeMap<>();
-		MODEL.services().keySet().forEach((name) -> steps.put(name, new DeployStep(name, action, "", 1, null, null)));
+		MODEL.services().keySet().forEach((name) -> steps.put(name, new DeployStep(name, action, "", 1)));
 		new WaitingServices(SHOP, false, List.of(new LostReplicas.Replica("shop-1", lost, "It has data"))).mark(steps,
 				MODEL, Set.of("site"));
 		return steps.values()
