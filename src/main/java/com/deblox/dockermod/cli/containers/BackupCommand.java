@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
-import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
@@ -188,9 +187,7 @@ public final class BackupCommand implements Callable<Integer> {
 				.path(BackupTrailer.DUMPS)
 				.forEach((dump) -> this.parent.out()
 					.printNow("It has a dump of " + CliJson.text(dump, "container")
-							+ (dump.path("replaces").isEmpty()
-									? ", and all its files. If they include the database, name its path in the label "
-											+ Labels.DUMP_REPLACES + "."
+							+ (dump.path("replaces").isEmpty() ? ", and all its files."
 									: " in place of " + String.join(", ", CliJson.texts(dump, "replaces")) + ".")));
 		}
 	}

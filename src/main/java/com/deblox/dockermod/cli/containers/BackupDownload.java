@@ -14,10 +14,12 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cli.CliEnvironment;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.ExitStatus;
+import com.deblox.dockermod.cli.output.CliJson;
 import com.deblox.dockermod.cli.output.LinePrinter;
 import com.deblox.dockermod.cli.output.TextFormat;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +106,14 @@ record BackupDownload(DockerModCommand command, DockerPath path, JsonNode order,
 	}
 
 	private Archive confirmed(Archive archive) {
+		for (JsonNode dump : archive.manifest().path(BackupTrailer.DUMPS)) {
+			if (!dump.path("copied").isEmpty()) {
+				this.command.err()
+					.printNow("Warning: A restore would load the dump of " + CliJson.text(dump, "container")
+							+ " on top of the files of " + String.join(", ", CliJson.texts(dump, "copied"))
+							+ ": set the label " + Labels.DUMP_REPLACES + " to the database's path, or to none.");
+			}
+		}
 		if (archive.errors().isEmpty()) {
 			report(null);
 		}

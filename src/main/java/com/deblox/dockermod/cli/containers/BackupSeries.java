@@ -57,16 +57,11 @@ final class BackupSeries {
 		this.folder = folder;
 	}
 
-	/** Lists the subjects. An older node knows neither this request nor a copy. */
-	static JsonNode list(DockerModCommand command, String lack) {
-		return command.node()
-			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
-					lack + ": upgrade it first");
-	}
-
 	/** Returns the exit status. */
 	int run(boolean dryRun) {
-		JsonNode list = list(this.command, "cannot list what to back up");
+		JsonNode list = this.command.node()
+			.exchangeIfKnown("GET", DockerPath.of("cluster", "backups"), null, DryRun.TIME,
+					"cannot list what to back up: upgrade it first");
 		DryRun.checkCreatable(this.folder);
 		List<String> results = new ArrayList<>();
 		for (JsonNode subject : list.path("subjects")) {

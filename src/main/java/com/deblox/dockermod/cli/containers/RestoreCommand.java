@@ -64,8 +64,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		if (this.copy != null) {
-			// an older node could ignore the name, and restore the original
-			BackupSeries.list(this.parent, "cannot restore a project under another name");
+			checkKnowsCopies();
 			this.start = true;
 		}
 		if (this.dryRun) {
@@ -96,6 +95,16 @@ public final class RestoreCommand implements Callable<Integer> {
 		boolean isComplete = result.path("complete").asBoolean(true)
 				&& this.start == result.path("started").asBoolean(false);
 		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	/**
+	 * A node from before this route would ignore the name, and restore the original.
+	 */
+	private void checkKnowsCopies() {
+		if (!this.parent.node().get(DockerPath.of("openapi")).path("paths").path("/cluster/backups").has("get")) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The node that you are connected to has an older version of DockerMod, which cannot restore a project under another name: upgrade it first");
+		}
 	}
 
 	private void printStart(JsonNode result) {

@@ -12,6 +12,8 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -81,7 +83,15 @@ record DatabasePaths(List<String> all, @Nullable String postgres) {
 			.filter(DatabasePaths::isStorage);
 	}
 
-	private static boolean isStorage(MountPoint mount) {
+	/**
+	 * Whether a volume or a path has content, other than a host's logs or system files.
+	 */
+	static boolean canHaveDatabase(String source, DiskSurvey.Entry found) {
+		return found.hasContent() && !found.isSpecial() && !UnixPaths.isIn(source, List.of("/var/log"))
+				&& (found.folder() || !HostPaths.isOfSystem(source));
+	}
+
+	static boolean isStorage(MountPoint mount) {
 		return mount.isWritable() && (mount.isVolume() || mount.isBind());
 	}
 

@@ -1,6 +1,10 @@
 package com.deblox.dockermod.features.backups;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -8,6 +12,7 @@ import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.projects.Project;
@@ -56,7 +61,35 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 			.toList();
 		return new DumpPlan(container, command, replaced,
 				(paths.postgres() != null) ? locate(container, paths.postgres(), reports).tree() : null,
-				new Dump(container.name(), load, replaced.stream().map(Replaced::tree).toList()));
+				new Dump(container.name(), load, replaced.stream().map(Replaced::tree).toList(),
+						(label.isEmpty() && replaced.isEmpty()) ? findCopied(container, self, reports) : List.of(),
+						replaced.isEmpty() ? "" : Objects.toString(paths.postgres(), "")));
+	}
+
+	/**
+	 * Finds the saved mounts that can have the database, as {@code --leave} names them.
+	 */
+	private static List<String> findCopied(ContainerDetails container, DataHost self, List<MountReport> reports) {
+		Map<String, String> trees = new TreeMap<>();
+		container.mounts()
+			.filter((mount) -> DatabasePaths.isStorage(mount) && !FileVolume.isName(mount.name()))
+			.forEach(
+					(mount) -> copyOf(container, mount, reports).ifPresent((tree) -> trees.put(sourceOf(mount), tree)));
+		DiskSurvey survey = trees.isEmpty() ? DiskSurvey.EMPTY
+				: DiskSurvey.of(self, new DiskSurvey.Question(List.copyOf(trees.keySet()), 0));
+		trees.keySet().removeIf((source) -> !DatabasePaths.canHaveDatabase(source, survey.get(source)));
+		return trees.values()
+			.stream()
+			.map((tree) -> Objects.toString(MovedFolder.pathOfTree(tree), tree.substring(tree.indexOf('/') + 1)))
+			.toList();
+	}
+
+	private static Optional<String> copyOf(ContainerDetails container, MountPoint mount, List<MountReport> reports) {
+		return reports.stream()
+			.filter((report) -> report.container().equals(container.name())
+					&& report.path().equals(mount.destination()))
+			.flatMap((report) -> Stream.ofNullable(report.copy()))
+			.findFirst();
 	}
 
 	/** A container can use a server's image only to dump the database of another. */
@@ -74,11 +107,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 		String source = sourceOf(mount);
 		String rest = path.substring(mount.destination().length());
 		checkAlone(container, source + rest, reports);
-		String tree = reports.stream()
-			.filter((report) -> report.container().equals(container.name())
-					&& report.path().equals(mount.destination()))
-			.flatMap((report) -> Stream.ofNullable(report.copy()))
-			.findFirst()
+		String tree = copyOf(container, mount, reports)
 			.orElse(mount.isBind() ? new MovedFolder(source, false).tree() : HostVolumes.tree(source));
 		return new Replaced(path, mount.destination(),
 				UnixPaths.clean(tree + "/" + subpathOf(container, mount) + rest));

@@ -30,7 +30,8 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 		List<Dump> dumps = manifest.path(BackupTrailer.DUMPS)
 			.valueStream()
 			.map((dump) -> new Dump(dump.path("container").asString(""), dump.path("load").asString(""),
-					DockerFormat.texts(dump.path("replaces"))))
+					DockerFormat.texts(dump.path("replaces")), DockerFormat.texts(dump.path("copied")),
+					dump.path("settings").asString("")))
 			.toList();
 		dumps.forEach((dump) -> HostRestore.checkName("container", dump.container()));
 		return dumps;
@@ -51,7 +52,7 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 							: dump.replaces().stream().allMatch((tree) -> isNew(tree, written, choice)) ? null
 									: "its storage is left out or shared, and can have data";
 			if (reason == null) {
-				dumps.add(dump);
+				dumps.add(dump.leaving(choice.leave()));
 			}
 			else {
 				errors.accept("The database of " + dump.container() + " is not restored. It is in a dump, and " + reason
@@ -80,6 +81,10 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 	private static boolean isNew(String tree, List<String> written, RestoreSelection choice) {
 		String path = MovedFolder.pathOfTree(tree);
 		return UnixPaths.isIn(tree, written) && (path == null || !UnixPaths.isIn(path, choice.leave()));
+	}
+
+	Stream<String> overlaps() {
+		return this.dumps.stream().flatMap((dump) -> dump.overlap().stream());
 	}
 
 	/** Feeds a dump to the command that the container's own label names. */

@@ -22,6 +22,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
@@ -35,7 +36,7 @@ import tools.jackson.databind.JsonNode;
  * data through the containers, so they miss that of a service whose containers are gone.
  */
 record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHosts hosts, ProjectCatalog catalog,
-		ProjectBackups projects, BackupImages images, SecretStore secrets) {
+		ProjectBackups projects, BackupImages images, SecretStore secrets, RestoreCheck restoreCheck) {
 
 	/** Returns an error for each service whose data is missing, or can be. */
 	List<String> findMissing(MoveOrder order, Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
@@ -71,17 +72,14 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 		if (files == null || model == null) {
 			return findWithoutFiles(member, id, deployed.keySet(), replicas, plans.keySet());
 		}
-		List<String> covered = Stream
-			.concat(order.leave().stream(), plans.values().stream().flatMap((plan) -> plan.sources().keySet().stream()))
-			.toList();
 		List<String> errors = new ArrayList<>();
 		model.services().forEach((name, service) -> {
 			int count = Collections.frequency(replicas, name);
-			if (count >= ComposeModel.replicas(service)) {
+			if (count >= ComposeModel.replicas(service) || isUndeployed(name, count, deployed)) {
 				return;
 			}
 			List<String> missing = new ArrayList<>(
-					(count > 0) ? List.of() : findUnsaved(model, service, files, covered));
+					(count > 0) ? List.of() : findUnsaved(model, name, files, order, plans, context));
 			// people prune the containers of finished jobs
 			if (!model.isNeeded(name, Dependency.COMPLETED) && (deployed.containsKey(name) ? deployed.get(name) > count
 					: hasAnonymousVolume(service, model.imageOf(name)))) {
@@ -94,6 +92,11 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 			}
 		});
 		return errors;
+	}
+
+	/** The files in a folder can be newer than the last deploy. */
+	private static boolean isUndeployed(String service, int containers, Map<String, Integer> deployed) {
+		return containers == 0 && !deployed.isEmpty() && !deployed.containsKey(service);
 	}
 
 	/**
@@ -110,15 +113,35 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 		}
 	}
 
-	private static List<String> findUnsaved(ComposeModel model, JsonNode service, SavedProject files,
-			List<String> covered) {
-		List<String> sources = service.path("volumes")
-			.valueStream()
-			.map((mount) -> sourceOf(model, mount))
-			.filter((source) -> !source.isEmpty() && !files.carries(source))
-			.toList();
-		return (sources.isEmpty() && service.path("labels").has(Labels.DUMP)) ? List.of("the dump")
-				: sources.stream().filter((source) -> !UnixPaths.isIn(source, covered)).toList();
+	private List<String> findUnsaved(ComposeModel model, String name, SavedProject files, MoveOrder order,
+			Map<NodeName, BackupPlan.Summary> plans, RequestContext context) {
+		JsonNode service = model.entry("services", name);
+		List<String> missing = new ArrayList<>(
+				service.path("labels").has(Labels.DUMP) ? List.of("the dump") : List.of());
+		for (JsonNode mount : service.path("volumes")) {
+			String source = sourceOf(model, mount);
+			boolean isWrittenFolder = source.startsWith("/") && !mount.path("read_only").asBoolean(false);
+			if (!source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
+					&& plans.entrySet()
+						.stream()
+						.noneMatch((plan) -> UnixPaths.isIn(source, plan.getValue().sources().keySet())
+								&& (!isWrittenFolder || hasData(plan.getKey(), source, model, name, context)))) {
+				missing.add(source);
+			}
+		}
+		return missing;
+	}
+
+	/**
+	 * Whether a host has what a service wrote to a folder. The service can have run on
+	 * another host, and a job can have written nothing.
+	 */
+	private boolean hasData(NodeName node, String folder, ComposeModel model, String service, RequestContext context) {
+		DiskSurvey.Entry found = DiskSurvey
+			.of(this.hosts.open(node, RequestContext.ofNode()), new DiskSurvey.Question(List.of(folder), 0))
+			.get(folder);
+		return (model.isNeeded(service, Dependency.COMPLETED) ? found.exists() : found.hasContent())
+				&& this.restoreCheck.reaches(model.entry("services", service), folder, node, context);
 	}
 
 	/** Returns the named volume or the folder with a mount's data, or an empty string. */

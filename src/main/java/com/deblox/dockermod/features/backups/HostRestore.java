@@ -100,7 +100,7 @@ record HostRestore(BackupFilter.Services services) {
 				.checkStart(manifest, project, data.trees(), choice.leave(), data.dumps().dumps(), context);
 		}
 		else if (data.volumes().stream().anyMatch((volume) -> volume.hasLabel(Labels.PROJECT))) {
-			this.services.restoreCheck().checkKeptVolumes(manifest, choice.leave());
+			this.services.restoreCheck().checkKeptVolumes(manifest, data.volumes(), choice.leave());
 		}
 	}
 
@@ -129,7 +129,7 @@ record HostRestore(BackupFilter.Services services) {
 		}
 	}
 
-	private static List<VolumeDetails> volumes(JsonNode manifest, RestoreSelection choice) {
+	static List<VolumeDetails> volumes(JsonNode manifest, RestoreSelection choice) {
 		List<String> emptied = DumpRestore.of(manifest).stream().flatMap((dump) -> dump.replaces().stream()).toList();
 		return manifest.path("volumes")
 			.valueStream()
@@ -138,8 +138,43 @@ record HostRestore(BackupFilter.Services services) {
 			// Skip a volume that a dump replaces, unless this restore loads it there.
 			.filter((volume) -> !emptied.contains(HostVolumes.tree(volume.name()))
 					|| (choice.starts() && volume.copyOf().isEmpty()))
+			.filter((volume) -> choice.starts() || !needsStart(manifest).contains(volume.name()))
 			// Skip the volume of the project's files, because its next start fills it.
 			.filter((volume) -> !(manifest.has(ProjectRestore.PROJECT) && FileVolume.isName(volume.copyOf())))
+			.toList();
+	}
+
+	/**
+	 * Returns the volumes that only a database mounts, and of which its dump replaces a
+	 * part. They wait for {@code --start}, which would refuse existing ones, unless it
+	 * cannot start this archive.
+	 */
+	private static List<String> needsStart(JsonNode manifest) {
+		if (!manifest.has(ProjectRestore.PROJECT) || !manifest.at("/project/owner").asString("").isEmpty()) {
+			return List.of();
+		}
+		return DumpRestore.of(manifest)
+			.stream()
+			.flatMap((dump) -> manifest.path("volumes")
+				.valueStream()
+				.map(VolumeDetails::new)
+				.filter((volume) -> volume.copyOf().isEmpty())
+				.map(DockerObject::name)
+				.filter((name) -> dump.replaces()
+					.stream()
+					.anyMatch((tree) -> tree.startsWith(HostVolumes.tree(name) + "/")))
+				.filter((name) -> manifest.path("mounts")
+					.valueStream()
+					.filter((mount) -> mount.path("source").asString("").equals(name))
+					.allMatch((mount) -> mount.path("container").asString("").equals(dump.container()))))
+			.toList();
+	}
+
+	private static List<String> skipped(JsonNode manifest, RestoreSelection choice) {
+		return needsStart(manifest).stream()
+			.filter((name) -> !choice.starts() && !choice.leave().contains(name))
+			.map((name) -> "Only --start creates the volume " + name + ". To get its other files by hand, unpack "
+					+ HostVolumes.tree(name) + " with tar")
 			.toList();
 	}
 
@@ -170,6 +205,7 @@ record HostRestore(BackupFilter.Services services) {
 							paths.stream().map((path) -> new MovedFolder(path, false).tree()))
 					.toList(),
 				unloaded::add);
+		unloaded.addAll(skipped(manifest, choice));
 		errors.addAll(unloaded);
 		if (!choice.starts() && volumes.isEmpty() && !unloaded.isEmpty() && (paths.isEmpty() || !choice.folders())) {
 			throw DataHost.refusal("Nothing was restored. " + String.join(". ", unloaded));

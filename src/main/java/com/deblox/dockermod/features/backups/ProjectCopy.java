@@ -160,7 +160,8 @@ final class ProjectCopy implements IsolatedModel.Sources {
 						had.imageId(), had.digests(), anonymous));
 			// all storage of the copy is new, so each dump can be loaded
 			dumps.stream().filter((dump) -> dump.container().equals(had.name())).forEach((dump) -> {
-				Dump own = new Dump(container, dump.load(), List.of());
+				Dump own = new Dump(container, dump.load(), List.of(), dump.copied(), dump.settings())
+					.leaving(this.choice.leave());
 				this.dumps.put(dump.tree(), own.tree());
 				this.dumps.put(dump.settingsTree(), own.settingsTree());
 				this.manifest.withArrayProperty(BackupTrailer.DUMPS).addPOJO(own);

@@ -176,6 +176,7 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			finally {
 				this.services.projectBackups().adopt(project, starts, warn.andThen(aboutFiles::add));
 			}
+			dumps.overlaps().forEach(fail.andThen(aboutFiles::add));
 			load(project, dumps, images, context);
 			return () -> starts && start(project, images, written, placeholders, context, warn, fail);
 		}

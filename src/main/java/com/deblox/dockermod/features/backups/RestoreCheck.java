@@ -49,15 +49,29 @@ import tools.jackson.databind.node.ObjectNode;
 record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placement, PlacementProperties properties,
 		ProjectBackups projects, SecretStore secrets) {
 
-	/** Refuses to give a project a second home, after which no deploy would find it. */
-	void checkKeptVolumes(JsonNode manifest, List<String> leave) {
+	/**
+	 * Refuses to separate the volumes that a project had on one host. It would get a
+	 * second home, after which no deploy would find it.
+	 */
+	void checkKeptVolumes(JsonNode manifest, List<VolumeDetails> restored, List<String> leave) {
+		List<Mount> mounts = manifest.path("mounts").valueStream().map(Mount::of).toList();
+		List<String> origins = restored.stream()
+			.filter((volume) -> volume.hasLabel(Labels.PROJECT))
+			.flatMap((volume) -> originOf(volume, mounts))
+			.toList();
 		for (VolumeDetails volume : manifest.path("volumes").valueStream().map(VolumeDetails::new).toList()) {
 			Set<NodeName> nodes = this.resources.nodes(ResourceEntry.Kind.VOLUME, volume.name());
 			if (leave.contains(volume.name()) && volume.hasLabel(Labels.PROJECT) && !nodes.isEmpty()
-					&& !nodes.contains(self())) {
+					&& !nodes.contains(self()) && originOf(volume, mounts).anyMatch(origins::contains)) {
 				throw elsewhere("the volume " + volume.name(), nodes.iterator().next(), self());
 			}
 		}
+	}
+
+	/** Returns a volume's host at the time of the backup, if the mounts show it. */
+	private static Stream<String> originOf(VolumeDetails volume, List<Mount> mounts) {
+		boolean hadOneHost = mounts.stream().map(Mount::node).distinct().count() == 1;
+		return mounts.stream().filter((mount) -> hadOneHost || mount.source().equals(volume.name())).map(Mount::node);
 	}
 
 	/**
@@ -88,7 +102,10 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placemen
 				boolean hasData = mount.isFolder() ? checkKeptFolder(source, mount, host)
 						: checkKeptVolume(mount, host);
 				if (hasData && !isReadOnly) {
-					dumps.forEach((dump) -> checkLoad(dump, source));
+					dumps.stream()
+						.filter((dump) -> dump.replaces().isEmpty()
+								&& startedFor(dump, manifest, services).contains(mount.service()))
+						.forEach((dump) -> refuseLoad(dump, source));
 				}
 			}
 		}
@@ -124,27 +141,37 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placemen
 		Map<String, NodeName> away = new TreeMap<>();
 		List<String> unplaced = new ArrayList<>();
 		services.forEachEntry((name, service) -> {
-			ObjectNode spec = JsonNodeFactory.instance.objectNode();
-			service.path("environment")
-				.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeModel.text(value)));
-			service.path("labels").forEachEntry((key, value) -> {
-				if (key.startsWith("com.docker.swarm.")) {
-					spec.withObjectProperty("Labels").put(key, ComposeModel.text(value));
-				}
-			});
-			// a folder ties it to this host unless a rule forbids that, as a home does
-			spec.putObject("HostConfig").putArray("Binds").add("/:/host");
-			try (Assignments found = this.placement.preview(
-					new CreateOrder(spec, null, null, PullPolicy.NEVER, null, self(), null, null, null, context))) {
-				found.nodes().stream().filter((node) -> !node.equals(self())).forEach((node) -> away.put(name, node));
-				if (found.nodes().isEmpty()) {
-					unplaced.add(name);
-				}
+			List<NodeName> found = hostsFor(service, self(), context);
+			found.stream().filter((node) -> !node.equals(self())).forEach((node) -> away.put(name, node));
+			if (found.isEmpty()) {
+				unplaced.add(name);
 			}
 		});
 		// an affinity to a container that does not exist yet can follow it
 		away.values().stream().findFirst().ifPresent((node) -> unplaced.forEach((name) -> away.put(name, node)));
 		return away;
+	}
+
+	/** Whether the rules of a service let it use the folder that a host has. */
+	boolean reaches(JsonNode service, String folder, NodeName host, RequestContext context) {
+		return this.properties.isShared(folder) || hostsFor(service, host, context).contains(host);
+	}
+
+	private List<NodeName> hostsFor(JsonNode service, NodeName home, RequestContext context) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode();
+		service.path("environment")
+			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeModel.text(value)));
+		service.path("labels").forEachEntry((key, value) -> {
+			if (key.startsWith("com.docker.swarm.")) {
+				spec.withObjectProperty("Labels").put(key, ComposeModel.text(value));
+			}
+		});
+		// a folder ties it to that host unless a rule forbids that, as a home does
+		spec.putObject("HostConfig").putArray("Binds").add("/:/host");
+		try (Assignments found = this.placement
+			.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER, null, home, null, null, null, context))) {
+			return List.copyOf(found.nodes());
+		}
 	}
 
 	private void checkRestored(Mount mount, NodeName host, boolean isReadOnly) {
@@ -157,11 +184,13 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placemen
 	}
 
 	/**
-	 * Returns whether the service finds data in a folder that the restore does not write.
+	 * Returns whether the service can find a database in a folder that the restore does
+	 * not write.
 	 */
 	private boolean checkKeptFolder(String path, Mount mount, NodeName host) {
-		if (hasContent(path, host)) {
-			return true;
+		DiskSurvey.Entry found = survey(path, host);
+		if (found.hasContent()) {
+			return DatabasePaths.canHaveDatabase(path, found);
 		}
 		// the project can have moved since the backup
 		for (Node other : this.hosts.nodes().allKnown()) {
@@ -194,16 +223,37 @@ record RestoreCheck(DataHosts hosts, ResourceIndex resources, Placement placemen
 		return !nodes.isEmpty() || mount.isOnOtherStorage();
 	}
 
-	/** A dump that replaces nothing can be that of any service's database. */
-	private static void checkLoad(Dump dump, String kept) {
-		if (dump.replaces().isEmpty()) {
-			throw refusal("the archive does not say where the database of " + dump.container()
-					+ " is, so its dump could be loaded over the data in " + kept + ": restore without --start");
+	/**
+	 * Returns the services that start for the load of a dump, which can reach no others.
+	 */
+	private static List<String> startedFor(Dump dump, JsonNode manifest, JsonNode services) {
+		List<String> started = new ArrayList<>();
+		manifest.path(ProjectRestore.CONTAINERS)
+			.valueStream()
+			.filter((container) -> container.path("name").asString("").equals(dump.container()))
+			.forEach((container) -> started.add(container.path("service").asString("")));
+		for (int i = 0; i < started.size(); i++) {
+			for (String needed : services.path(started.get(i)).path("depends_on").propertyNames()) {
+				if (!started.contains(needed)) {
+					started.add(needed);
+				}
+			}
 		}
+		return started;
+	}
+
+	private static void refuseLoad(Dump dump, String kept) {
+		throw refusal("the archive does not say where the database of " + dump.container()
+				+ " is, so its dump could be loaded over the data in " + kept
+				+ ": restore with --folders in place of --start, which prints the command that loads the dump");
 	}
 
 	private boolean hasContent(String path, NodeName node) {
-		return DiskSurvey.of(open(node), new DiskSurvey.Question(List.of(path), 0)).get(path).hasContent();
+		return survey(path, node).hasContent();
+	}
+
+	private DiskSurvey.Entry survey(String path, NodeName node) {
+		return DiskSurvey.of(open(node), new DiskSurvey.Question(List.of(path), 0)).get(path);
 	}
 
 	private DataHost open(NodeName node) {

@@ -71,7 +71,8 @@ class CompleteBackupLabTests extends LabTests {
 			sh("nested", "rm /d/certs/key");
 			MoveLab.clear();
 			await(30).until(() -> node1.send("GET", "/cluster/containers").json().path("containers").isEmpty());
-			dockermod(0, "restore", tar(), "--start");
+			assertThat(dockermod(4, "restore", tar(), "--start").err()).contains("wiki-unknown-1 gets its dump on top")
+				.containsOnlyOnce("on top");
 			String files = "cd /d; echo $(find * -type f | sort)";
 			assertThat(sh("unknown", files)).isEqualTo("attachment loaded more/photo");
 			assertThat(sh("file", files)).isEqualTo("app.db-notes attachment loaded");
@@ -144,6 +145,24 @@ class CompleteBackupLabTests extends LabTests {
 			.contains(outside + " of the service folder",
 					"anonymous volumes of the service anonymous, which has 1 of 2")
 			.doesNotContain("stateless", "service named");
+	}
+
+	@Test
+	void savedProjectFolderCoversOnlyTheServicesOfItsHost() throws IOException {
+		Path wiki = MoveLab.project(this.folder, "wiki", """
+				services:
+				  web: {image: busybox, IDLE, environment: ['constraint:node==node1']}
+				  near: {image: busybox, IDLE, volumes: ['./near:/d']}
+				  far: {image: busybox, IDLE, volumes: ['./far:/d'], environment: ['constraint:node==node3']}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				""".replace("IDLE", IDLE));
+		for (String service : List.of("near", "far")) {
+			Files.writeString(Files.createDirectory(wiki.resolve(service)).resolve("rows"), "rows");
+		}
+		done(lab.compose("node1", wiki, "up", "-d"));
+		docker("rm -f wiki-near-1 wiki-far-1");
+		assertThat(dockermod(4, "backup", "wiki", "--live", "--dry-run").err()).contains("/far of the service far")
+			.doesNotContain("service near");
 	}
 
 	@Test

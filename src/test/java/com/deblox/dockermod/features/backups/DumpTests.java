@@ -31,8 +31,21 @@ class DumpTests {
 	}
 
 	@Test
+	void byHandRestoresTheSettings() {
+		assertThat(new Dump("db", "psql", List.of(), List.of(), "/data").byHand())
+			.endsWith("psql && tar -xOf FILE dumps/_db | docker cp - db:/data && docker restart db");
+	}
+
+	@Test
+	void loadOnTopOfCopiedFilesIsAnErrorUnlessTheyAreLeftOut() {
+		Dump dump = new Dump("db", "psql", List.of(), List.of("data", "/srv/db"), "");
+		assertThat(dump.leaving(List.of("data")).overlap().orElseThrow()).contains("files of /srv/db.", "--leave");
+		assertThat(dump.leaving(List.of("data", "/srv")).overlap()).isEmpty();
+	}
+
+	@Test
 	void byHandQuotesTheCommand() {
-		assertThat(new Dump("db", "sed 's/a/b/' | psql", List.of()).byHand())
+		assertThat(new Dump("db", "sed 's/a/b/' | psql", List.of(), List.of(), "").byHand())
 			.endsWith("tar -xOf FILE dumps/db | docker exec -i db sh -c 'sed '\\''s/a/b/'\\'' | psql'");
 	}
 

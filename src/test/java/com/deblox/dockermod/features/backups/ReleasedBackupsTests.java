@@ -79,6 +79,13 @@ class ReleasedBackupsTests {
 	}
 
 	@Test
+	void dumpAndItsSettingsKeepTheirPlacesInTheArchive() {
+		Dump dump = new Dump("shop-db-1", "psql", List.of(), List.of(), "/data");
+		assertThat(dump.tree()).isEqualTo("dumps/shop-db-1");
+		assertThat(dump.settingsTree()).isEqualTo("dumps/_shop-db-1");
+	}
+
+	@Test
 	void backupPassesTheCheckOfARestore() throws IOException {
 		for (Path backup : Released.files("backup.tar.gz")) {
 			try (InputStream archive = new GZIPInputStream(Files.newInputStream(backup))) {

@@ -116,7 +116,7 @@ class RestoreHostsLabTests extends LabTests {
 						networks: {default: {labels: {dockermod.placement: least-loaded}}}
 						""");
 		sh("db", "echo old >/d/rows; touch /d/lock");
-		dockermod(0, "backup", "wiki", "-o", tar());
+		assertThat(dockermod(0, "backup", "wiki", "-o", tar()).err()).contains("on top of the files of wiki_data");
 		dockermod(0, "projects", "remove", "wiki");
 		assertThat(dockermod(1, "restore", tar(), "--start", "--leave", "wiki_data").err())
 			.contains("loaded over the data in wiki_data");

@@ -1,0 +1,170 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.index.ContainerEntry;
+import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.placement.Assignments;
+import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.features.deploys.ProjectCatalog;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.moves.MoveOrder;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+/** Tests which data a backup expects, and which a restore refuses or skips. */
+class DataChecksTests {
+
+	private static final NodeName SELF = new NodeName("b");
+
+	private static final SavedProject FILES = new SavedProject("p", "",
+			new ProjectLayout("/srv/p", List.of("compose.yaml"), List.of()), Map.of());
+
+	private final DataHosts hosts = mock(RETURNS_DEEP_STUBS);
+
+	private final DataHost host = mock();
+
+	private final ResourceIndex resources = mock();
+
+	private final Placement placement = mock();
+
+	private final Assignments places = mock();
+
+	private final ProjectBackups projects = mock();
+
+	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources, this.placement, mock(),
+			this.projects, mock());
+
+	@BeforeEach
+	void servicesStartOnThisHost() {
+		when(this.hosts.nodes().self()).thenReturn(SELF);
+		when(this.hosts.open(any(), any())).thenReturn(this.host);
+		when(this.placement.preview(any())).thenReturn(this.places);
+		when(this.places.nodes()).thenReturn(List.of(SELF));
+	}
+
+	@Test
+	void folderInTheProjectIsSavedOnlyByTheHostWithItsData() {
+		services("'db': {'volumes': [{'type': 'bind', 'source': '/srv/p/db', 'target': '/d'}]}");
+		hostHas("/srv/p/other", "d");
+		assertThat(missing(Map.of())).contains("lacks /srv/p/db of the service db");
+		hostHas("/srv/p/db", "d");
+		assertThat(missing(Map.of())).isEmpty();
+		when(this.places.nodes()).thenReturn(List.of());
+		assertThat(missing(Map.of())).contains("lacks /srv/p/db of the service db");
+	}
+
+	@Test
+	void dumpIsMissingUnlessItsServiceWasNotDeployed() {
+		services(
+				"'db': {'labels': {'dockermod.backup.dump': 'dump'}, 'volumes': [{'type': 'bind', 'source': '/srv/p/init', 'target': '/i', 'read_only': true}]}");
+		assertThat(missing(Map.of("web", 0, "db", 0))).contains("lacks the dump of the service db");
+		assertThat(missing(Map.of("web", 0))).isEmpty();
+	}
+
+	@Test
+	void volumeCanStayOnAnotherHostIfTheBackupHadItApart() {
+		when(this.resources.nodes(ResourceEntry.Kind.VOLUME, "p_a")).thenReturn(Set.of(new NodeName("a")));
+		assertThatNoException().isThrownBy(() -> restoreVolumeFrom("b"));
+		assertThatThrownBy(() -> restoreVolumeFrom("a")).hasMessageContaining("p_a is on a");
+	}
+
+	@Test
+	void keptDataBlocksOnlyALoadThatCanReachIt() {
+		assertThatNoException().isThrownBy(() -> startKeeping("web", "/srv/uploads", "d"));
+		assertThatNoException().isThrownBy(() -> startKeeping("dumper", "/etc/localtime", "f"));
+		assertThatNoException().isThrownBy(() -> startKeeping("dumper", "/var/log/app", "d"));
+		assertThatThrownBy(() -> startKeeping("dumper", "/etc/app", "d"))
+			.hasMessageContaining("over the data in /etc/app");
+		assertThatThrownBy(() -> startKeeping("db", "/srv/db", "d")).hasMessageContaining("over the data in /srv/db");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, '', db, 0", "true, '', db, 1", "false, ann, db, 1", "false, '', web, 1" })
+	void volumeOfADatabaseInASubfolderWaitsForAStart(boolean starts, String owner, String user, int created) {
+		ObjectNode manifest = json(
+				"""
+						{'project': {'owner': '%s'}, 'volumes': [{'Name': 'data'}], 'mounts': [{'source': 'data', 'container': '%s'}],
+						'dumps': [{'container': 'db', 'replaces': ['volumes/data/18/docker']}]}"""
+					.formatted(owner, user));
+		assertThat(HostRestore.volumes(manifest, new RestoreSelection(false, List.of(), starts, null, List.of())))
+			.hasSize(created);
+	}
+
+	private void restoreVolumeFrom(String node) {
+		ObjectNode manifest = json("""
+				{'volumes': [{'Name': 'p_a', 'Labels': {'com.docker.compose.project': 'p'}},
+				  {'Name': 'p_b', 'Labels': {'com.docker.compose.project': 'p'}}],
+				'mounts': [{'dockerInstance': 'a', 'type': 'volume', 'source': 'p_a'},
+				  {'dockerInstance': '%s', 'type': 'volume', 'source': 'p_b'}]}""".formatted(node));
+		this.check.checkKeptVolumes(manifest, List.of(new VolumeDetails(manifest.at("/volumes/1"))), List.of("p_a"));
+	}
+
+	private void startKeeping(String service, String path, String type) {
+		services("'web': {MOUNT}, 'db': {MOUNT}, 'dumper': {MOUNT, 'depends_on': {'db': {}}}".replace("MOUNT",
+				"'volumes': [{'target': '/d'}]"));
+		hostHas(path, type);
+		ObjectNode manifest = json("""
+				{'containers': [{'name': 'p-dumper-1', 'service': 'dumper'}], 'dumps': [{'container': 'p-dumper-1'}],
+				'mounts': [{'service': '%s', 'type': 'bind', 'source': '%s', 'path': '/d'}]}""".formatted(service,
+				path));
+		this.check.checkStart(manifest, FILES, List.of(), List.of(), DumpRestore.of(manifest), RequestContext.ofNode());
+	}
+
+	/** Returns the errors of a backup that has the project's folder, and only web. */
+	private String missing(Map<String, Integer> deployed) {
+		ContainerIndex containers = mock();
+		when(containers.byName("web")).thenReturn(List.of(new ContainerEntry("id", SELF, List.of("web"), "image",
+				"running", null, null, 0, Map.of(Labels.PROJECT, "p"), 0, List.of(), null)));
+		ProjectCatalog catalog = mock();
+		when(catalog.lastDeployed(any())).thenReturn(deployed);
+		BackupPlan.Summary plan = new BackupPlan.Summary(Map.of("/srv/p", "b"), true, false, List.of(), null, null,
+				null, null, List.of(new SavedContainer("web", "web", "1", true, "", "", List.of(), Map.of())), FILES,
+				null);
+		return String.join(" ",
+				new ExpectedData(containers, this.resources, this.hosts, catalog, this.projects, mock(), mock(),
+						this.check)
+					.findMissing(new MoveOrder("project", "p", null, null, null, List.of(), false), Map.of(SELF, plan),
+							RequestContext.ofNode()));
+	}
+
+	private void services(String services) {
+		when(this.projects.parse(any(), any(), any())).thenReturn(json("{'services': {" + services + "}}"));
+	}
+
+	private void hostHas(String path, String type) {
+		JsonNode survey = JsonMapper.shared()
+			.valueToTree(new DiskSurvey(0, Map.of(path, new DiskSurvey.Entry(type, "", true, 0, 0, null))));
+		when(this.host.ask(any(), any())).thenReturn(survey);
+	}
+
+	private static ObjectNode json(String text) {
+		return (ObjectNode) JsonMapper.shared().readTree(text.replace("'", "\""));
+	}
+
+}
