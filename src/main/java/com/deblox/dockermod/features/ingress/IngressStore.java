@@ -106,7 +106,8 @@ final class IngressStore {
 	}
 
 	TrustedProxies trusted() {
-		return Objects.requireNonNullElse(find(TRUSTED, IngressEntry::trusted), TrustedProxies.NONE);
+		TrustedProxies trusted = find(TRUSTED, IngressEntry::trusted);
+		return (trusted != null) ? trusted : TrustedProxies.NONE;
 	}
 
 	/** Returns when they were set, in seconds since 1970. */

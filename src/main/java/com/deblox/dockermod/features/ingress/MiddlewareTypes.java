@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 
 import com.deblox.dockermod.server.rest.MessageField;
 import com.deblox.dockermod.server.web.BadRequests;
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,23 @@ final class MiddlewareTypes {
 			.map((field) -> type + "." + field.name() + " is missing or wrong: it must be " + field.allowed())
 			.findFirst()
 			.orElse(null);
+	}
+
+	/** Whether a definition without a flaw redirects an address to that same address. */
+	static boolean redirectsToItself(JsonNode definition, String address) {
+		JsonNode redirect = definition.path("redirectRegex");
+		if (redirect.isMissingNode()) {
+			return false;
+		}
+		Matcher matcher = Pattern.compile(redirect.path("regex").asString()).matcher(address);
+		try {
+			return matcher.find() && address.equals(
+					matcher.replaceAll(redirect.path("replacement").asString().replaceAll("\\$\\{(\\d+)}", "\\$$1")));
+		}
+		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
+			// unlike Go, this library refuses a group that the expression lacks
+			return false;
+		}
 	}
 
 	private static void type(String name, MessageField... fields) {

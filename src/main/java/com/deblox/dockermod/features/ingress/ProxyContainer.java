@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -57,9 +57,7 @@ final class ProxyContainer {
 			"--entryPoints." + TraefikFile.HTTPS + ".http.tls=true",
 			// the default splits a query at each semicolon
 			"--entryPoints." + TraefikFile.HTTP + ".http.encodeQuerySemicolons=true",
-			"--entryPoints." + TraefikFile.HTTPS + ".http.encodeQuerySemicolons=true",
-			// the default ends an upload after a minute
-			"--entryPoints." + TraefikFile.HTTPS + ".transport.respondingTimeouts.readTimeout=1h",
+			"--entryPoints." + TraefikFile.HTTPS + ".http.encodeQuerySemicolons=true", uploadTime(TraefikFile.HTTPS),
 			"--serversTransport.forwardingTimeouts.dialTimeout=1500ms", "--providers.file.directory=/dockermod/routes",
 			"--providers.providersThrottleDuration=100ms", "--global.checkNewVersion=false",
 			"--global.sendAnonymousUsage=false", "--log.noColor=true");
@@ -136,7 +134,17 @@ final class ProxyContainer {
 	}
 
 	private static List<String> arguments(TrustedProxies trusted) {
-		return Stream.concat(ARGUMENTS.stream(), trusted.arguments().stream()).toList();
+		List<String> arguments = new ArrayList<>(ARGUMENTS);
+		arguments.addAll(trusted.arguments());
+		if (!trusted.headers().isEmpty()) {
+			arguments.add(uploadTime(TraefikFile.HTTP));
+		}
+		return arguments;
+	}
+
+	/** The default ends an upload after a minute. */
+	private static String uploadTime(String entryPoint) {
+		return "--entryPoints." + entryPoint + ".transport.respondingTimeouts.readTimeout=1h";
 	}
 
 	private String version(TrustedProxies trusted) {

@@ -82,7 +82,7 @@ final class SiteRouters {
 				new Entrance("-forwarded", TraefikFile.HTTPS, " && " + isTrusted, this::forwarded),
 				// TLS has ended at the load balancer, so a redirect would loop
 				new Entrance("-decrypted", TraefikFile.HTTP,
-						" && HeaderRegexp(`X-Forwarded-Proto`, `^(https|wss)$`) && " + isTrusted, this::forwarded));
+						" && HeaderRegexp(`X-Forwarded-Proto`, `^(https|wss)$`) && " + isTrusted, this::decrypted));
 	}
 
 	private void route(Site site, Entrance entrance) {
@@ -119,6 +119,9 @@ final class SiteRouters {
 				// this middleware takes the scheme from the connection
 				redirect.put("regex", redirect.path("regex").asString().replaceFirst("^(\\^?https):", "$1?:"));
 			}
+			if (definition.path("headers").has("stsSeconds")) {
+				definition.withObjectProperty("headers").put("forceSTSHeader", true);
+			}
 			if (definition.has("rateLimit")) {
 				this.trusted.all()
 					.forEach(definition.withArray("/rateLimit/sourceCriterion/ipStrategy/excludedIPs")::add);
@@ -127,9 +130,25 @@ final class SiteRouters {
 		return Stream.concat(Stream.of(cleaning), site.middlewares().stream().map(FORWARDED::concat)).toList();
 	}
 
+	/**
+	 * Traefik skips a redirect to the address of the request. Here that address starts
+	 * with {@code http}, so such a redirect would loop.
+	 */
+	private List<String> decrypted(Site site) {
+		List<String> chain = new ArrayList<>(forwarded(site));
+		site.middlewares()
+			.stream()
+			.filter((name) -> MiddlewareTypes.redirectsToItself(definitionOf(name), "https://" + site.address() + "/"))
+			.forEach((name) -> chain.remove(FORWARDED + name));
+		return chain;
+	}
+
+	private ObjectNode definitionOf(String name) {
+		return (ObjectNode) Objects.requireNonNull(this.stored.get(name)).json();
+	}
+
 	private ObjectNode define(String prefix, String name) {
-		return this.http.middleware(prefix + name)
-			.setAll((ObjectNode) Objects.requireNonNull(this.stored.get(name)).json());
+		return this.http.middleware(prefix + name).setAll(definitionOf(name));
 	}
 
 	/**

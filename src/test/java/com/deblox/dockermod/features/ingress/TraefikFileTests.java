@@ -44,7 +44,7 @@ class TraefikFileTests {
 					"permanent": true}}""",
 			"www",
 			"""
-					{"redirectRegex": {"regex": "^https://www[.]test/(.*)", "replacement": "https://shop.test/${1}"}}""",
+					{"redirectRegex": {"regex": "^https://(?:www|new)[.]test/(.*)", "replacement": "https://new.test/${1}"}}""",
 			"strip", """
 					{"stripPrefix": {"prefixes": ["/api", "/a,b"]}}""", "retry", """
 					{"compress": {}}""", "broken", """
@@ -149,11 +149,13 @@ class TraefikFileTests {
 			assertThat(from(BALANCER, port, "shop.test", "/admin", secure + "192.0.2.1\r\n"))
 				.startsWith("HTTP/1.0 401");
 			assertThat(from(BALANCER, port, "www.test", "/a", secure + "192.0.2.1\r\n"))
-				.contains("Location: https://shop.test/a");
+				.contains("Location: https://new.test/a");
 			assertThat(from(BALANCER, port, "10.0.0.1", TraefikFile.HEALTH, "")).startsWith("HTTP/1.0 200");
 			assertThat(from(BALANCER, port, "office.test", ChallengeResponder.PREFIX + "a".repeat(22), ""))
 				.startsWith("HTTP/1.0 200");
 		}
+		assertThat(from(BALANCER, this.plainPort, "new.test", "/a", secure + "192.0.2.1\r\n")).contains("page /a",
+				"Strict-Transport-Security");
 		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.1\r\n")).contains("page /");
 		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.2\r\n")).contains("page /");
 		assertThat(from(BALANCER, this.port, "slow.test", "/", secure + "192.0.2.1\r\n")).startsWith("HTTP/1.0 429");
@@ -178,12 +180,13 @@ class TraefikFileTests {
 	}
 
 	private Path write(int application) throws IOException {
-		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
-				replica("shop.test/admin"), replica("shop.test/admin/open"),
-				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
-				replica("shop.test/@team/a.b", "password"), replica("office.test/public"),
-				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
-				replica("moved.test", "moved"), replica("www.test", "www"), replica("slow.test", "slow")));
+		List<Site> sites = Site
+			.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"), replica("shop.test/admin"),
+					replica("shop.test/admin/open"), replica("shop.test/unknown", "here", "unknown"),
+					replica("shop.test/broken", "broken"), replica("shop.test/@team/a.b", "password"),
+					replica("office.test/public"), replica("office.test", "office"),
+					replica("shop.test/api", "here", "headers", "strip", "retry"), replica("moved.test", "moved"),
+					replica("www.test", "www"), replica("new.test", "www", "headers"), replica("slow.test", "slow")));
 		TraefikFile file = TraefikFile.of(sites,
 				sites.stream().collect(Collectors.toMap(Site::address, (site) -> List.of("127.0.0.1:" + application))),
 				MIDDLEWARES.entrySet().stream().map((each) -> new Middleware(each.getKey(), each.getValue())).toList(),
