@@ -33,8 +33,6 @@ final class EventsLifecycle implements SmartLifecycle, RelocationListener {
 
 	private final long epoch;
 
-	private final HazelcastInstance hazelcast;
-
 	/** Carries an {@link EventMessage} or an {@link EventBatch}. */
 	private final ITopic<Object> topic;
 
@@ -52,7 +50,6 @@ final class EventsLifecycle implements SmartLifecycle, RelocationListener {
 		this.epoch = clock.millis();
 		String process = this.self + "-" + this.epoch;
 		LongSupplier clusterTime = hazelcast.getCluster()::getClusterTime;
-		this.hazelcast = hazelcast;
 		this.topic = hazelcast.getTopic(TOPIC);
 		this.events = new ClusterEvents(this.self, process, new ReplayBuffer(clusterTime.getAsLong()));
 		this.loop = new EventLoop(nodes, this.events, clock, clusterTime, process);
