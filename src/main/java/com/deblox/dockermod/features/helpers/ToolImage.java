@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ToolImage {
 
-	static final String PATH = "/usr/bin:/bin:/usr/local/bin:/usr/sbin";
+	static final String PATH = "/usr/bin:/bin:/usr/local/bin";
 
 	private static final List<String> PROGRAMS = List.of("bash", "tar", "find", "xargs", "cat", "chown", "chroot",
 			"comm", "cp", "cut", "dirname", "head", "ln", "mkdir", "mv", "rm", "rmdir", "sed", "sha256sum", "sleep",
@@ -78,7 +78,8 @@ final class ToolImage {
 		ProcessBuilder builder = new ProcessBuilder(
 				Stream.concat(Stream.of("bash", "-c", PACK, "pack"), PROGRAMS.stream()).toList());
 		builder.environment().clear();
-		builder.environment().put("PATH", PATH);
+		// Debian has chroot there
+		builder.environment().put("PATH", PATH + ":/usr/sbin");
 		try {
 			ProgramRun run = ProgramRun.of(builder, "", TIME);
 			if (!run.succeeded()) {

@@ -34,7 +34,8 @@ final class NamespaceRules implements RoutePorts.Host {
 
 	/** Takes a namespace and two ports for each rule, and prints the failed ones. */
 	private static final String SCRIPT = """
-			nat() { chroot host env PATH="$PATH:/sbin" nsenter --net="$2" iptables -w 5 -t nat "$1" PREROUTING \
+			PATH+=:/usr/sbin:/sbin
+			nat() { chroot host nsenter --net="$2" iptables -w 5 -t nat "$1" PREROUTING \
 			-p tcp --syn --dport "$3" -j DNAT --to-destination ":$4" 2>&1; }
 			while (($#)); do error=$(nat -C "$@") || error=$(nat -I "$@") || echo "$2 ${error%%$'\\n'*}."; shift 3; done
 			""";
