@@ -22,7 +22,7 @@ final class CachingModules extends ApplicationModules {
 
 	private static final Map<String, Boolean> CONTAINED = new HashMap<>();
 
-	private static final Map<ApplicationModule, Optional<ApplicationModule>> PARENTS = new IdentityHashMap<>();
+	private static final IdentityHashMap<ApplicationModule, Optional<ApplicationModule>> PARENTS = new IdentityHashMap<>();
 
 	static final ApplicationModules ALL = read();
 
