@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
  * renewal at the provider.
  */
 @Command(name = "logout", description = "Deletes your sign-in and its docker context from this machine, and ends its "
-		+ "renewal at the provider.")
+		+ "renewal at the provider. The exit status is 4 if the provider could not be told.")
 public final class LogoutCommand implements Callable<Integer> {
 
 	@ParentCommand

@@ -128,7 +128,7 @@ final class SettingsPage {
 
 			1. the command line: `--dockermod.task-timeout=5s`, and the [options of DockerMod 1](compare.md#from-dockermod-1)
 			2. Java's system properties (`-D`), then environment variables. The table shows their names below the names of the settings
-			3. the original's `conf.json`, if `-conf` names it
+			3. DockerMod 1's `conf.json`, if `-conf` names it
 			4. `config/application.yaml`, then `application.yaml`, in the working directory of the node (with the package: `/etc/dockermod`)
 			5. `limits.yaml` and `cluster.yaml` in that directory. The package writes the first, and `dockermod cluster create` and `join` the second
 			6. the defaults

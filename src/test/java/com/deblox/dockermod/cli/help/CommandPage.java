@@ -71,7 +71,7 @@ final class CommandPage {
 		table("option", root.options());
 		root.subcommands().forEach((command) -> command(command, "##"));
 		paragraph("## Exit status");
-		paragraph("Every error is one sentence on standard error, which also says what to do.");
+		paragraph("Errors go to standard error. They say what is wrong, and most also say how to fix it.");
 		table("status", root.commonStatuses());
 		paragraph("## Environment variables");
 		table("variable", CommandHelp.VARIABLES);
