@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Two Debian hosts with the package, whose {@code hazelcast.yaml} is what {@code
- * docs/install.md} shows for each discovery method. A DNS server resolves the name.
+ * docs/setups.md} shows for each discovery method. A DNS server resolves the name.
  */
 @Tag("release-service")
 class PackageDiscoveryLabTests {
@@ -43,7 +43,7 @@ class PackageDiscoveryLabTests {
 		String shown() {
 			Page page = Page.all()
 				.stream()
-				.filter((each) -> each.path().endsWith("install.md"))
+				.filter((each) -> each.path().endsWith("setups.md"))
 				.findFirst()
 				.orElseThrow();
 			int begin = page.lines().indexOf(page.lines().stream().filter(this::isBegin).findFirst().orElseThrow());
