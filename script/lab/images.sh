@@ -83,7 +83,7 @@ load_base_image() {
 
 # add_libraries ROOT PROGRAM... copies this machine's libraries that the programs need.
 add_libraries() {
-  ldd "${@:2}" | grep -o '/[^ ]* (' | tr -d ' (' | sort -u | xargs cp -L --parents -t "$1"
+  ldd "${@:2}" | grep -o '/[^ ]* (' | tr -d ' (' | xargs realpath -s | sort -u | xargs cp -L --parents -t "$1"
 }
 
 postgres_programs() {

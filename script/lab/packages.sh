@@ -9,6 +9,7 @@ need_engine_packages() {
   has ip || missing+=(iproute2)
   has curl || missing+=(curl)
   has zstd || missing+=(zstd)
+  has sqlite3 || missing+=(sqlite3)
   has_static_busybox || missing+=(busybox-static)
   install_packages "${missing[@]}"
   # Debian 12 has the command in docker.io, and later releases have it in a package of its own.
@@ -58,7 +59,7 @@ need_nginx() {
 
 # These packages have no service.
 need_mariadb() {
-  { has mariadbd && has mariadb-dump; } || install_packages mariadb-server-core mariadb-client
+  { has mariadbd && has mariadb-dump && has mariadb-backup; } || install_packages mariadb-server-core mariadb-client mariadb-backup
 }
 
 # Measures the speed of networks. Its service does not start.

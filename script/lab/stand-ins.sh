@@ -2,26 +2,33 @@
 # Stand-ins for the public images that the pages use, because the hosts of a lab reach no public registry. Each is busybox with the
 # same program from Debian, and with the paths, variables and stop signal of the public image. The versions in the tags are not theirs.
 
-STAND_INS=/var/cache/dockermod-lab/stand-ins-$(cat "$CLONE"/script/lab/{images,stand-ins,{postgres,mariadb}-entrypoint}.sh | cksum | cut -d' ' -f1).tar
+STAND_INS=/var/cache/dockermod-lab/stand-ins
 
-# Prints the path of an archive for docker load.
+# stand_ins [NAME...] prints the path of an archive for docker load. Without names, it has the images of the pages.
 stand_ins() (
-  mkdir -p "${STAND_INS%/*}"
+  (($# > 0)) || set -- nginx postgres mariadb miniflux caddy
+  for image; do
+    declare -F "${image}_stand_in" >/dev/null || refuse "There is no stand-in '$image': script/lab/stand-ins.sh has them all."
+  done
+  archive=$STAND_INS/$(cat - "$CLONE"/script/lab/{images,stand-ins,*entrypoint*,*healthcheck}.sh <<<"$*" | cksum | cut -d' ' -f1).tar
+  mkdir -p "$STAND_INS"
   # Another lab may be making it.
-  exec 5>"${STAND_INS%/*}/stand-ins.lock"
+  exec 5>"$archive.lock"
   flock --wait 600 5
-  if [[ ! -e $STAND_INS ]]; then
-    rm -f "${STAND_INS%/*}"/stand-ins-*.tar
-    work=$(mktemp -d "${STAND_INS%/*}/part.XXXXXX")
+  if [[ ! -e $archive ]]; then
+    # Other clones may use other versions.
+    find "$STAND_INS" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} +
+    work=$(mktemp -d "$STAND_INS/part.XXXXXX")
     trap 'rm -rf "$work"' EXIT
-    for image in nginx postgres mariadb miniflux caddy; do
+    for image; do
       rm -rf "$work/root"
       make_root "$work/root"
       "${image}_stand_in" "$work" >&2
     done
-    save_images "$work" "$STAND_INS"
+    save_images "$work" "$archive"
   fi
-  echo "$STAND_INS"
+  touch "$archive"
+  echo "$archive"
 )
 
 nginx_stand_in() {
@@ -40,30 +47,74 @@ nginx_stand_in() {
   add_image "$1" "{$config,\"Labels\":{\"version\":\"1.29\"}}" nginx:1.29-alpine nginx:latest
 }
 
+# add_entrypoint ROOT NAME USER ID FOLDER... lets any user write to the folders, as the public images do.
+add_entrypoint() {
+  add_libraries "$1" /usr/bin/setpriv /bin/bash
+  cp /usr/bin/setpriv "$1/bin/setpriv.real"
+  cp /bin/bash "$CLONE/script/lab/entrypoint-basics.sh" "$1/bin"
+  install "$CLONE/script/lab/$2-entrypoint.sh" "$1/bin/docker-entrypoint.sh"
+  echo "$3:x:$4:$4::/$5:/bin/sh" >>"$1/etc/passwd"
+  echo "$3:x:$4:" >>"$1/etc/group"
+  (cd "$1" && mkdir docker-entrypoint-initdb.d && install -d -m 1777 "${@:5}")
+}
+
+# add_postgres_image WORK PROGRAMS VOLUME PGDATA TAG
+add_postgres_image() {
+  add_image "$1" '{"Env":["PATH='"$2"':/bin","PGDATA='"$4"'"],"Entrypoint":["docker-entrypoint.sh"],
+    "Cmd":["postgres"],"ExposedPorts":{"5432/tcp":{}},"Volumes":{"'"$3"'":{}},"StopSignal":"SIGINT"}' "$5"
+}
+
 postgres_stand_in() {
   local root=$1/root
   need_postgres
   add_postgres "$root"
   # Only the compiler for queries needs these.
   rm -rf "$root"/usr/lib/postgresql/*/lib/{bitcode,llvmjit*}
-  add_libraries "$root" /usr/bin/setpriv
-  cp /usr/bin/setpriv "$root/bin/setpriv.real"
-  install "$CLONE/script/lab/postgres-entrypoint.sh" "$root/bin/docker-entrypoint.sh"
-  echo postgres:x:70:70::/var/lib/postgresql:/bin/sh >>"$root/etc/passwd"
-  add_image "$1" '{"Env":["PATH='"$(postgres_programs)"':/bin","PGDATA=/var/lib/postgresql/data"],"Entrypoint":["docker-entrypoint.sh"],
-    "Cmd":["postgres"],"ExposedPorts":{"5432/tcp":{}},"Volumes":{"/var/lib/postgresql/data":{}},"StopSignal":"SIGINT"}' postgres:17-alpine
+  add_entrypoint "$root" postgres postgres 70 var/lib/postgresql{,/data} var/run/postgresql
+  add_postgres_image "$1" "$(postgres_programs)" /var/lib/postgresql/data{,} postgres:17-alpine
+}
+
+# PostgreSQL 18 with PostGIS, from conda-forge.
+postgis_stand_in() {
+  local root=$1/root conda=/var/cache/dockermod-lab/postgis programs
+  need_from_conda postgis postgres postgresql=18 postgis
+  [[ -x $conda/bin/postgres ]] || die "The stand-in for PostGIS needs micromamba."
+  programs=("$conda"/bin/{postgres,initdb,psql,pg_isready,pg_basebackup} "$conda"/lib/{plpgsql,dict_snowball,postgis-3}.so)
+  add_libraries "$root" "${programs[@]}"
+  cp -r --parents "${programs[@]}" "$conda"/share/{*.sql,*.sample,*.bki,*.txt,timezonesets,tsearch_data,zoneinfo,extension/{plpgsql,postgis[.-]}*} "$root"
+  add_entrypoint "$root" postgres postgres 999 var/lib/postgresql
+  printf '%s\n' 'CREATE EXTENSION postgis;' 'CREATE DATABASE template_postgis IS_TEMPLATE true;' '\c template_postgis' \
+    'CREATE EXTENSION postgis;' >"$root/docker-entrypoint-initdb.d/10_postgis.sql"
+  add_postgres_image "$1" "$conda/bin" /var/lib/postgresql{,/18/docker} postgis/postgis:18-3.6
+}
+
+# add_mysql_image WORK PROGRAMS SERVER TAG
+add_mysql_image() {
+  add_entrypoint "$1/root" mariadb mysql 999 var/lib/mysql run/mysqld
+  printf '%s\n' '[mysqld]' datadir=/var/lib/mysql skip-name-resolve socket=/run/mysqld/mysqld.sock \
+    '[client]' socket=/run/mysqld/mysqld.sock >"$1/root/etc/my.cnf"
+  add_image "$1" '{"Env":["PATH='"$2"':/bin"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["'"$3"'"],
+    "ExposedPorts":{"3306/tcp":{}},"Volumes":{"/var/lib/mysql":{}}}' "$4"
 }
 
 mariadb_stand_in() {
-  local root=$1/root programs=(/usr/sbin/mariadbd /usr/bin/{mariadb,mariadb-admin,mariadb-dump,my_print_defaults})
+  local root=$1/root programs=(/usr/sbin/mariadbd /usr/bin/{mariadb,mariadb-admin,mariadb-backup,mariadb-dump,my_print_defaults})
   need_mariadb
   add_libraries "$root" "${programs[@]}"
-  cp -r --parents "${programs[@]}" /usr/bin/mariadb-install-db /usr/share/m{ysql,ariadb}*/ "$root" 2>/dev/null || [[ -x $root/usr/sbin/mariadbd ]]
-  install "$CLONE/script/lab/mariadb-entrypoint.sh" "$root/bin/docker-entrypoint.sh"
-  echo mysql:x:999:999::/var/lib/mysql:/bin/false >>"$root/etc/passwd"
-  echo mysql:x:999: >>"$root/etc/group"
-  add_image "$1" '{"Env":["PATH=/usr/sbin:/usr/bin:/bin"],"Entrypoint":["docker-entrypoint.sh"],"Cmd":["mariadbd"],
-    "ExposedPorts":{"3306/tcp":{}},"Volumes":{"/var/lib/mysql":{}}}' mariadb:11
+  cp -rH --parents "${programs[@]}" /usr/bin/mariadb-install-db /usr/share/m{ysql,ariadb}*/ "$root" 2>/dev/null || [[ -x $root/usr/sbin/mariadbd ]]
+  install "$CLONE/script/lab/mariadb-healthcheck.sh" "$root/bin/healthcheck.sh"
+  add_mysql_image "$1" /usr/sbin:/usr/bin mariadbd mariadb:11
+}
+
+# Debian has no MySQL, so it comes from conda-forge.
+mysql_stand_in() {
+  local root=$1/root conda=/var/cache/dockermod-lab/mysql programs
+  need_from_conda mysql mysqld mysql-server mysql-client
+  [[ -x $conda/bin/mysqld ]] || die "The stand-in for MySQL needs micromamba."
+  programs=("$conda"/bin/{mysqld,mysql,mysqladmin,mysqldump})
+  add_libraries "$root" "${programs[@]}"
+  cp -rH --parents "${programs[@]}" "$conda/share/mysql" "$root"
+  add_mysql_image "$1" "$conda/bin" mysqld mysql:9
 }
 
 # Debian has it since release 13.

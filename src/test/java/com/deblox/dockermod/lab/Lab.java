@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The hosts that {@code script/cluster} runs, and what can be done to them.
@@ -99,8 +100,11 @@ public final class Lab {
 	 * Returns the path of an archive with the stand-ins for the public images of the
 	 * pages.
 	 */
-	public String standIns() {
-		return run("stand-ins").strip().lines().toList().getLast();
+	public String standIns(String... names) {
+		return run(Stream.concat(Stream.of("stand-ins"), Stream.of(names)).toArray(String[]::new)).strip()
+			.lines()
+			.toList()
+			.getLast();
 	}
 
 	public String token() {
