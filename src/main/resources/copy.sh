@@ -393,6 +393,26 @@ settings() {
     tar --create --file=- --numeric-owner --null --files-from=-
 }
 
+# direct PATH fails unless a database is there without a link on the way. Otherwise, the backup would take its open files, too.
+direct() {
+  [[ -e $1 ]] || fail "${1#folders} does not exist: correct the path in the label dockermod.backup"
+  [[ ! -L $1 && $(cd "${1%/*}" && pwd -P) == "$(pwd -P)/${1%/*}" ]] ||
+    fail "${1#folders} leads through a symbolic link: name the real path in the label dockermod.backup"
+}
+
+# sqlite FILE prints an archive with a copy of an open database, under the name "." and with the file's owner and mode.
+sqlite() {
+  type -P sqlite3 >/dev/null || fail "its node has no sqlite3: install that package, and restart the node"
+  [[ -f $1 ]] || fail "${1#folders} is no file: name the database's file in the label dockermod.backup"
+  local size
+  size=$(stat -c %s -- "$1")
+  (($(stat -f -c '%a * %S' "$LISTS") > size + size / 10)) || fail "No space left on device for a copy of ${1#folders}"
+  # Without a transaction, each write of the application would restart the copy.
+  sqlite3 -bail -init /dev/null "./$1" '.timeout 60000' BEGIN 'PRAGMA schema_version' ".backup '$LISTS/copy'" >/dev/null
+  tar --create --file=- --format=gnu --directory="$LISTS" --transform='s/.*/./' --numeric-owner \
+    --owner=":$(stat -c %u -- "$1")" --group=":$(stat -c %g -- "$1")" --mode="$(stat -c %a -- "$1")" copy
+}
+
 # regroup FROM TO... renames volumes and dumps of an unpacked backup, and drops the others. One that is missing becomes an empty folder.
 regroup() {
   [[ ! -L volumes && ! -L dumps ]] || fail "it has a link in the place of a folder"

@@ -19,7 +19,7 @@
 
   interface Preview {
     nodes: { dockerInstance: string; sources: string[]; stops: boolean; stopped?: string[] }[];
-    mounts?: { container: string; path: string; copy?: string; reason?: string }[];
+    mounts?: { container: string; path: string; copy?: string; reason?: string; database?: string }[];
     leftOut?: { path: string; reason: string }[];
     errors: string[];
   }
@@ -41,7 +41,7 @@
   const body = $derived({ [kind]: name, ...(kind === 'project' ? { owner: owner || '-' } : { from }) });
   const writers = $derived(preview?.nodes.flatMap(({ stops, stopped, dockerInstance }) => (stops ? (stopped ?? [`containers on ${dockerInstance}`]) : [])) ?? []);
   /** Only a mount that a dump replaces has both a place in the archive and a reason why that is empty. */
-  const dumped = $derived(preview?.mounts?.filter(({ copy, reason }) => copy && reason) ?? []);
+  const dumped = $derived(preview?.mounts?.filter(({ copy, reason, database }) => database || (copy && reason)) ?? []);
   const skipped = $derived([
     ...(preview?.mounts ?? []).flatMap(({ container, path, copy, reason }) => (reason && !copy ? [`${path} of ${container}: ${reason}`] : [])),
     ...(preview?.leftOut ?? []).map(({ path, reason }) => `${path}: ${reason}`),
@@ -104,8 +104,8 @@
         {#each sources as source (source)}<li><span>{source}</span> <span class="soft">{dockerInstance}</span></li>{/each}
       {/each}
     </ul>
-    {#each dumped as { container, path }, i (i)}
-      <p><strong>{container}</strong> keeps running. The archive has its dump in place of the database's files in <code>{path}</code>.</p>
+    {#each dumped as { container, path, database }, i (i)}
+      <p><strong>{container}</strong> keeps running. The archive has {database ? 'a consistent copy' : 'its dump in place'} of the database's files in <code>{path}</code>.</p>
     {/each}
     {#if preview.errors.length > 0}<Warning text="The backup would be incomplete." open>{@render lines(preview.errors)}</Warning>{/if}
     {#if skipped.length > 0}<Warning tone="info" text="Some paths are not saved.">{@render lines(skipped)}</Warning>{/if}
@@ -113,7 +113,7 @@
       <p>These containers can write to the data: <strong>{writers.join(', ')}</strong></p>
       <label class="choice"><input type="radio" name="mode" value="stop" bind:group={mode} /> Stop them for the backup, and start them again</label>
       <label class="choice"><input type="radio" name="mode" value="live" bind:group={mode} /> Keep them running, which can corrupt the copy of a database</label>
-      {#if dumped.length === 0}<p class="soft">A database with the labels <code>dockermod.backup.dump</code> and <code>dockermod.backup.load</code> is saved while it runs.</p>{/if}
+      {#if dumped.length === 0}<p class="soft">A database with the label <code>dockermod.backup</code> is saved while it runs.</p>{/if}
     {/if}
     {#if received !== undefined}<p class="bar"><progress aria-label="Backup"></progress> {bytes(received)} received</p>{/if}
   {/if}

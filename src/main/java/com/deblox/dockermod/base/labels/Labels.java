@@ -1,8 +1,5 @@
 package com.deblox.dockermod.base.labels;
 
-import com.deblox.dockermod.base.engine.Caller;
-import com.deblox.dockermod.base.engine.RequestId;
-
 /**
  * The labels of containers, volumes and networks by which the nodes find what belongs
  * together. The objects keep them, so these names cannot change.
@@ -86,6 +83,12 @@ public final class Labels {
 
 	/** Marks the proxy of an ingress host, with a digest of its settings. */
 	public static final String INGRESS = "dockermod.ingress";
+
+	/** The kind of a container's database, which a backup saves while it runs. */
+	public static final String BACKUP = "dockermod.backup";
+
+	/** The paths of the mounts that each backup leaves out, separated by commas. */
+	public static final String BACKUP_LEAVE = "dockermod.backup.leave";
 
 	/** The command that prints the dump of a container's database. */
 	public static final String DUMP = "dockermod.backup.dump";

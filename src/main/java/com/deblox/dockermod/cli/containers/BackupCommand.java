@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
 				"2:wrong usage", "3:no node answered, or the archive broke off",
 				"4:the archive lacks some data, a container did not start again, or some backups of --all failed: standard error names it" },
 		footer = { "",
-				"If running containers write to the data, you must choose --stop or --live. A container with the label dockermod.backup.dump keeps running, and the archive has its dump. With --output, "
+				"If running containers write to the data, you must choose --stop or --live. A container with the label dockermod.backup or dockermod.backup.dump keeps running, and the archive has a consistent copy of its database. With --output, "
 						+ "the command never replaces a file. The new file has the mode 600, and gets its name only "
 						+ "when the archive is complete.",
 				"", ProjectNames.RULE })
@@ -77,12 +77,19 @@ public final class BackupCommand implements Callable<Integer> {
 			description = "NAME is an archive, or - for standard input: compare it with its checksums. This needs no cluster")
 	private boolean verify;
 
+	@Option(names = "--forget",
+			description = "NAME is a project that was lost with its host: let --all no longer miss it. This deletes no archive")
+	private boolean forget;
+
 	private List<String> errors = List.of();
 
 	@Override
 	public Integer call() {
 		if (this.live && this.stop) {
 			throw new CommandException(ExitStatus.USAGE, "--live and --stop exclude each other: use one of them");
+		}
+		if (this.forget) {
+			return forget();
 		}
 		if (this.all) {
 			return backUpAll();
@@ -98,6 +105,18 @@ public final class BackupCommand implements Callable<Integer> {
 		}
 		this.errors.forEach((error) -> this.parent.err().printNow("Warning: " + error));
 		return this.errors.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
+	private int forget() {
+		if (this.name.isEmpty() || this.all || this.verify || this.dryRun || !this.output.equals("-")) {
+			throw new CommandException(ExitStatus.USAGE,
+					"--forget makes no backup: name only a project, and its --owner if it has one");
+		}
+		this.parent.node()
+			.exchangeIfKnown("POST", DockerPath.of("cluster", "backups", "forget"), this.subject.toOrder(this.name),
+					DryRun.TIME, "misses no lost project: upgrade it first");
+		this.parent.out().printNow("The backups no longer miss " + this.name + ".");
+		return ExitStatus.SUCCESS;
 	}
 
 	private void verify() {
@@ -183,6 +202,13 @@ public final class BackupCommand implements Callable<Integer> {
 			this.parent.out()
 				.printNow("The backup of " + this.name + " is in " + path + " (" + TextFormat.memory(archive.size())
 						+ ").");
+			archive.manifest()
+				.path("mounts")
+				.valueStream()
+				.filter((mount) -> mount.has("database"))
+				.forEach((mount) -> this.parent.out()
+					.printNow("It has a consistent copy of the database of " + CliJson.text(mount, "container") + " in "
+							+ CliJson.text(mount, "copy") + "."));
 			archive.manifest()
 				.path(BackupTrailer.DUMPS)
 				.forEach((dump) -> this.parent.out()

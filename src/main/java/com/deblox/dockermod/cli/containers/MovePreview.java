@@ -46,7 +46,8 @@ public final class MovePreview {
 			Table mounts = Table.withoutHeadings(5);
 			preview.path("mounts")
 				.forEach((mount) -> mounts.row("", text(mount, "container"), text(mount, "path"), text(mount, "source"),
-						mount.has("reason") ? "not copied: " + text(mount, "reason") : "copied"));
+						mount.has("reason") ? "not copied: " + text(mount, "reason") : mount.has("database")
+								? "copied, with a consistent copy of " + text(mount, "database") : "copied"));
 			mounts.print(out);
 		}
 		CliJson.texts(preview, "mountsUnknownOn")

@@ -35,6 +35,11 @@ public enum Capability {
 	/** It can restore a project under another name. */
 	RESTORE_COPIES,
 
+	/**
+	 * It knows the labels that name a database, and the mounts to leave out of a backup.
+	 */
+	BACKUP_LABELS,
+
 	/** It stores the trusted load balancers, and names them to its proxy. */
 	TRUSTED_PROXIES;
 

@@ -29,8 +29,8 @@ final class OwnerLabel {
 			Labels.REPLACES);
 
 	/** A domain counts only if it is granted to the verified owner. */
-	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES,
-			Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES);
+	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.DUMP,
+			Labels.LOAD, Labels.DUMP_REPLACES, Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES);
 
 	private OwnerLabel() {
 	}

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.core.holds.HoldScope;
 import com.deblox.dockermod.core.holds.HoldScopes;
@@ -50,9 +51,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param errors the data that the backup cannot have
  * @param reports each mount of each container
  * @param dumps the containers that print their data, and keep running
+ * @param copies the databases whose files are copied while they run
  */
 record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSelector choice, DiskSurvey survey,
-		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps) {
+		List<String> errors, List<MountReport> reports, List<DumpPlan> dumps, List<DatabaseCopy> copies) {
 
 	static final int FORMAT = 1;
 
@@ -72,30 +74,45 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 	static final String COPY = ".copy";
 
 	static BackupPlan of(DataHost self, MoveOrder order, boolean withDumps, Projects projects, ProjectCatalog files) {
-		MoveSelection selection = MoveSelection.ofBackup(self, order);
+		List<String> errors = new ArrayList<>();
+		MoveSelection all = MoveSelection.ofBackup(self, order);
+		LeftMounts left = LeftMounts.of(all, self.name(), (one) -> Dump.labelOf(Labels.BACKUP_LEAVE, one, self),
+				errors::add);
+		MoveSelection selection = left.rest();
 		FolderSelector choice = FolderSelector.ofBackup(selection, projects.appliedLayout(order.name(), self.name()));
 		choice.keep(() -> files.pathsOf(order.name()));
 		DiskSurvey survey = choice.survey(self, List.of(), 0);
 		List<MovedFolder> folders = choice.choose(survey, DiskSurvey.EMPTY, null);
 		RemapCheck.of(self).checkBackup(selection.containers(), folders);
-		List<String> errors = new ArrayList<>(choice.missing());
+		errors.addAll(choice.missing());
 		List<MountReport> reports = MountReport.list(self.name(), selection,
 				volumes(selection)
 					.collect(Collectors.toMap(DockerObject::name, (volume) -> HostVolumes.tree(nameInArchive(volume)))),
 				choice, errors::add);
 		List<DumpPlan> dumps = !withDumps ? List.of()
-				: selection.containers()
+				: all.containers()
 					.stream()
 					.flatMap((one) -> Stream.ofNullable(DumpPlan.of(one, self, reports)))
 					.toList();
 		List<MountReport> explained = new ArrayList<>(reports);
 		dumps.forEach((dump) -> explained.replaceAll(dump::explain));
-		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps);
+		List<DatabaseCopy> copies = all.containers()
+			.stream()
+			.flatMap((one) -> DatabaseCopy.of(one, self, reports, choice.left()))
+			.toList();
+		copies.forEach((copy) -> explained.replaceAll(copy::explain));
+		explained.addAll(left.reports());
+		return new BackupPlan(selection, folders, choice, survey, errors, explained, dumps, copies);
 	}
 
-	/** Returns the folders of the archive whose content is in a dump. */
+	/** Returns the folders of the archive whose content comes from a running database. */
 	private List<String> replaced() {
-		return this.dumps.stream().flatMap((one) -> one.dump().replaces().stream()).toList();
+		return openFiles().map(DumpPlan.Replaced::tree).toList();
+	}
+
+	private Stream<DumpPlan.Replaced> openFiles() {
+		return Stream.concat(this.dumps.stream().flatMap((one) -> one.replaced().stream()),
+				this.copies.stream().flatMap(DatabaseCopy::replaced));
 	}
 
 	private Stream<VolumeDetails> volumes() {
@@ -133,9 +150,7 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		return MovedFolder.without(
 				Stream
 					.concat(Stream.concat(mounts().stream().map(HelperContainer.Mount::tree),
-							this.dumps.stream()
-								.flatMap((one) -> one.replaced().stream())
-								.map(DumpPlan.Replaced::argument)),
+							openFiles().map(DumpPlan.Replaced::argument)),
 							volumes().filter(HostVolumes::hasProjectFiles)
 								.flatMap((volume) -> copies.stream()
 									.map((folder) -> "-" + HostVolumes.tree(nameInArchive(volume)) + "/" + folder)))
@@ -154,7 +169,11 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		volumes.removeIf((name) -> replaced().contains(HostVolumes.tree(name)));
 		Stream<String> emptied = replaced().stream().flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)));
 		return new DataWriters(self, volumes, paths, Stream.concat(this.choice.left().stream(), emptied).toList(),
-				this.dumps.stream().map((one) -> one.container().id()).toList());
+				Stream
+					.concat(this.dumps.stream().map(DumpPlan::container),
+							this.copies.stream().map(DatabaseCopy::container))
+					.map(ContainerDetails::id)
+					.toList());
 	}
 
 	/** Returns what a backup holds: the subject's project, and what it stops. */
@@ -210,7 +229,12 @@ record BackupPlan(MoveSelection selection, List<MovedFolder> folders, FolderSele
 		this.dumps.forEach((one) -> sources.put(one.dump().tree(), self.name().value()));
 		return new Summary(sources, !this.selection.containers().isEmpty(), !toStop.isEmpty(), this.errors,
 				toStop.stream().map(DockerObject::name).toList(), this.reports, this.choice.staying(),
-				this.choice.unmatched(self, this.selection), images.describe(this.selection.containers()),
+				this.choice.unmatched(self, this.selection)
+					.stream()
+					.filter((left) -> this.reports.stream()
+						.noneMatch((report) -> UnixPaths.isIn(report.source(), List.of(left))))
+					.toList(),
+				images.describe(this.selection.containers()),
 				(project != null) ? project.without(this.selection.order().leave()) : null, holds);
 	}
 

@@ -8,8 +8,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.docker.DaemonInfo;
+import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
@@ -65,12 +70,70 @@ public final class BackupRecords implements LastBackups, ProblemSource {
 				long now = Math.max(this.clock.millis(), (before != null) ? before.changed() + 1 : 0);
 				this.map.put(new BackupRecord(found.subject(), now,
 						error.isEmpty() ? now : (before != null) ? before.completed() : 0,
-						error.substring(0, Math.min(error.length(), LONGEST_ERROR))));
+						error.substring(0, Math.min(error.length(), LONGEST_ERROR)),
+						this.subjects.daemonOf(found.subject())));
 			}
 		}
 		catch (RuntimeException ex) {
 			logger.warn("The other nodes may not know of the backup of {}: {}", order.name(), ex.toString());
 		}
+	}
+
+	/**
+	 * Notes which projects have come to this host, or were removed from it. After the
+	 * loss of a host, nothing else could tell a removed project from a lost one.
+	 */
+	synchronized void followProjects() {
+		Node self = this.subjects.cluster().node(this.subjects.cluster().self().value());
+		DaemonInfo own = self.engine();
+		if (own == null || !self.isTracked() || !self.registered()) {
+			return;
+		}
+		for (BackupRecord last : List.copyOf(this.map.copy().all().values())) {
+			String now = this.subjects.daemonOf(last.subject());
+			if (!Objects.equals(now, last.daemon()) && own.id().equals((now != null) ? now : last.daemon())) {
+				this.map.put(last.on(now));
+			}
+		}
+	}
+
+	/**
+	 * Returns an error for each project that has had backups, and was lost with its
+	 * hosts.
+	 */
+	List<String> findLost() {
+		return lost()
+			.map((last) -> "The project " + last.subject().title() + " was lost with its host, and "
+					+ describe(last.subject(), last) + ": restore it, or give it up with 'dockermod backup --forget "
+					+ last.subject().name()
+					+ (last.subject().owner().isEmpty() ? "" : " --owner " + last.subject().owner()) + "'")
+			.sorted()
+			.toList();
+	}
+
+	/**
+	 * Stops missing a lost project. Without an owner, it is one of the administrators.
+	 */
+	synchronized void forget(MoveOrder order) {
+		List<BackupRecord> named = lost()
+			.filter((last) -> last.subject().name().equals(order.name())
+					&& last.subject().owner().equals(Objects.toString(order.owner(), "")))
+			.toList();
+		if (named.isEmpty()) {
+			throw new EngineException(ErrorCode.NOT_FOUND, null, "No lost project has the name " + order.name()
+					+ ": 'dockermod backup --all --dry-run -o .' names those that it misses");
+		}
+		named.forEach((last) -> this.map.put(last.on(null)));
+	}
+
+	private Stream<BackupRecord> lost() {
+		List<Node> nodes = this.subjects.cluster().nodes().stream().filter(Node::registered).toList();
+		return this.map.copy()
+			.all()
+			.values()
+			.stream()
+			.filter((last) -> last.daemon() != null && this.subjects.daemonOf(last.subject()) == null && nodes.stream()
+				.noneMatch((node) -> node.engine() == null || node.engine().id().equals(last.daemon())));
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.backups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
@@ -35,6 +38,8 @@ import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.index.VolumeStorage;
 import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.compose.IsolatedModel;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostPaths;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -46,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds what the cluster has to back up.
  */
-record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources) {
+record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex resources, DataHosts hosts) {
 
 	private static final Duration TIME = Duration.ofMinutes(1);
 
@@ -134,6 +139,25 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 			.findFirst();
 	}
 
+	/**
+	 * Returns the id of a daemon with containers of a project, or {@code null} for
+	 * another subject or without any.
+	 */
+	@Nullable String daemonOf(BackupSubject subject) {
+		List<NodeName> nodes = !subject.kind().equals(MoveOrder.PROJECT) ? List.of() : this.containers
+			.byProject(ContainerEntry.project(subject.name(), subject.owner().isEmpty() ? null : subject.owner()))
+			.stream()
+			.map(ContainerEntry::node)
+			.toList();
+		return this.cluster.nodes()
+			.stream()
+			.filter((node) -> nodes.contains(node.name()))
+			.flatMap((node) -> Stream.ofNullable(node.engine()))
+			.map(DaemonInfo::id)
+			.min(Comparator.naturalOrder())
+			.orElse(null);
+	}
+
 	private List<Found> others(String kind, String name) {
 		Collection<NodeName> nodes = kind.equals(MoveOrder.VOLUME)
 				? this.resources.nodes(ResourceEntry.Kind.VOLUME, name)
@@ -172,6 +196,7 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 					all.add(new BackupSubject(MoveOrder.CONTAINER, row.name(), "", node.name().value()));
 				}
 			}
+			taken.addAll(leftVolumes(node.name(), ContainerSummary.allOf(mounting)));
 			VolumeDetails.allOf(listed)
 				.stream()
 				.filter((volume) -> !taken.contains(volume.name()) && isOutside(volume)
@@ -182,6 +207,27 @@ record BackupSubjects(Cluster cluster, ContainerIndex containers, ResourceIndex 
 				.forEach((name) -> all.add(new BackupSubject(MoveOrder.VOLUME, name, "", node.name().value())));
 		}
 		return all;
+	}
+
+	/** Returns the volumes that the labels of all their containers leave out. */
+	private Set<String> leftVolumes(NodeName node, List<ContainerSummary> rows) {
+		Map<String, Boolean> isLeft = new HashMap<>();
+		for (ContainerSummary row : rows) {
+			List<String> paths = row.hasLabel(Labels.BACKUP_LEAVE) ? leftPaths(node, row) : List.of();
+			row.mounts()
+				.filter(MountPoint::isVolume)
+				.forEach((mount) -> isLeft.merge(mount.name(), paths.contains(mount.destination()),
+						Boolean::logicalAnd));
+		}
+		isLeft.values().removeIf((left) -> !left);
+		return isLeft.keySet();
+	}
+
+	private List<String> leftPaths(NodeName node, ContainerSummary row) {
+		DataHost host = this.hosts.open(node, RequestContext.ofNode());
+		ContainerDetails container = host.client().find(row.id());
+		return (container != null) ? DatabasePaths.split(Dump.labelOf(Labels.BACKUP_LEAVE, container, host))
+				: List.of();
 	}
 
 	private static boolean hasDataOutsideVolumes(ContainerSummary row) {

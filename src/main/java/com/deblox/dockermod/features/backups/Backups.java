@@ -68,8 +68,11 @@ public final class Backups {
 
 	private final ExpectedData expected;
 
+	private final BackupRecords records;
+
 	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
-			BackupSubjects subjects, ExpectedData expected) {
+			BackupSubjects subjects, ExpectedData expected, BackupRecords records) {
+		this.records = records;
 		this.expected = expected;
 		this.subjects = subjects;
 		this.snapshots = snapshots;
@@ -82,7 +85,7 @@ public final class Backups {
 	/** Lists what a backup of the whole cluster saves, and what the list can lack. */
 	Map<String, List<?>> list(RequestContext context) {
 		checkRights(context);
-		List<String> errors = new ArrayList<>();
+		List<String> errors = new ArrayList<>(this.records.findLost());
 		return Map.of("subjects", this.subjects.list(context, errors::add), "errors", errors);
 	}
 
@@ -240,6 +243,7 @@ public final class Backups {
 	private Map<NodeName, BackupPlan.Summary> plan(List<SourceFinder.Found> found, BackupMode mode,
 			RequestContext context, List<String> errors) {
 		Map<NodeName, BackupPlan.Summary> plans = summaries(askForPlans(found, mode, context), errors);
+		this.expected.checkLabelsKnown(plans);
 		errors.addAll(this.expected.findMissing(found.getFirst().order(), plans, context));
 		return plans;
 	}

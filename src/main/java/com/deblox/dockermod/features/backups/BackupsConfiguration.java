@@ -1,8 +1,10 @@
 package com.deblox.dockermod.features.backups;
 
 import java.time.Clock;
+import java.time.Duration;
 
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.server.security.RoleRights;
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,6 +24,11 @@ class BackupsConfiguration {
 	@Bean
 	BackupRecords backupRecords(DurableMaps maps, BackupSubjects subjects, BackupProperties properties, Clock clock) {
 		return new BackupRecords(maps.open("backups", BackupRecord.class), subjects, properties.maxAge(), clock);
+	}
+
+	@Bean
+	BackgroundTask backedUpProjects(BackupRecords records) {
+		return BackgroundTask.of("backed-up-projects", records::followProjects).every(Duration.ofSeconds(5)).start();
 	}
 
 	@Bean

@@ -119,6 +119,14 @@ class BackupsController {
 		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
 	}
 
+	@PostMapping("/cluster/backups/forget")
+	void forget(HttpServletRequest request, HttpServletResponse response) throws IOException {
+		MoveOrder order = MovesController.order(request, "", MoveOrder::readBackup);
+		this.backups.checkRights(ObservedRequests.context(request));
+		this.records.forget(order);
+		response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+	}
+
 	@PostMapping("/cluster/backups/preview")
 	void preview(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
 			@RequestParam(defaultValue = "false") boolean empty, HttpServletRequest request,

@@ -21,7 +21,7 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
  * @param volumes the names of the volumes
  * @param folders the paths of the folders
  * @param left the paths in these that the backup leaves out
- * @param dumped the ids of the containers whose data is in a dump
+ * @param dumped the ids of the containers whose databases are saved while they run
  */
 record DataWriters(DataHost host, List<String> volumes, List<String> folders, List<String> left, List<String> dumped) {
 
@@ -57,7 +57,7 @@ record DataWriters(DataHost host, List<String> volumes, List<String> folders, Li
 		if (mode == BackupMode.IDLE) {
 			throw DataHost.refusal(running.getFirst().name() + " runs, and a copy of a running database may not open: "
 					+ "stop it first, let the node stop and start it (--stop), or accept that (--live). A database with the label "
-					+ Labels.DUMP + " is saved while it runs");
+					+ Labels.BACKUP + " is saved while it runs");
 		}
 		// Inspect them, because Docker's list shows no links and only the network mode.
 		List<ContainerDetails> others = inspect(this.host.listContainers("status", "running"));

@@ -28,7 +28,9 @@ import tools.jackson.databind.JsonNode;
  */
 record DatabasePaths(List<String> all, @Nullable String postgres) {
 
-	private static final String PGDATA = "PGDATA";
+	static final String PGDATA = "PGDATA";
+
+	static final String WAL = "POSTGRES_INITDB_WALDIR";
 
 	/** The volumes that the images of MariaDB and MySQL, and that of MongoDB, declare. */
 	private static final List<List<String>> SERVERS = List.of(List.of("/var/lib/mysql"),
@@ -41,11 +43,7 @@ record DatabasePaths(List<String> all, @Nullable String postgres) {
 	static DatabasePaths of(ContainerDetails container, ImageDetails image, String label) {
 		List<String> all = label.isEmpty()
 				? ofServer(container, image).filter((path) -> mountOf(container, path).isPresent()).toList()
-				: Stream.of(label.split(","))
-					.map(String::strip)
-					.filter((path) -> !path.equals("none"))
-					.map(UnixPaths::clean)
-					.toList();
+				: split(label).stream().filter((path) -> !path.equals("none")).toList();
 		for (String path : all) {
 			if (mountOf(container, path).isEmpty()) {
 				throw DataHost.refusal("The label " + Labels.DUMP_REPLACES + " of " + container.name() + " names "
@@ -56,19 +54,28 @@ record DatabasePaths(List<String> all, @Nullable String postgres) {
 		return new DatabasePaths(all, postgresOf(container).filter((path) -> UnixPaths.isIn(path, all)).orElse(null));
 	}
 
+	/** Reads a label's list of paths. */
+	static List<String> split(String label) {
+		return Stream.of(label.split(","))
+			.map((path) -> UnixPaths.clean(path.strip()))
+			.filter((path) -> !path.isEmpty())
+			.distinct()
+			.toList();
+	}
+
 	static Optional<String> postgresOf(ContainerDetails container) {
 		return variable(container.config(), PGDATA).filter((path) -> mountOf(container, path).isPresent()).findFirst();
 	}
 
 	private static Stream<String> ofServer(ContainerDetails container, ImageDetails image) {
 		if (variable(image.config(), PGDATA).findAny().isPresent()) {
-			return Stream.of(PGDATA, "POSTGRES_INITDB_WALDIR").flatMap((name) -> variable(container.config(), name));
+			return Stream.of(PGDATA, WAL).flatMap((name) -> variable(container.config(), name));
 		}
 		List<String> declared = image.volumePaths().stream().map(UnixPaths::clean).toList();
 		return SERVERS.stream().filter(declared::containsAll).flatMap(List::stream);
 	}
 
-	private static Stream<String> variable(JsonNode config, String name) {
+	static Stream<String> variable(JsonNode config, String name) {
 		return DockerFormat.texts(config.path("Env"))
 			.stream()
 			.filter((line) -> line.startsWith(name + "=/"))

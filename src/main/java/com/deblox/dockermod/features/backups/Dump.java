@@ -68,7 +68,7 @@ record Dump(String container, String load, List<String> replaces, List<String> c
 						+ quote(this.container + ":" + this.settings) + " && docker restart " + this.container);
 	}
 
-	private static String quote(String word) {
+	static String quote(String word) {
 		return word.matches("[\\w./=:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
 	}
 
@@ -87,8 +87,14 @@ record Dump(String container, String load, List<String> replaces, List<String> c
 				+ Labels.DUMP_REPLACES + ".");
 	}
 
-	/** Returns a label's command, or an empty string if only the image has the label. */
+	/** Returns one of a dump's labels, or else what {@value Labels#BACKUP} stands for. */
 	static String commandOf(String label, ContainerDetails container, DataHost host) {
+		String own = labelOf(label, container, host);
+		return own.isEmpty() ? Database.of(container, host).map((database) -> database.expand(label)).orElse("") : own;
+	}
+
+	/** Returns a label's value, or an empty string if only the image has the label. */
+	static String labelOf(String label, ContainerDetails container, DataHost host) {
 		return (!container.label(label).isBlank() && Provenance.isRequested(label, container, host.client()))
 				? container.label(label).strip() : "";
 	}

@@ -1,11 +1,19 @@
 package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
-import java.util.Iterator;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
+import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.helpers.HelperCommand;
@@ -13,106 +21,126 @@ import com.deblox.dockermod.features.helpers.HelperContainer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the dumps of a host, one after another, and returns them as the files of a tar
- * archive. A header needs the size of its file, so each dump becomes a folder of pieces,
- * and no host needs room for the whole.
+ * Saves the running databases of a host, one after another, and returns them as the files
+ * of a tar archive. A header needs the size of its file, so each dump becomes a folder of
+ * pieces, and no host needs room for the whole.
  */
 final class DumpFiles {
 
 	private static final int PIECE = 1024 * 1024;
 
-	private final HelperContainer helper;
-
-	private final Iterator<DumpPlan> plans;
+	private final Deque<Step> steps = new ArrayDeque<>();
 
 	private final BackupFilter.Services services;
 
-	private @Nullable DumpPlan plan;
+	private @Nullable Entries entries;
 
 	private volatile @Nullable HelperCommand output;
 
 	private volatile boolean isClosed;
 
-	private long pieces;
-
-	/** Whether the output has the settings, which follow the dump. */
-	private boolean isAtSettings;
-
-	DumpFiles(List<DumpPlan> plans, HelperContainer helper, BackupFilter.Services services) {
-		this.helper = helper;
-		this.plans = plans.iterator();
+	DumpFiles(BackupPlan backup, HelperContainer helper, String work, BackupFilter.Services services) {
 		this.services = services;
+		for (DumpPlan plan : backup.dumps()) {
+			String title = "The dump of " + plan.container().name();
+			this.steps.add(new Step(plan.container(),
+					() -> new HelperCommand(services.self(), plan.container().id(), false, Dump.words(plan.command()),
+							title),
+					(output) -> pieces(output, plan.dump().tree(),
+							title + " has printed nothing: let the command in its label " + Labels.DUMP
+									+ " write to standard output")));
+			String settings = plan.settings();
+			if (settings != null) {
+				this.steps.add(new Step(plan.container(), () -> helper.open(List.of(settings), "settings"),
+						(output) -> pieces(output, plan.dump().settingsTree(), null)));
+			}
+		}
+		// several containers can use one file of SQLite
+		Set<String> trees = new HashSet<>();
+		for (DatabaseCopy copy : backup.copies()) {
+			if (trees.add(copy.place().tree())) {
+				this.steps.add(new Step(copy.container(), () -> copy.start(helper, work, backup.mounts()),
+						(output) -> new RelocatedTar(output, copy.place().tree(), copy.title())::next));
+			}
+		}
+	}
+
+	private static Entries pieces(InputStream output, String tree, @Nullable String errorIfEmpty) {
+		AtomicLong count = new AtomicLong();
+		return () -> {
+			byte[] piece = output.readNBytes(PIECE);
+			if (piece.length > 0) {
+				return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d", tree, count.incrementAndGet()),
+						piece);
+			}
+			if (count.get() == 0 && errorIfEmpty != null) {
+				throw new IOException(errorIfEmpty);
+			}
+			return null;
+		};
 	}
 
 	/**
-	 * Returns the next file with its header, or {@code null} after the last one.
+	 * Returns the next bytes, or {@code null} after the last file.
 	 * @param onAbort runs if a command exceeds its time
 	 */
 	byte @Nullable [] next(Runnable onAbort) throws IOException {
-		while (this.plan != null || this.plans.hasNext()) {
-			DumpPlan current = (this.plan != null) ? this.plan : start(this.plans.next(), onAbort);
-			byte[] piece = read(current);
-			if (piece.length > 0) {
-				return BackupChecksums.file(String.format(Locale.ROOT, "%s/%09d",
-						this.isAtSettings ? current.dump().settingsTree() : current.dump().tree(), ++this.pieces),
-						piece);
+		while (!this.steps.isEmpty()) {
+			Step step = this.steps.element();
+			if (this.entries == null) {
+				this.entries = start(step, onAbort);
 			}
-			if (this.pieces == 0 && !this.isAtSettings) {
-				throw new IOException(title(current) + " has printed nothing: let the command in its label "
-						+ Labels.DUMP + " write to standard output");
+			byte[] piece = read(this.entries, step.container());
+			if (piece != null) {
+				return piece;
 			}
 			Objects.requireNonNull(this.output).close();
-			String settings = this.isAtSettings ? null : current.settings();
-			this.isAtSettings = settings != null;
-			if (settings != null) {
-				follow(this.helper.open(List.of(settings), "settings"), onAbort);
-			}
-			else {
-				this.plan = null;
-			}
+			this.entries = null;
+			this.steps.remove();
 		}
 		return null;
 	}
 
-	private DumpPlan start(DumpPlan next, Runnable onAbort) {
-		follow(new HelperCommand(this.services.self(), next.container().id(), false, Dump.words(next.command()),
-				title(next)), onAbort);
-		this.plan = next;
-		return next;
-	}
-
-	private void follow(HelperCommand command, Runnable onAbort) {
+	private Entries start(Step step, Runnable onAbort) {
+		HelperCommand command = step.command().get();
 		command.within(this.services.properties().dumpLimit()).onAbort(onAbort);
 		this.output = command;
 		if (this.isClosed) {
 			command.close();
 		}
-		this.pieces = 0;
+		return step.entries().apply(command);
 	}
 
-	private byte[] read(DumpPlan current) throws IOException {
+	private byte @Nullable [] read(Entries from, ContainerDetails container) throws IOException {
 		try {
-			return Objects.requireNonNull(this.output).readNBytes(PIECE);
+			return from.next();
 		}
 		catch (IOException ex) {
 			// without its cause, which can quote a secret
 			throw new IOException(this.services.secrets()
-				.concealer(current.container().owner(), current.container().label(Labels.PROJECT))
+				.concealer(container.owner(), container.label(Labels.PROJECT))
 				.apply(String.valueOf(ex.getMessage())));
 		}
 	}
 
-	private static String title(DumpPlan plan) {
-		return "The dump of " + plan.container().name();
-	}
-
-	/** Ends the reading of the current dump. Any thread may call it. */
+	/** Ends the reading of the current command. Any thread may call it. */
 	void close() {
 		this.isClosed = true;
 		HelperCommand command = this.output;
 		if (command != null) {
 			command.close();
 		}
+	}
+
+	/** A command, and what turns its output into entries of the archive. */
+	private record Step(ContainerDetails container, Supplier<HelperCommand> command,
+			Function<InputStream, Entries> entries) {
+	}
+
+	private interface Entries {
+
+		byte @Nullable [] next() throws IOException;
+
 	}
 
 }

@@ -41,8 +41,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 	 * @return {@code null} if the backup takes the container's files
 	 */
 	static @Nullable DumpPlan of(ContainerDetails container, DataHost self, List<MountReport> reports) {
-		String command = (container.hasProcess() && !container.isPaused() && !Project.isOneOff(container))
-				? Dump.commandOf(Labels.DUMP, container, self) : "";
+		String command = canRunIn(container) ? Dump.commandOf(Labels.DUMP, container, self) : "";
 		if (command.isEmpty()) {
 			return null;
 		}
@@ -66,6 +65,10 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 						replaced.isEmpty() ? "" : Objects.toString(paths.postgres(), "")));
 	}
 
+	static boolean canRunIn(ContainerDetails container) {
+		return container.hasProcess() && !container.isPaused() && !Project.isOneOff(container);
+	}
+
 	/**
 	 * Finds the saved mounts that can have the database, as {@code --leave} names them.
 	 */
@@ -84,7 +87,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 			.toList();
 	}
 
-	private static Optional<String> copyOf(ContainerDetails container, MountPoint mount, List<MountReport> reports) {
+	static Optional<String> copyOf(ContainerDetails container, MountPoint mount, List<MountReport> reports) {
 		return reports.stream()
 			.filter((report) -> report.container().equals(container.name())
 					&& report.path().equals(mount.destination()))
@@ -102,7 +105,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 		return mount.isBind() ? MovedFolder.pathOf(mount) : mount.name();
 	}
 
-	private static Replaced locate(ContainerDetails container, String path, List<MountReport> reports) {
+	static Replaced locate(ContainerDetails container, String path, List<MountReport> reports) {
 		MountPoint mount = DatabasePaths.mountOf(container, path).orElseThrow();
 		String source = sourceOf(mount);
 		String rest = path.substring(mount.destination().length());
@@ -117,7 +120,7 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 	 * Refuses to pile up dumps that hang. Docker cannot end an exec, and a database takes
 	 * a killed process of its container for a crash.
 	 */
-	private static void checkEnded(ContainerDetails container, String command, DataHost self) {
+	static void checkEnded(ContainerDetails container, String command, DataHost self) {
 		List<String> words = Dump.words(command);
 		for (String id : DockerFormat.texts(container.json().path("ExecIDs"))) {
 			JsonNode exec = self.client().executeIfFound("GET", DockerPath.of("exec", id, "json"));
@@ -159,9 +162,8 @@ record DumpPlan(ContainerDetails container, String command, List<Replaced> repla
 			.filter((one) -> report.container().equals(this.container.name()) && one.mount().equals(report.path()))
 			.map(Replaced::path)
 			.toList();
-		return paths.isEmpty() ? report : new MountReport(report.dockerInstance(), report.container(), report.service(),
-				report.path(), report.type(), report.source(), report.copy(), paths.contains(report.path())
-						? "the dump replaces it" : "only " + String.join(", ", paths) + ", which the dump replaces");
+		return paths.isEmpty() ? report : report.with(paths.contains(report.path()) ? "the dump replaces it"
+				: "only " + String.join(", ", paths) + ", which the dump replaces", null);
 	}
 
 	/**

@@ -121,6 +121,11 @@ record DumpRestore(HelperContainer unpacked, List<Dump> dumps, BackupFilter.Serv
 			}
 			host.client().stop(container);
 		}
+		else if (Database.of(container, host).isPresent()) {
+			// MySQL reads its persisted settings at the next start, and forgets those of
+			// the load
+			host.client().stop(container);
+		}
 	}
 
 }

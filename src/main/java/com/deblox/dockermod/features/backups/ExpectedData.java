@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
@@ -94,6 +96,28 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 		return errors;
 	}
 
+	/**
+	 * Refuses to let an older node copy the open files of a database, whose label it
+	 * ignores.
+	 */
+	void checkLabelsKnown(Map<NodeName, BackupPlan.Summary> plans) {
+		for (NodeName node : this.hosts.nodes().lacking(Capability.BACKUP_LABELS)) {
+			BackupPlan.Summary plan = plans.get(node);
+			if (plan == null || plan.mounts() == null) {
+				continue;
+			}
+			for (ContainerSummary row : this.hosts.open(node, RequestContext.ofNode())
+				.listContainers("status", "running")) {
+				if (row.hasLabel(Labels.BACKUP)
+						&& plan.mounts().stream().anyMatch((mount) -> mount.container().equals(row.name()))
+						&& (plan.stopped() == null || !plan.stopped().contains(row.name()))) {
+					throw DataHost.refusal(node + " has an older version of DockerMod, which ignores the label "
+							+ Labels.BACKUP + " of " + row.name() + ": upgrade it first, or use --stop");
+				}
+			}
+		}
+	}
+
 	/** The files in a folder can be newer than the last deploy. */
 	private static boolean isUndeployed(String service, int containers, Map<String, Integer> deployed) {
 		return containers == 0 && !deployed.isEmpty() && !deployed.containsKey(service);
@@ -118,8 +142,10 @@ record ExpectedData(ContainerIndex containers, ResourceIndex resources, DataHost
 		JsonNode service = model.entry("services", name);
 		List<String> missing = new ArrayList<>(
 				service.path("labels").has(Labels.DUMP) ? List.of("the dump") : List.of());
+		List<String> left = DatabasePaths.split(ComposeModel.text(service.path("labels").path(Labels.BACKUP_LEAVE)));
 		for (JsonNode mount : service.path("volumes")) {
-			String source = sourceOf(model, mount);
+			String source = left.contains(UnixPaths.clean(ComposeModel.text(mount.path("target")))) ? ""
+					: sourceOf(model, mount);
 			boolean isWrittenFolder = source.startsWith("/") && !mount.path("read_only").asBoolean(false);
 			if (!source.isEmpty() && !files.carries(source) && !UnixPaths.isIn(source, order.leave())
 					&& plans.entrySet()

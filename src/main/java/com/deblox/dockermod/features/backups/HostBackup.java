@@ -112,7 +112,7 @@ final class HostBackup extends ProducedStream {
 				.map((secret) -> secret.name().name())
 				.distinct()
 				.forEach((name) -> manifest.withArrayProperty(BackupPlan.SECRETS).add(name));
-			return new HostBackup(subject, new DumpFiles(plan.dumps(), helper, services), () -> {
+			return new HostBackup(subject, new DumpFiles(plan, helper, work, services), () -> {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();
 				return new Copy(

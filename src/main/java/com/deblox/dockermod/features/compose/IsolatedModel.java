@@ -243,7 +243,7 @@ public final class IsolatedModel {
 			.removeIf((link) -> !this.model.path("services").has(link.asString("").split(":", -1)[0]));
 		// a label can ask any program that reads Docker's API for requests or jobs
 		service.withObjectProperty("labels")
-			.retain(Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES)
+			.retain(Labels.BACKUP, Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES)
 			.put(Labels.COPY, "true");
 		service.withObjectProperty("environment")
 			.properties()

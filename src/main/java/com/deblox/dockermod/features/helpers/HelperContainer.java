@@ -55,6 +55,16 @@ public record HelperContainer(DataHost host, String name) implements AutoCloseab
 		return start(of(host, work, role), work, spec);
 	}
 
+	/**
+	 * Starts a helper for a program that parses a user's file, and so gets no further
+	 * right.
+	 */
+	public static HelperContainer startConfined(DataHost host, String work, String role, Mount mount) {
+		ObjectNode spec = idleContainer(host);
+		mount.addTo(spec.withObjectProperty("HostConfig"));
+		return start(of(host, work, role), work, spec);
+	}
+
 	private static ObjectNode withMounts(DataHost host, List<Mount> mounts) {
 		ObjectNode spec = idleContainer(host);
 		ObjectNode hostConfig = spec.withObjectProperty("HostConfig");

@@ -34,7 +34,7 @@ final class ToolImage {
 			set -euo pipefail
 			[[ $(tar --version) == *GNU* && $(find --version) == *GNU* ]] || { echo "tar or find is not GNU's" >&2; exit 1; }
 			for name; do programs+=("$(type -P "$name")") || { echo "$name is missing" >&2; exit 1; }; done
-			! type -P zstd >/dev/null || programs+=("$(type -P zstd)")
+			for name in zstd sqlite3; do ! type -P $name >/dev/null || programs+=("$(type -P $name)"); done
 			for word in $(ldd "${programs[@]}" || true); do [[ $word != /*[!:] ]] || libraries+=("$word"); done
 			printf '%s\\n' "${programs[@]}" "${libraries[@]}" | sort -u | cut -c 2- | tar -C / -ch --owner=0 --group=0 -T -
 			""";

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
@@ -162,7 +163,8 @@ public final class FolderSelector {
 		}
 		else if (isBackup && !HostPaths.isOfKernel(real)) {
 			this.missing.add("A container mounts " + path + ", which belongs to its host, and is not saved: "
-					+ "if it has no data of yours, leave it out (--leave " + path + ").");
+					+ "if it has no data of yours, leave it out (--leave " + path + "), or name its mount in the label "
+					+ Labels.BACKUP_LEAVE + ".");
 		}
 	}
 

@@ -30,10 +30,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param copy the place of the data in the copy, as {@code volumes/NAME} or
  * {@code folders/PATH}, or {@code null} if it has none
  * @param reason why the copy lacks the data
+ * @param database the kind of the database in it that a backup copies while it runs
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MountReport(String dockerInstance, String container, String service, String path, String type,
-		String source, @Nullable String copy, @Nullable String reason) {
+		String source, @Nullable String copy, @Nullable String reason, @Nullable String database) {
+
+	public MountReport with(@Nullable String reason, @Nullable String database) {
+		return new MountReport(this.dockerInstance, this.container, this.service, this.path, this.type, this.source,
+				this.copy, reason, database);
+	}
 
 	/**
 	 * Lists each mount of each container. It starts from the containers, so that it also
@@ -59,7 +65,7 @@ public record MountReport(String dockerInstance, String container, String servic
 							+ mount.destination() + ", whose data DockerMod cannot copy: copy it by hand.");
 				}
 				reports.add(new MountReport(node.value(), container.name(), container.label(Labels.SERVICE),
-						mount.destination(), mount.type(), mount.sourceInSpec(), fate.copy(), fate.reason()));
+						mount.destination(), mount.type(), mount.sourceInSpec(), fate.copy(), fate.reason(), null));
 			}
 		}
 		return reports;

@@ -7,13 +7,16 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.cluster.replication.MemoryMap;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.routing.Cluster;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.problems.Problem;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -33,6 +37,8 @@ class BackupRecordsTests {
 	private static final MoveOrder SHOP = new MoveOrder("name", "shop", null, null, null, List.of(), false);
 
 	private final List<ContainerEntry> containers = new ArrayList<>();
+
+	private final Cluster cluster = mock();
 
 	private final DurableMap<BackupRecord> map = new MemoryMap<BackupRecord>().map;
 
@@ -76,6 +82,35 @@ class BackupRecordsTests {
 		assertThat(recordsAt(0).problems()).extracting(Problem::name).containsExactly("shop on b");
 	}
 
+	@Test
+	void projectIsLostWithItsDaemonUnlessItWasRemovedBefore() {
+		hostHas("first");
+		add("shop", "a", "a", "shop_data");
+		recordsAt(0).note(SHOP, "");
+		this.containers.clear();
+		hostHas("second");
+		assertThat(recordsAt(1).findLost()).singleElement().asString().contains("shop was lost", "--forget shop'");
+		add("shop", "a", "a", "shop_data");
+		hostHas("second");
+		assertThat(recordsAt(1).findLost()).as("after its restore").isEmpty();
+		this.containers.clear();
+		hostHas("second");
+		hostHas("third");
+		assertThat(recordsAt(1).findLost()).as("after its removal").isEmpty();
+	}
+
+	private void hostHas(String daemon) {
+		Node node = mock(RETURNS_DEEP_STUBS);
+		given(node.name()).willReturn(new NodeName("a"));
+		given(node.registered()).willReturn(true);
+		given(node.isTracked()).willReturn(true);
+		given(Objects.requireNonNull(node.engine()).id()).willReturn(daemon);
+		given(this.cluster.self()).willReturn(new NodeName("a"));
+		given(this.cluster.node("a")).willReturn(node);
+		given(this.cluster.nodes()).willReturn(List.of(node));
+		recordsAt(0).followProjects();
+	}
+
 	private void add(String project, String node, String home, String... files) {
 		this.containers.add(new ContainerEntry(project + node, new NodeName(node), List.of(), "image", "running", null,
 				null, 0, Map.of(Labels.PROJECT, project, Labels.HOME, home), 1, List.of(), List.of(files)));
@@ -86,7 +121,8 @@ class BackupRecordsTests {
 		given(index.all()).willReturn(this.containers);
 		given(index.byProject(any())).willAnswer(
 				(call) -> this.containers.stream().filter((one) -> one.project().equals(call.getArgument(0))).toList());
-		return new BackupRecords(this.map, new BackupSubjects(mock(), index, mock()), Duration.ofHours(26),
+		return new BackupRecords(this.map, new BackupSubjects(this.cluster, index, mock(), mock()),
+				Duration.ofHours(26),
 				Clock.fixed(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)), ZoneOffset.UTC));
 	}
 

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.lab.Docker;
@@ -57,13 +56,24 @@ class DumpLabTests extends LabTests {
 
 	@Test
 	void busyPostgresIsSavedWithoutAFailedTransactionAndTriedBesideItself() throws IOException {
+		checkBusyPostgres("dockermod.backup: postgres",
+				"consistent copy of the database of books-db-1 in volumes/books-data",
+				"volumes/books-data/backup_label", "postmaster.pid");
+	}
+
+	@Test
+	@Tag("release-variants")
+	void busyPostgresIsDumpedAndLoadedByTwoLabels() throws IOException {
+		checkBusyPostgres(
+				"{dockermod.backup.dump: pg_dump -U postgres bank, dockermod.backup.load: psql -U postgres -v ON_ERROR_STOP=1 bank}",
+				"dump of books-db-1 in place of volumes/books-data", "dumps/books-db-1/000000002", "PG_VERSION");
+	}
+
+	private void checkBusyPostgres(String labels, String message, String saved, String unsaved) throws IOException {
 		List<String> before = MoveLab.onDaemon("node1", "images --format {{.Repository}}:{{.Tag}}").lines().toList();
-		MoveLab.onDaemon("node1", "load --quiet --input", lab.standIns());
+		MoveLab.onDaemon("node1", "load --quiet --input", lab.standIns("postgres"));
 		try {
-			String labels = Files.readAllLines(Path.of("docs/backups.md"))
-				.stream()
-				.filter((line) -> line.matches(" +dockermod.backup.*postgres.*"))
-				.collect(Collectors.joining("\n"));
+
 			deploy("""
 					services:
 					  db:
@@ -73,7 +83,7 @@ class DumpLabTests extends LabTests {
 					    volumes: ['data:/var/lib/postgresql/data', 'exports:/exports']
 					    healthcheck: {test: pg_isready -h 127.0.0.1, interval: 500ms, start_period: 60s}
 					    labels:
-					%s
+					      %s
 					  web: {%s, volumes: ['./site.conf:/site.conf:ro'], environment: ['WORD=${WORD:?}']}
 					volumes: {data: {name: books-data}, exports: {}}
 					""".formatted(labels, IDLE), "--from-checkout");
@@ -83,12 +93,11 @@ class DumpLabTests extends LabTests {
 			MoveLab.onDaemon("node1", "exec -d books-db-1 sh -c",
 					"pgbench -U postgres -c 2 -R 50 -T 600 bank >/tmp/log 2>&1; echo ended >>/tmp/log");
 			await(30).until(() -> !sql("books-db-1", "SELECT count(*) FROM pgbench_history").equals("0"));
-			assertThat(dockermod(0, "backup", "books", "-o", tar()).out())
-				.contains("dump of books-db-1 in place of volumes/books-data");
-			assertThat(Lab.execute(List.of("tar", "-tf", tar()))).contains("dumps/books-db-1/000000002")
-				.doesNotContain("PG_VERSION");
+			assertThat(dockermod(0, "backup", "books", "-o", tar()).out()).contains(message);
+			assertThat(Lab.execute(List.of("tar", "-tf", tar()))).contains(saved).doesNotContain(unsaved);
 
-			assertThat(dockermod(0, "restore", tar(), "--as", "try").out()).contains("try-db-1 has loaded its dump");
+			assertThat(dockermod(0, "restore", tar(), "--as", "try").out().contains("try-db-1 has loaded its dump"))
+				.isEqualTo(saved.startsWith("dumps"));
 			assertThat(sql("try-db-1",
 					"SELECT sum(delta) = (SELECT sum(abalance) FROM pgbench_accounts) FROM pgbench_history"))
 				.isEqualTo("t");

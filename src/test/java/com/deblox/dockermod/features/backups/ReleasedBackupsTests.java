@@ -49,7 +49,7 @@ class ReleasedBackupsTests {
 					manifest.path("volumes").valueStream().map(VolumeDetails::new).toList(), List.of());
 			MovedFolder bound = new MovedFolder("/srv/shop", false);
 			JsonNode today = new BackupPlan(selection, List.of(bound), FolderSelector.ofBackup(selection, null),
-					DiskSurvey.EMPTY, List.of(), List.of(), List.of())
+					DiskSurvey.EMPTY, List.of(), List.of(), List.of(), List.of())
 				.manifest(new NodeName("node1"));
 			manifest.remove("time");
 			assertThat(today.properties()).containsAll(manifest.properties());

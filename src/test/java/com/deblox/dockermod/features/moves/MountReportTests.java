@@ -72,7 +72,7 @@ class MountReportTests {
 		assertThat(list("{'Type':'volume','Name':'data','Destination':'/a'},{'Type':'tmpfs','Destination':'/b'},"
 				+ "{'Type':'cluster','Destination':'/c'}"))
 			.hasSize(3)
-			.startsWith(new MountReport("a", "db-1", "db", "/a", "volume", "data", "volumes/data", null));
+			.startsWith(new MountReport("a", "db-1", "db", "/a", "volume", "data", "volumes/data", null, null));
 		assertThat(this.missing).singleElement().asString().startsWith("db-1 has a mount of the type cluster at /c");
 	}
 

@@ -1,0 +1,34 @@
+# shellcheck shell=sh
+# Prints a tar archive of the data directory $1 of a running MariaDB. A copy opens only after it is prepared, which needs a folder.
+sql() { mariadb -uroot -NBe "$1"; }
+data=$(sql 'SELECT @@datadir') ||
+  fail "root cannot sign in: set MARIADB_ROOT_PASSWORD or MARIADB_ROOT_PASSWORD_FILE to its present password, or remove the label and use --stop"
+[ "$data" = "$1/" ] || fail "the server has its data in $data: write mariadb:$data in the label"
+outside=$(sql "SELECT variable_value FROM information_schema.global_variables WHERE variable_value NOT IN ('', '.', './', @@datadir)
+  AND concat(variable_value, '/') != @@datadir
+  AND variable_name IN ('innodb_data_home_dir', 'innodb_log_group_home_dir', 'innodb_undo_directory', 'aria_log_dir_path')")
+outside=$outside$(find "$1" -name '*.isl' 2>/dev/null) || true
+[ -z "$outside" ] || fail "the server has files outside its data directory ($outside): use a dump (dockermod.backup.dump)"
+
+copy=${TMPDIR:-/tmp}/dockermod-backup
+for old in "$copy".*; do
+  if [ "${old##*.}" = $$ ] || [ ! -e "/proc/${old##*.}" ]; then rm -rf "$old"; fi
+done
+copy=$copy.$$
+trap 'rm -rf "$copy"' EXIT
+mkdir -m 700 "$copy" || fail "set TMPDIR to a folder with room for a copy of the database"
+# A full disk would stop the server.
+size=$(du -sk "$1" 2>/dev/null | cut -f 1) || true
+[ $(($(stat -f -c '%a * %S' "$copy") / 1024)) -gt $((size + size / 10)) ] ||
+  fail "${copy%/*} has no room for a copy of $((size / 1024)) MiB: free some space, or set TMPDIR to another folder"
+
+mariadb-backup --backup --user=root --datadir="$1" --target-dir="$copy" >&2
+mariadb-backup --prepare --target-dir="$copy" >&2
+cd "$copy" || exit
+find . -maxdepth 1 -type f \( -name 'xtrabackup_*' -o -name 'mariadb_backup_*' -o -name backup-my.cnf \) -exec rm {} +
+# The tool skips these, such as the password of the image's health check.
+for file in "$1"/.[!.]* "$1"/*_upgrade_info "$1"/*.cnf "$1"/*.pem "$1"/*.crt "$1"/*.key "$1"/*.enc; do
+  [ ! -f "$file" ] || cp -p "$file" .
+done
+[ "$(id -u)" != 0 ] || chown -R "$(stat -c %u:%g "$1/mysql")" .
+tar -cf - .
