@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Runs the measurements whose names begin with an argument. Without one, it runs all but
@@ -40,7 +41,7 @@ final class Bench {
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
 			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), IngressMeasurement.create(),
-			BuildMeasurement.create(), FailoverMeasurement.create());
+			BuildMeasurement.create(), BackupMeasurement.create(), FailoverMeasurement.create());
 
 	private Bench() {
 	}
@@ -94,7 +95,8 @@ final class Bench {
 
 	private static boolean isSelected(Measurement measurement, List<String> prefixes) {
 		if (prefixes.isEmpty()) {
-			return !measurement.figures().getFirst().name().startsWith(FailoverMeasurement.PREFIX);
+			return Stream.of(FailoverMeasurement.PREFIX, BackupMeasurement.PREFIX)
+				.noneMatch(measurement.figures().getFirst().name()::startsWith);
 		}
 		return measurement.figures()
 			.stream()
