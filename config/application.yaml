@@ -129,6 +129,7 @@
 #    acme-directory: https://acme-v02.api.letsencrypt.org/directory
 #    acme-ca-file: /etc/dockermod/acme-ca.pem  # only if the host does not trust that directory
 #    check-dns: true               # false: orders a certificate even if the domain seems to lead elsewhere
+#    access-log: true              # false: neither logs nor counts the requests of the sites
 #  networks:
 #    subnets: [198.18.0.0/15]      # for new networks, when the address pools of the daemon are used up
 #  overlay:                        # networks that span hosts: see docs/networks.md

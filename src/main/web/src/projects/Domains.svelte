@@ -5,7 +5,7 @@
   import type { Listed } from '../objects/kinds';
   import Badge from '../shared/Badge.svelte';
   import { clock } from '../shared/clock.svelte';
-  import { age, count, exact } from '../shared/format';
+  import { age, count, exact, number } from '../shared/format';
   import Warning from '../shared/Warning.svelte';
   import type { Overview } from './projects.svelte';
 
@@ -28,9 +28,11 @@
   const listed = new Answer<Listed[]>(() => ids && path);
   const own = $derived(listed.value?.filter(({ Id }) => ids.includes(Id)) ?? []);
   /** A label that the ingress hosts refuse gives no site, but a problem with its domain. */
-  const labelled = $derived([...new Set(own.flatMap(({ Labels }) => Labels?.['dockermod.domain']?.match(/[^,\s]+/g) ?? []))]);
+  const labelled = $derived([...new Set(own.flatMap(({ Labels }) => Object.entries(Labels ?? {})).flatMap(([name, value]) => (/^dockermod\.domain(\.|$)/.test(name) ? (value.match(/[^,\s]+/g) ?? []) : [])))]);
   const answer = new Answer<{ hosts: string[]; domains: Site[]; problems: string[] }>(() => '/cluster/domains', 10_000);
   const sites = $derived(answer.value?.domains.filter(({ owner, services }) => owner === project.members[0]?.owner && services.some((each) => each.startsWith(`${project.name}/`))) ?? []);
+  const trafficPath = $derived(sites.length > 0 ? '/cluster/domains/traffic' : '');
+  const traffic = new Answer<{ sites: Record<string, { requests: number; errors: number; seconds: number }>; missing: string[] }>(() => trafficPath, 10_000);
   const problems = $derived(answer.value?.problems.filter((text) => labelled.some((address) => text.includes(address.split('/')[0]!)) || (sites.length > 0 && answer.value?.hosts.some((host) => text.startsWith(`${host}:`)))) ?? []);
 </script>
 
@@ -45,6 +47,7 @@
   {:else if answer.value}
     {#each sites as { domain, path, ready, replicas, certificate } (domain + path)}
       {@const end = Date.parse(certificate?.expires ?? '')}
+      {@const hour = traffic.value?.sites[domain + path]}
       <div>
         <div class="bar">
           <a href="https://{domain}{path}" target="_blank" rel="noreferrer">{domain}{path === '/' ? '' : path} <ExternalLink /></a>
@@ -55,10 +58,16 @@
         {:else}
           <span class={end < clock.now ? 'bad' : 'soft'} title={exact(end)}>{SOURCES[certificate.source] ?? 'Certificate'}, {end < clock.now ? 'expired' : `expires in ${age(clock.now, end)}`}</span>
         {/if}
+        {#if hour}
+          <div class="soft" title="“dockermod domains logs {domain}” lists the requests.">
+            Last hour: {count(hour.requests, 'request')}{#if hour.requests > 0}, <span class:bad={hour.errors > 0}>{count(hour.errors, 'error')}</span>, {number(Math.round((hour.seconds * 1000) / hour.requests))} ms on average{/if}
+          </div>
+        {/if}
       </div>
     {:else}
       {#if problems.length === 0}<p class="soft">{labelled.join(', ')}: no replica gets requests.</p>{/if}
     {/each}
+    {#each traffic.value?.missing ?? [] as text (text)}<p class="soft">Not counted: {text}</p>{/each}
     {#if problems.length > 0}<Warning text="{count(problems.length, 'problem')} can keep requests away.">{#each problems as text (text)}<p>{text}</p>{/each}</Warning>{/if}
   {/if}
 </section>

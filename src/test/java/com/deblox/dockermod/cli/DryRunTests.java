@@ -119,7 +119,7 @@ class DryRunTests {
 			.containsExactlyInAnyOrder("ps", "problems", "projects", "projects list", "logs", "events", "nodes",
 					"cluster", "cluster invite", "doctor", "token", "token list", "registry", "registry list", "secret",
 					"secret list", "secret export", "limits", "audit", "authority", "ingress", "domains",
-					"domains grants", "domains authority", "help", "manual", "completion", "version");
+					"domains grants", "domains logs", "domains authority", "help", "manual", "completion", "version");
 	}
 
 	private static Stream<CommandHelp> below(CommandHelp command) {

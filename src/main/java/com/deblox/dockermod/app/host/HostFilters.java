@@ -24,6 +24,7 @@ import com.deblox.dockermod.features.deploys.ComposeFilter;
 import com.deblox.dockermod.features.failover.FailoverFilter;
 import com.deblox.dockermod.features.files.FilesFilter;
 import com.deblox.dockermod.features.history.HistoryFilter;
+import com.deblox.dockermod.features.ingress.IngressFilter;
 import com.deblox.dockermod.features.ingress.LabelWarnings;
 import com.deblox.dockermod.features.leases.LeaseFilter;
 import com.deblox.dockermod.features.limits.LimitsFilter;
@@ -63,6 +64,8 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param builds runs the builds of users in builders of their own
  * @param index brings a new volume, network or connection into the index before the
  * client has the response
+ * @param labels warns of labels that cannot work, also of those that {@code rights} drops
+ * @param ingress tells other nodes of the requests and the weak points of sites
  * @param rights lets each user see and change only what the user's role and ownership
  * allow. The filters after it check nobody
  * @param limits holds users to the limits of the owner
@@ -74,7 +77,6 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param logSearch searches the log of a container
  * @param stats measures the containers and the host
  * @param starts brings a failed start into the list of problems
- * @param labels warns of labels for a domain that cannot work
  * @param ports names the program that occupies a port
  * @param overlays creates the networks that span hosts, and puts containers into them. It
  * hides their aliases from the daemon, and shows them again in an inspect
@@ -87,18 +89,18 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  */
 record HostFilters(LeaseFilter leases, MemberViews members, Departures departures, AuditFilter audit,
 		HistoryFilter history, BackupFilter backups, MoveFilter moves, ComposeFilter compose, SnapshotFilter snapshots,
-		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, RightsFilter rights,
-		LimitsFilter limits, HomeFilter homes, FailoverFilter failoverFilter, FileSupplyFilter fileSupply,
-		RecordFilter records, LogSearchFilter logSearch, StatsFilter stats, FailedStarts starts, LabelWarnings labels,
-		TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags, ImageIdFilter imageIds,
-		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
+		RecreationFilter recreation, FilesFilter files, BuildsFilter builds, IndexFilter index, LabelWarnings labels,
+		IngressFilter ingress, RightsFilter rights, LimitsFilter limits, HomeFilter homes,
+		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, LogSearchFilter logSearch,
+		StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
+		ImageIdFilter imageIds, NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
-				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.rights,
-				this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records, this.logSearch, this.stats,
-				this.starts, this.labels, this.ports, this.overlays, this.imageTags, this.imageIds, this.networkIds,
-				this.subnets, this.networkGuard);
+				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.labels,
+				this.ingress, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
+				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
+				this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -81,6 +81,12 @@ public final class Labels {
 	/** The middlewares that the requests for its domains pass, separated by commas. */
 	public static final String MIDDLEWARES = "dockermod.middlewares";
 
+	/** The protocol that a container speaks at that port. */
+	public static final String SCHEME = "dockermod.scheme";
+
+	/** With the value {@code true}, a cookie keeps each visitor at one replica. */
+	public static final String STICKY = "dockermod.sticky";
+
 	/** Marks the proxy of an ingress host, with a digest of its settings. */
 	public static final String INGRESS = "dockermod.ingress";
 

@@ -119,6 +119,39 @@ public final class DomainsCommand implements Runnable {
 				"The grant of " + name + (dryRun ? " would be" : " is") + " revoked.");
 	}
 
+	@Command(
+			description = "Lists the latest requests for a domain from all ingress hosts. The exit status is 4 if those of a host are missing.")
+	int logs(@Parameters(paramLabel = "DOMAIN", description = "The domain, without a path") String domain,
+			@Option(names = { "-n", "--tail" }, paramLabel = "COUNT", defaultValue = "100",
+					description = "The number of requests; 100 by default") int tail,
+			@Option(names = "--errors", description = "List only those with a status from 500 up") boolean errors,
+			@Option(names = "--json",
+					description = "Print the response of GET /cluster/domains/{name}/requests") boolean json) {
+		JsonNode answer = this.parent.node()
+			.exchangeIfKnown("GET",
+					DockerPath.of("cluster", "domains", domain, "requests")
+						.with("tail", tail)
+						.with("errors", String.valueOf(errors)),
+					null, NodeClient.TIMEOUT, "logs no requests: upgrade it first");
+		if (json) {
+			this.parent.out().printNow(CliJson.pretty(answer));
+		}
+		else {
+			Table table = new Table("TIME", "INGRESS", "VISITOR", "STATUS", "DURATION", "REPLICA", "RETRIES",
+					"REQUEST");
+			answer.path("requests")
+				.forEach((request) -> table.row(CliJson.text(request, "time").replaceFirst("\\.\\d+", ""),
+						CliJson.text(request, "ingress"), CliJson.text(request, "visitor"),
+						CliJson.text(request, "status"), Math.round(request.path("seconds").asDouble(0) * 1000) + "ms",
+						CliJson.text(request, "replica").isEmpty() ? Listing.NONE : CliJson.text(request, "replica"),
+						CliJson.text(request, "retries"),
+						CliJson.text(request, "method") + " " + CliJson.text(request, "path")));
+			table.print(this.parent.out());
+		}
+		CliJson.texts(answer, "missing").forEach(this.parent.err()::printNow);
+		return answer.path("missing").isEmpty() ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
+	}
+
 	@Command(description = "Lists the granted names. Users see their own.")
 	int grants() {
 		Table table = new Table("NAME", "OWNER");

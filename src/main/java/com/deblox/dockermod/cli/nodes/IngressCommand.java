@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
@@ -42,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code dockermod ingress}: chooses the hosts that serve the domains, and adds
  * certificates and middlewares.
  */
-@Command(name = "ingress", subcommands = TrustCommand.class,
+@Command(name = "ingress", subcommands = { TrustCommand.class, RemoveCertificateCommand.class },
 		description = "Lists the hosts that serve all domains at ports 80 and 443, and the certificates and middlewares that you have added. Only administrators may use it.")
 public final class IngressCommand implements Runnable {
 
@@ -91,7 +93,7 @@ public final class IngressCommand implements Runnable {
 	}
 
 	@Command(
-			description = "Starts a proxy on hosts, and waits until it serves. With this, you accept the terms of the CA, which is Let's Encrypt by default.")
+			description = "Starts a proxy on hosts, and waits until it serves. With this, you accept the terms of the CA, which is Let's Encrypt by default. The exit status is 4 if a host cannot reach a site, or its ports are closed.")
 	int add(@Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes of the hosts") List<String> nodes,
 			@Option(names = "--email", paramLabel = "ADDRESS",
 					description = "The contact for the new account at the CA, or an empty text for none") @Nullable String email,
@@ -131,13 +133,22 @@ public final class IngressCommand implements Runnable {
 	private boolean reportSites(List<String> nodes) throws InterruptedException {
 		Deadline deadline = Deadline.in(JOIN_TIME);
 		boolean reachesAll = true;
+		JsonNode hosts = ask("GET", PATH.with("check", "true"), null).path("hosts");
 		for (String node : nodes) {
 			List<String> unreached = CliJson.texts(find(node), "unreached");
 			while (!unreached.isEmpty() && !deadline.isExpired()) {
 				Thread.sleep(POLL);
 				unreached = CliJson.texts(find(node), "unreached");
 			}
-			if (unreached.isEmpty()) {
+			Optional<JsonNode> closed = hosts.valueStream()
+				.filter((host) -> CliJson.text(host, "name").equalsIgnoreCase(node) && host.has("firewall"))
+				.findFirst();
+			if (closed.isPresent()) {
+				this.parent.err()
+					.printNow(node + " is an ingress host, but " + CliJson.text(closed.get(), "firewall") + ".");
+				reachesAll = false;
+			}
+			else if (unreached.isEmpty()) {
 				this.parent.out().printNow(node + " serves the domains at ports 80 and 443.");
 			}
 			else {
@@ -158,27 +169,33 @@ public final class IngressCommand implements Runnable {
 			.orElse(MissingNode.getInstance());
 	}
 
-	@Command(aliases = "rm", description = "Removes the proxy of a host. Take the host out of your DNS records first.")
-	int remove(@Parameters(paramLabel = "NODE", description = "The node of the host") String node,
+	@Command(aliases = "rm",
+			description = "Removes the proxies of hosts. Take the hosts out of your DNS records first.")
+	int remove(
+			@Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes of the hosts") List<String> nodes,
 			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
 		List<String> hosts = ask("GET", PATH, null).path("hosts").findValuesAsString("name");
-		if (!hosts.contains(node)) {
-			throw new CommandException(ExitStatus.FAILED,
-					"There is no ingress host " + node + ": 'dockermod ingress' lists them");
+		for (String node : nodes) {
+			if (!hosts.contains(node)) {
+				throw new CommandException(ExitStatus.FAILED,
+						"There is no ingress host " + node + ": 'dockermod ingress' lists them");
+			}
 		}
-		if (hosts.size() == 1) {
-			this.parent.err().printNow(node + " is the last ingress host, so no site is served without it.");
+		if (nodes.containsAll(hosts)) {
+			this.parent.err().printNow(nodes.getLast() + " is the last ingress host, so no site is served without it.");
 		}
 		if (dryRun) {
-			return preview("run no proxy on " + node);
+			return preview("run no proxy on " + String.join(", ", nodes));
 		}
-		ask("DELETE", DockerPath.of("cluster", "ingress", "hosts", node), null);
-		this.parent.out().printNow(node + " is no ingress host any more, and its node removes the proxy.");
+		for (String node : new LinkedHashSet<>(nodes)) {
+			ask("DELETE", DockerPath.of("cluster", "ingress", "hosts", node), null);
+			this.parent.out().printNow(node + " is no ingress host any more, and its node removes the proxy.");
+		}
 		return ExitStatus.SUCCESS;
 	}
 
 	@Command(name = "add-certificate",
-			description = "Stores a certificate of your own on all nodes, encrypted. It replaces one with the same first name.")
+			description = "Stores a certificate of your own on all nodes, encrypted. It replaces one with the same first name. The exit status is 4 if it lacks the certificates of its issuers.")
 	int addCertificate(
 			@Parameters(paramLabel = "CERTIFICATE",
 					description = "A PEM file with the certificate, followed by those of its issuers") Path certificate,
@@ -193,19 +210,6 @@ public final class IngressCommand implements Runnable {
 		JsonNode stored = ask("POST", DockerPath.of("cluster", "ingress", "certificates"), body);
 		printCertificate(stored);
 		return stored.has("warning") ? ExitStatus.PARTIAL : ExitStatus.SUCCESS;
-	}
-
-	@Command(name = "remove-certificate",
-			description = "Removes a certificate that you have added. The nodes then get others for its domains.")
-	int removeCertificate(
-			@Parameters(paramLabel = "NAME", description = "The first name of the certificate") String name,
-			@Option(names = "--dry-run", description = DryRun.HELP) boolean dryRun) {
-		if (dryRun) {
-			return preview("have no certificate of yours for " + name);
-		}
-		ask("DELETE", DockerPath.of("cluster", "ingress", "certificates", name), null);
-		this.parent.out().printNow("Your certificate for " + name + " is removed.");
-		return ExitStatus.SUCCESS;
 	}
 
 	@Command(name = "add-middleware",

@@ -41,7 +41,13 @@ public enum Capability {
 	BACKUP_LABELS,
 
 	/** It stores the trusted load balancers, and names them to its proxy. */
-	TRUSTED_PROXIES;
+	TRUSTED_PROXIES,
+
+	/**
+	 * It knows named routes, schemes and sticky sessions, and orders a certificate beside
+	 * an added one.
+	 */
+	SITE_OPTIONS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -94,6 +94,13 @@ public final class Holds {
 			});
 	}
 
+	/** Whether a change of a project runs, or has yet to be settled. */
+	public boolean isChanging(String owner, String project) {
+		HoldScope scope = HoldScope.project(owner, project, HoldScope.ANYWHERE);
+		return all().anyMatch((hold) -> hold.state() != HoldRecord.State.FREE && stateOf(hold).isPresent()
+				&& hold.change().scopes().stream().anyMatch(scope::overlaps));
+	}
+
 	/** Returns the changes that their nodes have tried to end, in vain so far. */
 	public List<HoldRecord> troubled() {
 		return this.store.all().filter((one) -> !one.trouble().isEmpty() && stateOf(one).isPresent()).toList();

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
@@ -295,6 +296,10 @@ public final class Placement implements MeterBinder {
 		if (!older.isEmpty()) {
 			throw NodeCalls.older(older.getFirst(), "ignores the label " + Labels.MIDDLEWARES);
 		}
+		SiteLabels.findOption(order.spec().path("Labels").propertyNames())
+			.filter((label) -> !order.caller().equals(Caller.NODE))
+			.ifPresent((label) -> this.nodes.all()
+				.forEach((node) -> node.require(Capability.SITE_OPTIONS, "ignores the label " + label)));
 	}
 
 	private static List<Candidates.NewThing> unclaimed(VolumeFilter volumes, LocalityFilter locality) {

@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,9 +29,9 @@ final class OwnerLabel {
 			Labels.PLACEMENT, Labels.OVERLAY, Labels.EDITED, Labels.SECRETS, Labels.FAILOVER, Labels.LINEAGE,
 			Labels.REPLACES);
 
-	/** A domain counts only if it is granted to the verified owner. */
+	/** They may also set {@link SiteLabels}, which count only for a granted domain. */
 	private static final Set<String> OF_USERS = Set.of(Labels.UPDATE, Labels.BACKUP, Labels.BACKUP_LEAVE, Labels.DUMP,
-			Labels.LOAD, Labels.DUMP_REPLACES, Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES);
+			Labels.LOAD, Labels.DUMP_REPLACES);
 
 	private OwnerLabel() {
 	}
@@ -54,7 +55,8 @@ final class OwnerLabel {
 		labels.properties()
 			.stream()
 			.map(Map.Entry::getKey)
-			.filter((name) -> name.startsWith(PREFIX) && !OF_NODES.contains(name) && !OF_USERS.contains(name))
+			.filter((name) -> name.startsWith(PREFIX) && !OF_NODES.contains(name) && !OF_USERS.contains(name)
+					&& !SiteLabels.includes(name))
 			.toList()
 			.forEach(labels::remove);
 		return labels.put(Caller.OWNER, owner);

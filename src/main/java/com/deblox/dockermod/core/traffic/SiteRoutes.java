@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.NodeName;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the ingress hosts mean for a change that replaces containers. Thread-safe.
@@ -29,8 +30,8 @@ public interface SiteRoutes {
 
 	boolean isIngressHost(NodeName node);
 
-	/** Whether two values of the label for domains name the same address. */
-	boolean shareAddress(String domains, String others);
+	/** Whether some labels name an address of other labels, or one above it. */
+	boolean covers(JsonNode labels, JsonNode others);
 
 	/** The time until new containers get the requests that the old ones got. */
 	@FunctionalInterface

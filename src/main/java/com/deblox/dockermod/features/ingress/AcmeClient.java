@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
@@ -50,6 +52,10 @@ record AcmeClient(IngressProperties properties, Map<String, String> environment)
 
 	/** The time for a whole order. It is shorter than the pause before the next one. */
 	private static final Duration TIME = Duration.ofMinutes(3);
+
+	private static final long SHORTEST_PAUSE_MILLIS = 1000;
+
+	private static final long LONGEST_PAUSE_MILLIS = 15_000;
 
 	SiteCertificate order(String domain, IngressEntry.Account account) throws InterruptedException {
 		HttpClient http = connect();
@@ -135,7 +141,7 @@ record AcmeClient(IngressProperties properties, Map<String, String> environment)
 				if (challenge.getStatus() == Status.PENDING) {
 					challenge.trigger();
 				}
-				if (challenge.waitForCompletion(TIME) != Status.VALID) {
+				if (await(challenge, Status.VALID) != Status.VALID) {
 					throw new IngressException("the CA could not validate it (" + describe(challenge.getError()) + ")",
 							"point its A and AAAA records at the ingress hosts, and open their port 80"
 									+ again(domain));
@@ -143,13 +149,27 @@ record AcmeClient(IngressProperties properties, Map<String, String> environment)
 			}
 		}
 		KeyPair keys = CertificateAuthority.newKey();
-		order.waitUntilReady(TIME);
+		await(order, Status.READY);
 		order.execute(keys);
-		if (order.waitForCompletion(TIME) != Status.VALID) {
+		if (await(order, Status.VALID) != Status.VALID) {
 			throw new AcmeException(describe(order.getError()));
 		}
 		return SiteCertificate.of(SiteCertificate.ACME, order.getCertificate().getCertificateChain(),
 				keys.getPrivate());
+	}
+
+	/**
+	 * Polls until the time of the order is over. The waits of acme4j fail if this host's
+	 * clock is ahead of the CA's.
+	 */
+	static Status await(PollableResource resource, Status wanted) throws AcmeException, InterruptedException {
+		long pause = 0;
+		while (!List.of(wanted, Status.VALID, Status.INVALID).contains(resource.getStatus())) {
+			Thread.sleep(pause);
+			long asked = resource.fetch().map((retry) -> Duration.between(Instant.now(), retry).toMillis()).orElse(0L);
+			pause = Math.clamp(asked, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+		}
+		return resource.getStatus();
 	}
 
 	private static String describe(Optional<Problem> error) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
@@ -30,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Checks the domains of a deploy's services, and names their addresses at its end.
  */
-record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
+record DeploySites(SitePlans plans, FileHosts hosts, SiteRisks risks) implements FeatureCheck {
 
 	/**
 	 * Objects to a service that would not get the requests for its domains. An unchanged
@@ -43,6 +45,17 @@ record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 			.forEach((name, service) -> findIgnoredLabels(name, service)
 				.forEach((text) -> plan.findings().object(text)));
 		plan.model().services().forEach((name, service) -> checkProtection(plan, name, service));
+		plan.model().services().forEach((name, service) -> {
+			IgnoredLabels ignored = new IgnoredLabels(service.path("labels"), " of the service " + name);
+			ignored.findUnknown(false).forEach(plan.findings()::warn);
+			boolean runsSo = plan.containers()
+				.getOrDefault(name, List.of())
+				.stream()
+				.anyMatch((row) -> new IgnoredLabels(row.labels(), "").findIncomplete().findAny().isPresent());
+			ignored.findIncomplete()
+				.forEach((text) -> plan.findings().objectOrWarn(!runsSo && plan.isNewVersion().test(name), text));
+		});
+		this.risks.check(plan);
 		// before its build, the image of a service can still expose other ports
 		findObstacles(services(plan, (service) -> !service.has("build")),
 				(name, text) -> plan.findings().objectOrWarn(plan.isNewVersion().test(name), text));
@@ -71,11 +84,14 @@ record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 
 	/** A site would lack its domain or its password without a word. */
 	static Stream<String> findIgnoredLabels(String name, JsonNode service) {
-		return Stream.concat(LabelWarnings.findMisspelled(service.path("labels"), " of the service " + name), Stream
-			.of(Labels.DOMAIN, Labels.PORT, Labels.MIDDLEWARES)
-			.filter((label) -> service.path("deploy").path("labels").has(label) && !service.path("labels").has(label))
-			.map((label) -> "The label " + label + " of the service " + name
-					+ " has no effect below deploy: move it to the labels of the service."));
+		return Stream.concat(new IgnoredLabels(service.path("labels"), " of the service " + name).findWrongNumber(),
+				service.path("deploy")
+					.path("labels")
+					.propertyNames()
+					.stream()
+					.filter((label) -> SiteLabels.includes(label) && !service.path("labels").has(label))
+					.map((label) -> "The label " + label + " of the service " + name
+							+ " has no effect below deploy: move it to the labels of the service."));
 	}
 
 	/**
@@ -96,7 +112,10 @@ record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 				.filter((row) -> row.label(Labels.SERVICE).equals(name) && row.status().equals("running"))
 				.map(ContainerSummary::id)
 				.toList();
-			if (!addresses.isEmpty() && !ids.isEmpty()) {
+			Optional<String> known = this.plans.findMismatch(ids).filter((reason) -> !plan.isNewVersion().test(name));
+			known.ifPresent(
+					(reason) -> output.accept("The site of " + name + " does not work, because " + reason + "."));
+			if (known.isEmpty() && !addresses.isEmpty() && !ids.isEmpty()) {
 				this.plans.awaitRequests(ids, deadline)
 					.ifPresentOrElse(
 							(failure) -> failures
@@ -117,7 +136,7 @@ record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 			.forEach((obstacle) -> report.accept(name,
 					"The domain of the service " + name + " cannot work, because " + obstacle + ".")));
 		services.forEach((name, service) -> services
-			.forEach((otherName, other) -> SitePlans.findShared(service.domains(), other.domains())
+			.forEach((otherName, other) -> SitePlans.findShared(service.labels(), other.labels())
 				.filter((address) -> name.compareTo(otherName) < 0)
 				.ifPresent((address) -> report.accept(name, "The services " + name + " and " + otherName
 						+ " would share the requests for " + address + ": give one of them another domain or path."))));
@@ -135,8 +154,7 @@ record DeploySites(SitePlans plans, FileHosts hosts) implements FeatureCheck {
 					.matches("host|none|(service|container):.*");
 				services.put(name,
 						new SitePlans.Service(Objects.toString(plan.caller().ownerOfNew(label.apply(Caller.OWNER)), ""),
-								project.name(), label.apply(Labels.DOMAIN), label.apply(Labels.PORT),
-								label.apply(Labels.MIDDLEWARES),
+								project.name(), service.path("labels"),
 								hasFinalImage.test(service)
 										? exposed(service, plan.images().apply(plan.model().imageOf(name))) : null,
 								hasAddress ? (host) -> spans || host.equals(project.node()) : null));

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.server.web.BadRequests;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +43,12 @@ final class ForeignLabels {
 	 */
 	static Optional<IngressException> findLostProtection(JsonNode labels,
 			Function<String, @Nullable Middleware> stored) {
-		if (namesIn(labels.path(Labels.MIDDLEWARES)).anyMatch((name) -> Middleware.protects(stored.apply(name)))) {
+		if (labels.propertyNames()
+			.stream()
+			.filter((label) -> SiteLabels.withoutRoute(label).equals(Labels.MIDDLEWARES))
+			.filter((label) -> labels.has(label.replace(Labels.MIDDLEWARES, Labels.DOMAIN)))
+			.flatMap((label) -> namesIn(labels.path(label)))
+			.anyMatch((name) -> Middleware.protects(stored.apply(name)))) {
 			return Optional.empty();
 		}
 		Set<String> harmless = labels.propertyNames()

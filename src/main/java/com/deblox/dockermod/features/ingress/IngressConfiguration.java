@@ -7,6 +7,8 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.traffic.Departures;
+import com.deblox.dockermod.features.ingress.requests.AccessLog;
+import com.deblox.dockermod.features.ingress.requests.LogCollector;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -16,7 +18,8 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(IngressProperties.class)
 @Import({ Sites.class, SitePlans.class, LocalReplicas.class, RoutePorts.class, NamespaceRules.class,
 		ProxyContainer.class, ProxySupply.class, IngressHost.class, AcmeIssuer.class, Renewals.class,
-		IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class })
+		IngressTasks.Parts.class, LabelWarnings.class, DeploySites.class, SiteRisks.class, SiteCheck.class,
+		IngressFilter.class, AccessLog.class, LogCollector.class })
 class IngressConfiguration {
 
 	@Bean

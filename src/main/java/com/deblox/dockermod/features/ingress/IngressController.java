@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.cluster.membership.Capability;
@@ -30,6 +32,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,7 +55,10 @@ class IngressController {
 
 	private final Clock clock;
 
-	IngressController(IngressStore store, Sites sites, Nodes nodes, RoleRights rights, Clock clock) {
+	private final SiteCheck check;
+
+	IngressController(IngressStore store, Sites sites, Nodes nodes, RoleRights rights, Clock clock, SiteCheck check) {
+		this.check = check;
 		this.store = store;
 		this.sites = sites;
 		this.nodes = nodes;
@@ -61,20 +67,44 @@ class IngressController {
 	}
 
 	@GetMapping("/cluster/ingress")
-	Ingress show(HttpServletRequest request) {
+	Ingress show(@RequestParam(defaultValue = "false") boolean check, HttpServletRequest request) {
 		checkRights(request);
-		return new Ingress(this.store.hosts().stream().map(this::describe).toList(),
+		return show(check ? this.check.findFirewalls() : List.of());
+	}
+
+	private Ingress show(List<Finding> firewalls) {
+		return new Ingress(this.store.hosts().stream().map((host) -> describe(host, firewalls)).toList(),
 				this.store.ownCertificates().map(ShownCertificate::of).toList(),
 				this.store.middlewares()
 					.map((each) -> new ShownMiddleware(each.name(), each.type(), each.flaw()))
 					.toList(),
-				this.store.trusted());
+				this.store.trusted(), this.store.ownCertificates().flatMap(this::dependentsOf).toList());
 	}
 
-	private Host describe(NodeName host) {
+	private Stream<Dependent> dependentsOf(SiteCertificate own) {
+		if (this.sites.findNodeWithoutOptions().isPresent()) {
+			// such a node orders a successor only after the removal
+			return Stream.empty();
+		}
+		return this.sites.domains()
+			.stream()
+			.filter((domain) -> this.store.dependsOn(domain, own))
+			.map((domain) -> new Dependent(domain, own.names().getFirst(),
+					Optional.ofNullable(this.store.attempt(domain))
+						.map(IngressEntry.Attempt::problem)
+						.map(IngressProblem::reason)
+						.orElse(null)));
+	}
+
+	private Host describe(NodeName host, List<Finding> firewalls) {
 		IngressProblem problem = this.sites.proxyProblem(host);
 		return new Host(host.value(), this.sites.stateOf(host).name().toLowerCase(Locale.ROOT),
-				(problem != null) ? problem.reason() : null, this.sites.unreachedBy(host), this.sites.isOutdated(host));
+				(problem != null) ? problem.reason() : null, this.sites.unreachedBy(host), this.sites.isOutdated(host),
+				firewalls.stream()
+					.filter((each) -> each.node().equals(host.value()))
+					.map((each) -> each.what() + ": " + each.fix())
+					.findFirst()
+					.orElse(null));
 	}
 
 	@PostMapping("/cluster/ingress/hosts")
@@ -101,7 +131,7 @@ class IngressController {
 		}
 		checkTrustIsKnown(this.store.trusted());
 		this.store.addHosts(hosts, email);
-		return show(request);
+		return show(List.of());
 	}
 
 	@DeleteMapping("/cluster/ingress/hosts/{name}")
@@ -112,7 +142,7 @@ class IngressController {
 			.filter((host) -> host.value().equals(name))
 			.findFirst()
 			.orElseThrow(() -> missing("ingress host", name)));
-		return show(request);
+		return show(List.of());
 	}
 
 	@PutMapping("/cluster/ingress/trusted-proxies")
@@ -127,7 +157,7 @@ class IngressController {
 		});
 		checkTrustIsKnown(trusted);
 		this.store.putTrusted(trusted);
-		return show(request);
+		return show(List.of());
 	}
 
 	private void checkTrustIsKnown(TrustedProxies trusted) {
@@ -152,6 +182,10 @@ class IngressController {
 						+ ": send one that does, or first run \"dockermod ingress remove-certificate '" + name + "'\"");
 			}
 			this.store.putOwn(name, certificate);
+			this.sites.domains()
+				.stream()
+				.filter(certificate::covers)
+				.forEach((domain) -> this.store.putAttempt(domain, null));
 			return ShownCertificate.of(certificate);
 		}
 		catch (IngressException ex) {
@@ -166,7 +200,7 @@ class IngressController {
 			throw missing("added certificate whose first name is", name);
 		}
 		this.store.putOwn(name, null);
-		return show(request);
+		return show(List.of());
 	}
 
 	@PutMapping("/cluster/ingress/middlewares/{name}")
@@ -183,7 +217,7 @@ class IngressController {
 		}
 		checkMiddlewaresAreKnown();
 		this.store.putMiddleware(name, definition.toString());
-		return show(request);
+		return show(List.of());
 	}
 
 	private void checkMiddlewaresAreKnown() {
@@ -203,7 +237,7 @@ class IngressController {
 					+ ": take it out of the label " + Labels.MIDDLEWARES + " of its containers first");
 		});
 		this.store.putMiddleware(name, null);
-		return show(request);
+		return show(List.of());
 	}
 
 	private static EngineException missing(String kind, String name) {
@@ -235,7 +269,15 @@ class IngressController {
 
 	/** The ingress hosts, and what administrators have added. */
 	record Ingress(List<Host> hosts, List<ShownCertificate> certificates, List<ShownMiddleware> middlewares,
-			TrustedProxies trustedProxies) {
+			TrustedProxies trustedProxies, List<Dependent> dependents) {
+	}
+
+	/**
+	 * A domain that has only an added certificate, and why the order of another one has
+	 * failed.
+	 */
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Dependent(String domain, String certificate, @Nullable String problem) {
 	}
 
 	/** A middleware without its options. */
@@ -245,7 +287,8 @@ class IngressController {
 
 	/** An ingress host. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Host(String name, String state, @Nullable String problem, List<String> unreached, boolean outdated) {
+	record Host(String name, String state, @Nullable String problem, List<String> unreached, boolean outdated,
+			@Nullable String firewall) {
 	}
 
 }

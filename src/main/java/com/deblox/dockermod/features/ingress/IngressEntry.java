@@ -3,7 +3,10 @@ package com.deblox.dockermod.features.ingress;
 import java.security.KeyPair;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.cluster.replication.DurableMap;
 import com.deblox.dockermod.server.security.CertificateAuthority;
@@ -66,9 +69,18 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 * connections; {@code null} from an older node
 	 * @param lastPort the last {@link RoutePorts route port} that it has given out
 	 * @param trusted those with which its proxy has started, if it knows them
+	 * @param mismatches what is wrong with the protocol of a container, by its id
+	 * @param replacing whether it claims the {@link ProxyTurn}
 	 */
 	record Report(String node, List<Replica> replicas, boolean serving, List<IngressProblem> problems,
-			@Nullable List<String> reached, @Nullable Integer lastPort, @Nullable TrustedProxies trusted) {
+			@Nullable List<String> reached, @Nullable Integer lastPort, @Nullable TrustedProxies trusted,
+			@Nullable Map<String, String> mismatches, @Nullable Boolean replacing) {
+
+		Stream<String> mismatchesOf(List<String> ids) {
+			return Optional.ofNullable(this.mismatches)
+				.stream()
+				.flatMap((all) -> ids.stream().flatMap((id) -> Stream.ofNullable(all.get(id))));
+		}
 
 		boolean trusts(TrustedProxies wanted) {
 			return wanted.equals(Objects.requireNonNullElse(this.trusted, TrustedProxies.NONE));
@@ -93,7 +105,13 @@ record IngressEntry(String key, long changed, @Nullable String host, @Nullable A
 	 *
 	 * @param orders the number of orders so far
 	 * @param retry the earliest time for the next one, in seconds since 1970
+	 * @param successor whether it is wanted although the domain has an added certificate
 	 */
-	record Attempt(int orders, long retry, @Nullable IngressProblem problem) {
+	record Attempt(int orders, long retry, @Nullable IngressProblem problem, @Nullable Boolean successor) {
+
+		Attempt next(int orders, long retry, @Nullable IngressProblem problem) {
+			return new Attempt(orders, retry, problem, this.successor);
+		}
+
 	}
 }

@@ -33,6 +33,10 @@ final class IngressException extends RuntimeException {
 		return this.what;
 	}
 
+	String fix() {
+		return this.fix;
+	}
+
 	/** Returns the time before which the other side wants no further try. */
 	Instant retry() {
 		return this.retry;

@@ -15,6 +15,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,6 @@ final class IngressHost implements AutoCloseable {
 
 	/** The time between the checks of an unchanged proxy, and between two starts. */
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
-
-	/** The time in which a load balancer notices that another host's proxy is back. */
-	private static final Duration HANDOVER = Duration.ofSeconds(15);
 
 	private final IngressStore store;
 
@@ -45,7 +43,11 @@ final class IngressHost implements AutoCloseable {
 
 	private Deadline nextStart = Deadline.in(Duration.ZERO);
 
-	private Deadline turn = Deadline.in(Duration.ZERO);
+	private final ProxyTurn turn;
+
+	private final PathHandover paths = new PathHandover();
+
+	private volatile Map<String, String> mismatches = Map.of();
 
 	private volatile @Nullable TrustedProxies trusted;
 
@@ -68,8 +70,12 @@ final class IngressHost implements AutoCloseable {
 		this.sites = sites;
 		this.local = local;
 		this.proxy = proxy;
+		this.turn = new ProxyTurn(self, clock);
 		this.routes = new Routes(self,
-				new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(), clock),
+				new ReplicaProbes((target) -> PortProbe.failure(target, CONNECT_TIME).isEmpty(),
+						new ReplicaProtocols((replica) -> new ProtocolProbe(replica.target(), replica.site().domain())
+							.findOtherThan(replica.scheme())),
+						clock),
 				departures::has, sites::isMember, new HashMap<>(), clock);
 		this.challenges = new ChallengeResponder(store::account);
 	}
@@ -87,6 +93,14 @@ final class IngressHost implements AutoCloseable {
 		return isServing() ? this.reached : List.of();
 	}
 
+	Map<String, String> mismatches() {
+		return this.mismatches;
+	}
+
+	boolean isReplacing() {
+		return this.turn.isClaimed();
+	}
+
 	Stream<IngressProblem> problems() {
 		return Stream.concat(Stream.ofNullable(this.failure), this.unreachable.stream());
 	}
@@ -100,7 +114,8 @@ final class IngressHost implements AutoCloseable {
 		this.mayHaveProxy = true;
 		try {
 			reconcile();
-			this.reached = this.routes.probes().answeringIds();
+			this.reached = this.routes.probes().workingIds();
+			this.mismatches = this.routes.probes().mismatches();
 		}
 		catch (IngressException ex) {
 			fail(ex);
@@ -112,6 +127,7 @@ final class IngressHost implements AutoCloseable {
 	}
 
 	private void fail(IngressException ex) {
+		this.turn.release();
 		this.failure = problemOf(ex);
 		this.served = null;
 	}
@@ -123,17 +139,13 @@ final class IngressHost implements AutoCloseable {
 
 	private void reconcile() {
 		TrustedProxies wanted = this.store.trusted();
-		if (this.sites.waitsForEarlierProxy()) {
-			this.turn = Deadline.in(HANDOVER);
-		}
 		TraefikFile file = currentFile(wanted);
-		if (file.equals(this.served) && !this.nextCheck.isExpired()) {
+		if (file.equals(this.served) && !this.nextCheck.isExpired() && !this.turn.isClaimed()) {
 			return;
 		}
 		this.nextCheck = Deadline.in(CHECK_INTERVAL);
 		ProxyContainer.State state = this.proxy.state(wanted);
-		if (state == ProxyContainer.State.STOPPED
-				|| (state == ProxyContainer.State.OUTDATED && this.turn.isExpired())) {
+		if (mustStart(state)) {
 			this.served = null;
 			if (!this.nextStart.isExpired() || !this.proxy.hasImage()) {
 				return;
@@ -143,6 +155,9 @@ final class IngressHost implements AutoCloseable {
 			this.local.refresh();
 			file = currentFile(wanted);
 			this.proxy.start(file, wanted);
+			if (state == ProxyContainer.State.OUTDATED) {
+				this.turn.started();
+			}
 			state = this.proxy.state(wanted);
 		}
 		else if (!this.proxy.serves(file)) {
@@ -156,10 +171,18 @@ final class IngressHost implements AutoCloseable {
 		this.failure = (refusal != null) ? problemOf(refusal) : null;
 	}
 
+	private boolean mustStart(ProxyContainer.State state) {
+		if (state == ProxyContainer.State.OUTDATED) {
+			return this.turn.ask(this.sites.reportsOfHosts());
+		}
+		this.turn.release();
+		return state == ProxyContainer.State.STOPPED;
+	}
+
 	private TraefikFile currentFile(TrustedProxies trusted) {
 		LocalReplicas.Snapshot host = Objects.requireNonNullElseGet(this.local.snapshot(), this.local::refresh);
 		List<Site> all = this.sites.with(host.replicas());
-		Map<SiteAddress, List<String>> targets = this.routes.choose(all, host);
+		Map<SiteAddress, List<Replica>> targets = this.routes.choose(all, host);
 		this.unreachable = all.stream()
 			.flatMap((site) -> Stream.concat(this.routes.outageOf(site).stream(),
 					site.replicas()
@@ -167,13 +190,12 @@ final class IngressHost implements AutoCloseable {
 						.filter((replica) -> this.sites.isMember(replica.node()))
 						.flatMap((replica) -> this.routes.problemOf(replica).stream())))
 			.toList();
-		return TraefikFile.of(all, targets, this.store.middlewares().toList(),
-				all.stream()
-					.map((site) -> this.store.certificate(site.address().domain()))
-					.filter(Objects::nonNull)
-					.distinct()
-					.toList(),
-				trusted, this.challenges.open());
+		return TraefikFile.of(
+				this.paths.select(all, this.routes.probes()::works,
+						(name) -> Middleware.protects(this.store.middleware(name))),
+				targets, this.store.middlewares().toList(),
+				this.store.certificatesFor(all.stream().map((site) -> site.address().domain())), trusted,
+				this.challenges.open());
 	}
 
 	/** Removes the proxy of a host that is no ingress host. */

@@ -18,11 +18,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * directory. Without it, those of the host count
  * @param checkDns whether a domain must lead to an ingress host before its certificate is
  * ordered. Turn it off if the hosts get other DNS answers than the CA
+ * @param accessLog whether this ingress host logs and counts the requests of the sites
  */
 @ConfigurationProperties("dockermod.ingress")
 record IngressProperties(@DefaultValue("traefik:v3.7") String image,
 		@DefaultValue("https://acme-v02.api.letsencrypt.org/directory") URI acmeDirectory, @Nullable Path acmeCaFile,
-		@DefaultValue("true") boolean checkDns) {
+		@DefaultValue("true") boolean checkDns, @DefaultValue("true") boolean accessLog) {
 
 	IngressProperties {
 		if (!image.matches("[A-Za-z0-9][\\w.:/@-]*")) {

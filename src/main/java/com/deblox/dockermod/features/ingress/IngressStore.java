@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.EngineException;
@@ -200,6 +201,29 @@ final class IngressStore {
 			.orElse(null);
 		SiteCertificate issued = issued(domain);
 		return (own != null && (issued == null || !own.hasEnded(this.clock.instant()))) ? own : issued;
+	}
+
+	/**
+	 * Returns the certificates of some domains, and the valid ones of domains that have
+	 * no container now.
+	 */
+	List<SiteCertificate> certificatesFor(Stream<String> domains) {
+		Predicate<SiteCertificate> isValid = (each) -> !each.hasEnded(this.clock.instant());
+		Stream<String> former = all(ISSUED, IngressEntry::certificate).filter(isValid)
+			.map((each) -> each.names().getFirst());
+		return Stream.concat(
+				Stream.concat(domains, former).distinct().flatMap((domain) -> Stream.ofNullable(certificate(domain))),
+				ownCertificates().filter(isValid))
+			.distinct()
+			.toList();
+	}
+
+	/** Whether a domain has no other valid certificate than this one. */
+	boolean dependsOn(String domain, SiteCertificate own) {
+		return Stream.concat(ownCertificates(), Stream.ofNullable(issued(domain)))
+			.filter((each) -> each.covers(domain) && !each.hasEnded(this.clock.instant()))
+			.toList()
+			.equals(List.of(own));
 	}
 
 	@Nullable SiteCertificate issued(String domain) {

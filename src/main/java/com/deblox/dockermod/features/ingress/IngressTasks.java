@@ -3,11 +3,13 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.docker.DaemonEvent;
@@ -18,6 +20,9 @@ import com.deblox.dockermod.base.tasks.BackgroundTask;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.core.traffic.Departures;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import com.deblox.dockermod.features.ingress.probes.LostHosts;
+import com.deblox.dockermod.features.ingress.requests.AccessLog;
+import com.deblox.dockermod.features.ingress.requests.LogCollector;
 
 /**
  * Decides when the parts of this feature run. Each has a thread of its own, so that
@@ -42,8 +47,16 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 
 	private final BackgroundTask renewing = task("ingress-certificates", this::renew);
 
+	private final BackgroundTask opening = task("ingress-ports", this::openPorts);
+
+	private final BackgroundTask logging = task("ingress-log", this::collectLog);
+
+	private final BackgroundTask disconnecting = task("ingress-lost-hosts", this::disconnect);
+
 	private final List<BackgroundTask> all = List.of(this.reading, this.publishing, this.supplying, this.routing,
-			this.renewing);
+			this.renewing, this.opening, this.logging, this.disconnecting);
+
+	private final LostHosts lostHosts = LostHosts.create();
 
 	/** Opens at the end of the next round of the routes that begins. */
 	private final AtomicReference<CountDownLatch> nextRound = new AtomicReference<>(new CountDownLatch(1));
@@ -110,7 +123,48 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		if (!this.parts.local().refresh().equals(before)) {
 			changed();
 		}
+		this.opening.wake();
 		this.publishing.wake();
+	}
+
+	private void openPorts() {
+		if (this.parts.local().snapshot() != null) {
+			(this.parts.local().openPorts() ? this.reading : this.routing).wake();
+		}
+	}
+
+	private void collectLog() {
+		if (!this.parts.properties().accessLog() || !isActive(this.logging, PROBE_INTERVAL)) {
+			this.parts.collector().close();
+			this.parts.log().follow(Map.of(), Map.of());
+			return;
+		}
+		LocalReplicas.Snapshot host = this.parts.local().snapshot();
+		if (host != null && this.parts.host().isServing()) {
+			List<Site> sites = this.parts.sites().with(host.replicas());
+			this.parts.log()
+				.follow(sites.stream().collect(Collectors.toMap(Site::name, (site) -> site.address().toString())),
+						sites.stream()
+							.flatMap((site) -> site.replicas().stream())
+							.filter((replica) -> replica.isInOverlay()
+									|| (replica.endpoint() != null && replica.node().equals(this.self.value())))
+							.collect(Collectors.toMap(Replica::target, Replica::place, (first, second) -> first)));
+			TrustedProxies trusted = this.store.trusted();
+			this.parts.collector().collect((line) -> this.parts.log().add(line, trusted::visitorIn));
+		}
+	}
+
+	private void disconnect() {
+		LocalReplicas.Snapshot host = this.parts.local().snapshot();
+		if (isActive(this.disconnecting, PROBE_INTERVAL) && host != null) {
+			this.lostHosts.check(this.store.reports()
+				.filter((report) -> !this.parts.sites().isMember(report.node()))
+				.flatMap((report) -> report.replicas().stream())
+				.filter((replica) -> replica.endpoint() != null
+						&& host.overlays().contains(replica.endpoint().overlay()))
+				.collect(
+						Collectors.groupingBy(Replica::node, Collectors.mapping(Replica::target, Collectors.toSet()))));
+		}
 	}
 
 	private void publish() {
@@ -134,7 +188,7 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		}
 		return new Report(this.self.value(), (host != null) ? host.replicas() : known, this.parts.host().isServing(),
 				problems, this.parts.host().reached(), (host != null) ? Integer.valueOf(host.lastPort()) : knownPort,
-				this.parts.host().trusted());
+				this.parts.host().trusted(), this.parts.host().mismatches(), this.parts.host().isReplacing());
 	}
 
 	private void supply() {
@@ -206,11 +260,13 @@ final class IngressTasks implements EventListener, Departures.Listener, AutoClos
 		// an interrupt would close the file of the store
 		this.publishing.closeWithoutInterrupt();
 		this.renewing.closeWithoutInterrupt();
-		List.of(this.reading, this.supplying, this.routing).forEach(BackgroundTask::close);
+		List.of(this.reading, this.supplying, this.routing, this.opening, this.logging, this.disconnecting)
+			.forEach(BackgroundTask::close);
 	}
 
 	/** What the tasks run. */
-	record Parts(LocalReplicas local, Sites sites, IngressHost host, ProxySupply supply, Renewals renewals) {
+	record Parts(LocalReplicas local, Sites sites, IngressHost host, ProxySupply supply, Renewals renewals,
+			AccessLog log, LogCollector collector, IngressProperties properties) {
 	}
 
 }

@@ -14,15 +14,12 @@ import com.deblox.dockermod.base.engine.Operation;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Adds a warning to the response to a create whose labels for a domain cannot work.
  * Clients print it.
  */
 public final class LabelWarnings implements EngineFilter {
-
-	private static final List<String> MISSPELLED = List.of("dockermod.domains", "dockermod.middleware");
 
 	private final IngressStore store;
 
@@ -41,29 +38,17 @@ public final class LabelWarnings implements EngineFilter {
 				find(DockerObject.of(DockerFormat.readLeniently(request.body())), this.store::middleware));
 	}
 
-	/**
-	 * Describes the labels that people write by mistake.
-	 * @param whose follows the name of the label, as in " of the service web"
-	 */
-	public static Stream<String> findMisspelled(JsonNode labels, String whose) {
-		return MISSPELLED.stream()
-			.filter(labels::has)
-			.map((label) -> "The label " + label + whose + " has no effect: write " + Labels.DOMAIN
-					+ " for domains, and " + Labels.MIDDLEWARES + " for middlewares.");
-	}
-
 	static List<String> find(DockerObject spec, Function<String, @Nullable Middleware> stored) {
 		List<String> warnings = new ArrayList<>();
-		findMisspelled(spec.labels(), "").forEach(warnings::add);
+		IgnoredLabels ignored = new IgnoredLabels(spec.labels(), "");
+		Stream.of(ignored.findWrongNumber(), ignored.findIncomplete(), ignored.findUnknown(true))
+			.flatMap(Function.identity())
+			.forEach(warnings::add);
 		try {
 			if (!spec.label(Labels.DOMAIN).isBlank()) {
-				DomainLabels.parseSites(spec.label(Labels.DOMAIN));
-				DomainLabels.parseMiddlewares(spec.label(Labels.MIDDLEWARES));
+				DomainLabels.parse(DomainLabels.select(spec.labels()), null);
 				ForeignLabels.findLostProtection(spec.labels(), stored)
 					.ifPresent((lost) -> warnings.add("The container has a domain, and " + lost.getMessage() + "."));
-				if (spec.hasLabel(Labels.PORT)) {
-					DomainLabels.parsePort(spec.label(Labels.PORT));
-				}
 			}
 		}
 		catch (IngressException ex) {

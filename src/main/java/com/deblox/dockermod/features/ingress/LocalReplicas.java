@@ -59,6 +59,11 @@ final class LocalReplicas {
 
 	private volatile @Nullable Snapshot snapshot;
 
+	private volatile List<RoutePorts.Rule> rules = List.of();
+
+	/** Why a container has no route ports, by its id. */
+	private volatile Map<String, String> ruleFailures = Map.of();
+
 	LocalReplicas(NodeName self, DockerEngine daemon, @Qualifier("hostEngine") Engine host, IngressStore store,
 			RoutePorts ports) {
 		this.self = self;
@@ -75,7 +80,21 @@ final class LocalReplicas {
 
 	synchronized void forget() {
 		this.snapshot = null;
+		this.rules = List.of();
 		this.labels.clear();
+	}
+
+	/**
+	 * Adds the rules that the last refresh has asked for. That can take long, and holds
+	 * up no refresh.
+	 * @return whether the next refresh will have another result
+	 */
+	boolean openPorts() {
+		synchronized (this.ports) {
+			Map<String, String> before = this.ruleFailures;
+			this.ruleFailures = this.ports.open(this.rules);
+			return !before.equals(this.ruleFailures);
+		}
 	}
 
 	synchronized Snapshot refresh() {
@@ -114,8 +133,14 @@ final class LocalReplicas {
 					.withOwner(asked.owner()));
 			}
 		}
-		Map<String, String> failures = this.ports.open(rulesOf(replicas, containers));
-		replicas.replaceAll((replica) -> failures.containsKey(replica.id()) ? replica.withoutRoutePort() : replica);
+		this.rules = rulesOf(replicas, containers);
+		if (this.snapshot == null) {
+			// a replica that serves without a route port must not lose its route
+			openPorts();
+		}
+		Map<String, String> failures = this.ruleFailures;
+		replicas.replaceAll((replica) -> (failures.containsKey(replica.id()) && replica.endpoint() != null)
+				? replica.withoutRoutePort() : replica);
 		replicas.stream()
 			.filter((replica) -> failures.containsKey(replica.id()))
 			.forEach((replica) -> problems.add(replica.problem(this.self.value(), replica.claimed(),
@@ -145,11 +170,12 @@ final class LocalReplicas {
 	}
 
 	private static List<RoutePorts.Rule> rulesOf(List<Replica> replicas, List<ContainerSummary> containers) {
-		Map<String, Replica.Endpoint> endpoints = new HashMap<>();
-		replicas.forEach((replica) -> Optional.ofNullable(replica.endpoint())
-			.ifPresent((endpoint) -> endpoints.put(replica.id(), endpoint)));
+		Map<String, List<Replica>> byId = replicas.stream().collect(Collectors.groupingBy(Replica::id));
 		return containers.stream()
-			.flatMap((container) -> Stream.ofNullable(endpoints.get(container.id()))
+			.flatMap((container) -> byId.getOrDefault(container.id(), List.of())
+				.stream()
+				.flatMap((replica) -> Stream.ofNullable(replica.endpoint()))
+				.distinct()
 				.map((endpoint) -> new RoutePorts.Rule(container.id(), container.endpoint(endpoint.network()).id(),
 						endpoint.address(), endpoint.port(), endpoint.applicationPort())))
 			.toList();
@@ -163,19 +189,25 @@ final class LocalReplicas {
 		if (asked.sites().isEmpty()) {
 			return List.of();
 		}
-		Replica.Endpoint endpoint = container.status().equals("running") ? endpointOf(container, networks, asked.port())
-				: null;
-		boolean isReady = endpoint != null
+		boolean isRunning = container.status().equals("running");
+		Set<Integer> taken = Stream
+			.concat(asked.routes().stream().map(DomainLabels.Route::port),
+					container.ports().stream().map(ContainerSummary.Port::privatePort))
+			.collect(Collectors.toSet());
+		boolean isReady = isRunning
 				&& Stream.of("(health: starting)", "(unhealthy)").noneMatch(container.statusText()::contains);
 		String project = ContainerEntry.indexed(container.label(Labels.PROJECT));
 		String service = project.isEmpty() ? TemporaryName.original(container.name())
 				: ContainerEntry.indexed(container.label(Labels.SERVICE));
-		return asked.sites()
+		return asked.routes()
 			.stream()
-			.filter((site) -> this.store.allows(asked.owner(), site.domain()))
-			.map((site) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service, site,
-					claims.getOrDefault(new Claimant(asked.owner(), project, site), container.created()), endpoint,
-					isReady && asked.middlewares().isEmpty(), new Replica.Guard(asked.middlewares(), isReady)))
+			.filter((route) -> this.store.allows(asked.owner(), route.site().domain()))
+			.map((route) -> new Replica(container.id(), this.self.value(), asked.owner(), project, service,
+					route.site(),
+					claims.getOrDefault(new Claimant(asked.owner(), project, route.site()), container.created()),
+					isRunning ? endpointOf(container, networks, route.port(), taken) : null,
+					isReady && route.middlewares().isEmpty(), new Replica.Guard(route.middlewares(), isReady),
+					route.options(), TemporaryName.isRetired(container.name())))
 			.toList();
 	}
 
@@ -207,15 +239,13 @@ final class LocalReplicas {
 	/**
 	 * Only an address in a bridge network counts, so no route leads to the host's ports.
 	 */
-	private Replica.Endpoint endpointOf(ContainerSummary container, List<NetworkDetails> networks, int port) {
+	private Replica.Endpoint endpointOf(ContainerSummary container, List<NetworkDetails> networks, int port,
+			Set<Integer> taken) {
 		for (NetworkDetails network : networks) {
 			String address = container.endpoint(network.exactName()).address();
 			if (!address.isEmpty()) {
-				Set<Integer> taken = Stream
-					.concat(Stream.of(port), container.ports().stream().map(ContainerSummary.Port::privatePort))
-					.collect(Collectors.toSet());
 				return new Replica.Endpoint(network.exactName(), overlayOf(network), address,
-						this.ports.portOf(container.id(), taken), port);
+						this.ports.portOf(container.id(), port, taken), port);
 			}
 		}
 		throw new IngressException("it has no IPv4 address of its own in a bridge network",

@@ -11,6 +11,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.bytes.Sha256;
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.Provenance;
@@ -27,10 +28,13 @@ import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.base.outgoing.OutgoingException;
 import com.deblox.dockermod.base.outgoing.OutgoingHttp;
+import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.recreation.StartupCheck;
 import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.ingress.requests.LogCollector;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,9 +62,9 @@ final class ProxyContainer {
 			// the default splits a query at each semicolon
 			"--entryPoints." + TraefikFile.HTTP + ".http.encodeQuerySemicolons=true",
 			"--entryPoints." + TraefikFile.HTTPS + ".http.encodeQuerySemicolons=true", uploadTime(TraefikFile.HTTPS),
-			"--serversTransport.forwardingTimeouts.dialTimeout=1500ms", "--providers.file.directory=/dockermod/routes",
-			"--providers.providersThrottleDuration=100ms", "--global.checkNewVersion=false",
-			"--global.sendAnonymousUsage=false", "--log.noColor=true");
+			"--serversTransport.forwardingTimeouts.dialTimeout=" + TraefikHttp.DIAL_TIME,
+			"--providers.file.directory=/dockermod/routes", "--providers.providersThrottleDuration=100ms",
+			"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--log.noColor=true");
 
 	private static final Duration TIME = Duration.ofSeconds(20);
 
@@ -80,12 +84,19 @@ final class ProxyContainer {
 
 	private final String image;
 
+	private final boolean hasAccessLog;
+
+	private final Holds holds;
+
 	/** The last version that has failed where the one before it works, and why. */
 	private String refused = "";
 
 	private @Nullable IngressException refusal;
 
-	ProxyContainer(DockerEngine daemon, Cluster cluster, RegistryLogins logins, IngressProperties properties) {
+	ProxyContainer(DockerEngine daemon, Cluster cluster, RegistryLogins logins, IngressProperties properties,
+			Holds holds) {
+		this.holds = holds;
+		this.hasAccessLog = properties.accessLog();
 		this.daemon = EngineClient.ofNode(daemon, TIME);
 		this.cluster = cluster;
 		this.logins = logins;
@@ -133,11 +144,14 @@ final class ProxyContainer {
 		return this.refusal;
 	}
 
-	private static List<String> arguments(TrustedProxies trusted) {
+	private List<String> arguments(TrustedProxies trusted) {
 		List<String> arguments = new ArrayList<>(ARGUMENTS);
 		arguments.addAll(trusted.arguments());
 		if (!trusted.headers().isEmpty()) {
 			arguments.add(uploadTime(TraefikFile.HTTP));
+		}
+		if (this.hasAccessLog) {
+			arguments.addAll(LogCollector.arguments(LogCollector.FOLDER));
 		}
 		return arguments;
 	}
@@ -167,6 +181,9 @@ final class ProxyContainer {
 		if (old != null) {
 			this.daemon.stop(old);
 		}
+		else {
+			checkRollbacks();
+		}
 		checkPorts();
 		String version = version(trusted);
 		try {
@@ -190,6 +207,21 @@ final class ProxyContainer {
 		remove(NAME);
 		this.daemon.rename(TRIAL, NAME);
 		this.refusal = null;
+	}
+
+	/** A deploy that has stopped a project's own proxy may have to start it again. */
+	private void checkRollbacks() {
+		for (ContainerSummary row : this.daemon.list("label", Labels.PROJECT)) {
+			ContainerDetails container = this.holds.isChanging(DataHost.owner(row), row.label(Labels.PROJECT))
+					? this.daemon.find(row.id()) : null;
+			if (container != null && Provenance.INGRESS_PORTS.stream()
+				.map(String::valueOf)
+				.anyMatch(container.settings().portBindings().findValuesAsString("HostPort")::contains)) {
+				throw new IngressException(
+						"the project " + row.label(Labels.PROJECT) + " may still need port 80 or 443",
+						"wait for the end of its change");
+			}
+		}
 	}
 
 	private void checkPorts() {
@@ -223,6 +255,9 @@ final class ProxyContainer {
 		// with userns-remap, its files belong to another root
 		host.putArray("CapAdd").add("NET_BIND_SERVICE").add("DAC_OVERRIDE");
 		host.putArray("SecurityOpt").add("no-new-privileges");
+		host.putObject("Tmpfs").put(LogCollector.FOLDER, LogCollector.MOUNT_OPTIONS);
+		// Traefik prints an error for each request that the full access log cannot take
+		host.putObject("LogConfig").put("Type", "local").putObject("Config").put("max-size", "5m").put("max-file", "2");
 		return spec;
 	}
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
 import com.deblox.dockermod.features.ingress.IngressProblem.Subject;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import com.deblox.dockermod.server.security.Pem;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,14 +68,18 @@ final class Renewals {
 		if (present != null && present.source().equals(SiteCertificate.OWN) && present.hasEnded(now.plus(HANDOVER))) {
 			present = this.store.issued(domain);
 		}
-		if (present != null && present.source().equals(SiteCertificate.OWN)) {
+		if (present != null && present.source().equals(SiteCertificate.OWN) && !wantsSuccessor(attempt)) {
 			this.store.putAttempt(domain, null);
 		}
 		else if (account != null && this.store.hasRoomFor(site)
 				&& ((attempt != null) ? attempt.retry() <= now.getEpochSecond()
 						: present == null || present.isDue(now) || isOfOtherAuthority(present, account))) {
-			renew(domain, account, (attempt != null) ? attempt : new Attempt(0, 0, null), now);
+			renew(domain, account, (attempt != null) ? attempt : new Attempt(0, 0, null, null), now);
 		}
+	}
+
+	private static boolean wantsSuccessor(@Nullable Attempt attempt) {
+		return attempt != null && Boolean.TRUE.equals(attempt.successor());
 	}
 
 	/** Both sides of a split can have created an account. */
@@ -88,7 +93,7 @@ final class Renewals {
 	}
 
 	private void renew(String domain, Account account, Attempt before, Instant now) throws InterruptedException {
-		Attempt next = new Attempt(before.orders(), now.plus(CHECK_PAUSE).getEpochSecond(), before.problem());
+		Attempt next = before.next(before.orders(), now.plus(CHECK_PAUSE).getEpochSecond(), before.problem());
 		try {
 			if (PRIVATE.stream().anyMatch(domain::endsWith)) {
 				this.store.putIssued(domain, sign(domain, account, now));
@@ -96,7 +101,7 @@ final class Renewals {
 			}
 			this.issuer.check(domain, account);
 			Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(before.orders(), MOST_DOUBLINGS));
-			next = new Attempt(before.orders() + 1, now.plus(pause).getEpochSecond(), before.problem());
+			next = before.next(before.orders() + 1, now.plus(pause).getEpochSecond(), before.problem());
 			this.store.putAttempt(domain, next);
 			SiteCertificate ordered = this.issuer.order(domain, account);
 			if (ordered.isDue(this.clock.instant())) {
@@ -111,7 +116,7 @@ final class Renewals {
 		}
 		catch (IngressException ex) {
 			this.store.putAttempt(domain,
-					new Attempt(next.orders(), Math.max(next.retry(), ex.retry().getEpochSecond()),
+					before.next(next.orders(), Math.max(next.retry(), ex.retry().getEpochSecond()),
 							ex.toProblem(Subject.CERTIFICATE, this.self, domain, before.problem(), now)));
 		}
 	}

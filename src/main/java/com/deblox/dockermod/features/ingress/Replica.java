@@ -3,6 +3,8 @@ package com.deblox.dockermod.features.ingress;
 import java.util.List;
 import java.util.Objects;
 
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +19,24 @@ import org.jspecify.annotations.Nullable;
  * @param ready what ingress hosts that know no middlewares read. It is {@code false} for
  * a container with middlewares, so they send it nothing
  * @param guard {@code null} if its node knows no middlewares
+ * @param options {@code null} if its node knows none
+ * @param retired whether a deploy is about to remove it
  */
 record Replica(String id, String node, String owner, String project, String service, SiteAddress site, long claimed,
-		@Nullable Endpoint endpoint, boolean ready, @Nullable Guard guard) {
+		@Nullable Endpoint endpoint, boolean ready, @Nullable Guard guard, @Nullable Options options,
+		@Nullable Boolean retired) {
+
+	String scheme() {
+		return (this.options != null) ? this.options.scheme() : ProtocolProbe.HTTP;
+	}
+
+	boolean isSticky() {
+		return this.options != null && this.options.sticky();
+	}
+
+	boolean isRetired() {
+		return Boolean.TRUE.equals(this.retired);
+	}
 
 	/** Whether it runs, and its health check, if any, passes. */
 	boolean canServe() {
@@ -32,18 +49,37 @@ record Replica(String id, String node, String owner, String project, String serv
 
 	Replica unready() {
 		return new Replica(this.id, this.node, this.owner, this.project, this.service, this.site, this.claimed,
-				this.endpoint, false, null);
+				this.endpoint, false, null, this.options, this.retired);
 	}
 
 	Replica withoutRoutePort() {
 		return new Replica(this.id, this.node, this.owner, this.project, this.service, this.site, this.claimed,
-				Objects.requireNonNull(this.endpoint).withoutRoutePort(), this.ready, this.guard);
+				Objects.requireNonNull(this.endpoint).withoutRoutePort(), this.ready, this.guard, this.options,
+				this.retired);
 	}
 
 	/** Creates a problem of its site, which its owner may see. */
 	IngressProblem problem(String reporter, long since, String what, String fix) {
 		return new IngressProblem(IngressProblem.Subject.SITE, reporter, this.site.toString(), this.owner, since, what,
 				fix);
+	}
+
+	/** Is the same for the routes of a container that one probe covers. */
+	String key() {
+		return this.id + " " + url();
+	}
+
+	String url() {
+		return scheme() + "://" + target();
+	}
+
+	boolean isInOverlay() {
+		return this.endpoint != null && !this.endpoint.overlay().isEmpty();
+	}
+
+	/** Returns its short id and its host. */
+	String place() {
+		return this.id.substring(0, Math.min(this.id.length(), DockerFormat.SHORT_ID)) + "@" + this.node;
 	}
 
 	String title() {
@@ -73,6 +109,10 @@ record Replica(String id, String node, String owner, String project, String serv
 			return new Endpoint(this.network, this.overlay, this.address, applicationPort(), null);
 		}
 
+	}
+
+	/** The protocol of its port, and whether a cookie keeps its visitors at it. */
+	record Options(String scheme, boolean sticky) {
 	}
 
 	/** The middlewares of a container, and whether it is ready behind them. */

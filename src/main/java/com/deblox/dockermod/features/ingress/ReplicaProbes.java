@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -32,9 +33,14 @@ final class ReplicaProbes {
 
 	private final Map<String, Instant> silent = new HashMap<>();
 
+	private final ReplicaProtocols protocols;
+
+	private List<Replica> probed = List.of();
+
 	private int round;
 
-	ReplicaProbes(Predicate<String> connects, Clock clock) {
+	ReplicaProbes(Predicate<String> connects, ReplicaProtocols protocols, Clock clock) {
+		this.protocols = protocols;
 		this.connects = connects;
 		this.clock = clock;
 	}
@@ -42,7 +48,7 @@ final class ReplicaProbes {
 	/** Runs a round, and forgets all other replicas. */
 	void probe(List<Replica> replicas) {
 		Map<String, Replica> byKey = new TreeMap<>();
-		replicas.forEach((replica) -> byKey.put(keyOf(replica), replica));
+		replicas.forEach((replica) -> byKey.put(replica.key(), replica));
 		this.answering.retainAll(byKey.keySet());
 		this.silent.keySet().retainAll(byKey.keySet());
 		this.round++;
@@ -64,6 +70,9 @@ final class ReplicaProbes {
 			.stream()
 			.filter((replica) -> answers(replica) && suspects.contains(replica.node()))
 			.toList());
+		this.probed = List.copyOf(byKey.values());
+		this.protocols.retain(byKey.keySet());
+		this.protocols.check(this.probed.stream().filter(this::answers).toList());
 	}
 
 	private void connect(List<Replica> replicas) {
@@ -72,7 +81,7 @@ final class ReplicaProbes {
 			.gather(Gatherers.mapConcurrent(AT_ONCE, this.connects::test))
 			.toList();
 		for (int i = 0; i < results.size(); i++) {
-			String key = keyOf(replicas.get(i));
+			String key = replicas.get(i).key();
 			if (results.get(i)) {
 				this.answering.add(key);
 				this.silent.remove(key);
@@ -85,20 +94,37 @@ final class ReplicaProbes {
 	}
 
 	boolean answers(Replica replica) {
-		return this.answering.contains(keyOf(replica));
+		return this.answering.contains(replica.key());
 	}
 
-	/** Returns the sorted ids of the containers that accept connections. */
-	List<String> answeringIds() {
-		return this.answering.stream().map((key) -> key.substring(0, key.indexOf(' '))).distinct().sorted().toList();
+	/** Whether a replica accepts connections, and speaks the protocol of its label. */
+	boolean works(Replica replica) {
+		return answers(replica) && this.protocols.fits(replica);
+	}
+
+	/** Returns the sorted ids of the containers whose ports all work. */
+	List<String> workingIds() {
+		Set<String> failing = this.probed.stream()
+			.filter((replica) -> !works(replica))
+			.map(Replica::id)
+			.collect(Collectors.toSet());
+		return this.probed.stream().map(Replica::id).filter((id) -> !failing.contains(id)).distinct().toList();
+	}
+
+	Optional<IngressException> findMismatch(Replica replica) {
+		return this.protocols.findMismatch(replica).filter((mismatch) -> answers(replica));
+	}
+
+	/** Describes the wrong protocols, by the id of the container. */
+	Map<String, String> mismatches() {
+		Map<String, String> reasons = new TreeMap<>();
+		this.probed.forEach((replica) -> findMismatch(replica)
+			.ifPresent((mismatch) -> reasons.put(replica.id(), String.valueOf(mismatch.getMessage()))));
+		return reasons;
 	}
 
 	@Nullable Instant silentSince(Replica replica) {
-		return this.silent.get(keyOf(replica));
-	}
-
-	private static String keyOf(Replica replica) {
-		return replica.id() + " " + replica.target();
+		return this.silent.get(replica.key());
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -20,7 +21,8 @@ import com.deblox.dockermod.features.ingress.IngressEntry.Report;
  * Gives each replica of this host a <em>route port</em>: a port that only its own network
  * namespace passes on to the application. Docker gives the address of a stopped container
  * to the next one that starts, sooner than any proxy can learn of it. That container has
- * no rule for the port, so it refuses the proxy. For one thread at a time.
+ * no rule for the port, so it refuses the proxy. One thread at a time may call
+ * {@link #open}, and another one the other methods.
  */
 final class RoutePorts {
 
@@ -31,6 +33,9 @@ final class RoutePorts {
 
 	private static final Duration RETRY = Duration.ofMinutes(5);
 
+	/** The time between the checks whether the rules still work. */
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+
 	/** One helper can fail by chance, as when somebody removes it. */
 	private static final int ATTEMPTS = 2;
 
@@ -40,17 +45,19 @@ final class RoutePorts {
 
 	private final Clock clock;
 
-	/** By the id of the container, which keeps its port when it restarts. */
-	private final Map<String, Integer> ports = new HashMap<>();
+	/** A container keeps its ports when it restarts. */
+	private final Map<ContainerPort, Integer> ports = new HashMap<>();
 
 	/** The ids of the containers whose ports an earlier process has chosen. */
-	private final Set<String> inherited = new HashSet<>();
+	private final Set<String> inherited = ConcurrentHashMap.newKeySet();
 
 	private final Set<Rule> added = new HashSet<>();
 
 	private final Map<Rule, Failure> failures = new HashMap<>();
 
 	private int last;
+
+	private Instant nextCheck = Instant.MIN;
 
 	RoutePorts(Host host, Clock clock) {
 		this.host = host;
@@ -65,7 +72,8 @@ final class RoutePorts {
 		this.last = report.lastPort();
 		for (Replica replica : report.replicas()) {
 			if (replica.endpoint() != null && replica.endpoint().containerPort() != null) {
-				this.ports.put(replica.id(), replica.endpoint().port());
+				this.ports.put(new ContainerPort(replica.id(), replica.endpoint().applicationPort()),
+						replica.endpoint().port());
 				this.inherited.add(replica.id());
 			}
 		}
@@ -78,23 +86,23 @@ final class RoutePorts {
 
 	/** Frees the ports of all containers but these. */
 	void retain(Set<String> ids) {
-		this.ports.keySet().retainAll(ids);
+		this.ports.keySet().removeIf((port) -> !ids.contains(port.id()));
 	}
 
 	/**
-	 * Returns the port of a container. The ports take turns, because a proxy whose node
-	 * is down still has those of removed containers.
+	 * Returns the route port for a port of a container. The ports take turns, because a
+	 * proxy whose node is down still has those of removed containers.
 	 * @param taken the ports at which the application listens
 	 */
-	int portOf(String id, Set<Integer> taken) {
-		return this.ports.computeIfAbsent(id, (absent) -> {
+	int portOf(String id, int containerPort, Set<Integer> taken) {
+		return this.ports.computeIfAbsent(new ContainerPort(id, containerPort), (absent) -> {
 			int next = Math.max(this.last + 1 - FIRST, 0);
 			this.last = IntStream.range(next, next + COUNT)
 				.map((offset) -> FIRST + offset % COUNT)
 				.filter((port) -> !taken.contains(port) && !this.ports.containsValue(port))
 				.findFirst()
-				.orElseThrow(() -> new IngressException("its host has " + COUNT + " containers with a domain",
-						"remove some"));
+				.orElseThrow(
+						() -> new IngressException("its host has " + COUNT + " ports with a domain", "remove some"));
 			return this.last;
 		});
 	}
@@ -110,8 +118,12 @@ final class RoutePorts {
 					|| entry.getValue().retry().isBefore(this.clock.instant()));
 		this.added.addAll(select(rules, (rule) -> this.inherited.contains(rule.id()) && answers(rule, rule.port())));
 		this.inherited.clear();
-		List<Rule> missing = select(rules,
-				(rule) -> !this.failures.containsKey(rule) && (!this.added.contains(rule) || isWithoutEffect(rule)));
+		boolean checksAll = !this.clock.instant().isBefore(this.nextCheck);
+		if (checksAll) {
+			this.nextCheck = this.clock.instant().plus(CHECK_INTERVAL);
+		}
+		List<Rule> missing = select(rules, (rule) -> !this.failures.containsKey(rule)
+				&& (!this.added.contains(rule) || (checksAll && isWithoutEffect(rule))));
 		Map<Rule, String> reasons = Map.of();
 		for (int attempt = 0; attempt < ATTEMPTS && !missing.isEmpty(); attempt++) {
 			reasons = add(missing);
@@ -122,7 +134,8 @@ final class RoutePorts {
 		this.added.removeAll(reasons.keySet());
 		return this.failures.entrySet()
 			.stream()
-			.collect(Collectors.toMap((entry) -> entry.getKey().id(), (entry) -> entry.getValue().reason()));
+			.collect(Collectors.toMap((entry) -> entry.getKey().id(), (entry) -> entry.getValue().reason(),
+					(first, second) -> first));
 	}
 
 	private Map<Rule, String> add(List<Rule> rules) {
@@ -177,6 +190,9 @@ final class RoutePorts {
 		/** Whether {@code address:port} accepts connections. Any thread may call it. */
 		boolean connects(String target);
 
+	}
+
+	private record ContainerPort(String id, int port) {
 	}
 
 	private record Failure(String reason, Instant retry) {

@@ -30,7 +30,7 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 	/**
 	 * Probes the replicas, and returns the targets of each site.
 	 */
-	Map<SiteAddress, List<String>> choose(List<Site> sites, LocalReplicas.Snapshot host) {
+	Map<SiteAddress, List<Replica>> choose(List<Site> sites, LocalReplicas.Snapshot host) {
 		Predicate<Replica> isUsable = (replica) -> replica.canServe() && replica.endpoint() != null
 				&& !host.addresses().contains(replica.endpoint().address())
 				&& (isLocal(replica) || host.overlays().contains(replica.endpoint().overlay()));
@@ -39,15 +39,15 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 			.flatMap((site) -> site.replicas().stream())
 			.filter(isUsable.and(leaves.negate()))
 			.toList());
-		Map<SiteAddress, List<String>> targets = new LinkedHashMap<>();
+		Map<SiteAddress, List<Replica>> targets = new LinkedHashMap<>();
 		for (Site site : sites) {
 			// the last replica serves to its end, and a lost probe takes no site down
-			targets.put(site.address(), Stream
-				.of(isUsable.and(this.probes::answers), isUsable.and(leaves), isUsable.and(this::mayLive))
-				.map((test) -> site.replicas().stream().filter(test).map(Replica::target).distinct().sorted().toList())
-				.filter((found) -> !found.isEmpty())
-				.findFirst()
-				.orElse(List.of()));
+			targets.put(site.address(),
+					Stream.of(isUsable.and(this.probes::works), isUsable.and(leaves), isUsable.and(this::mayLive))
+						.map((test) -> site.replicas().stream().filter(test).toList())
+						.filter((found) -> !found.isEmpty())
+						.findFirst()
+						.orElse(List.of()));
 		}
 		List<SiteAddress> idle = sites.stream()
 			.filter((site) -> site.replicas().stream().noneMatch((replica) -> replica.canServe() && mayLive(replica)))
@@ -96,6 +96,9 @@ record Routes(NodeName self, ReplicaProbes probes, Predicate<String> isLeaving, 
 			.map((since) -> replica.problem(this.self.value(), since.getEpochSecond(),
 					what + " at port " + endpoint.applicationPort(),
 					"let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
-							+ ". 'dockermod doctor' checks the network"));
+							+ ". 'dockermod doctor' checks the network"))
+			.or(() -> this.probes.findMismatch(replica)
+				.map((mismatch) -> replica.problem(this.self.value(), replica.claimed(),
+						what + ", because " + mismatch.what(), mismatch.fix())));
 	}
 }

@@ -2,10 +2,13 @@ package com.deblox.dockermod.features.ingress;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
 
 /**
  * An address with the containers that serve it. It belongs to the project that has asked
@@ -36,9 +39,34 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 	}
 
 	/**
-	 * Returns the middlewares of all replicas, so that none gets a request without its
-	 * own while their labels differ.
+	 * Starts the names of its routers. Another owner's site at its address has another
+	 * one.
 	 */
+	String name() {
+		return this.address.domain().replace('.', '-') + "-"
+				+ Sha256.hex(owner() + " " + this.address).substring(0, 16);
+	}
+
+	/**
+	 * Chooses among targets with different middlewares, as during a deploy: protected
+	 * ones come first, and then the larger group. The site stays protected while any of
+	 * its containers asks for that.
+	 */
+	Version choose(List<Replica> targets, Predicate<String> protects) {
+		Map<List<String>, List<Replica>> groups = targets.stream().collect(Collectors.groupingBy(Replica::middlewares));
+		Predicate<List<String>> isProtected = (names) -> names.stream().anyMatch(protects);
+		List<String> own = groups.keySet()
+			.stream()
+			.max(Comparator.<List<String>, Boolean>comparing(isProtected::test)
+				.thenComparingInt((names) -> groups.getOrDefault(names, List.of()).size())
+				.thenComparing(String::valueOf))
+			.orElse(this.replicas.getFirst().middlewares());
+		Stream<String> borrowed = isProtected.test(own) ? Stream.empty() : middlewares().stream().filter(protects);
+		return new Version(name(), this.address, Stream.concat(borrowed, own.stream()).distinct().toList(),
+				groups.getOrDefault(own, List.of()));
+	}
+
+	/** Returns the middlewares that any of its replicas names. */
 	List<String> middlewares() {
 		return this.replicas.stream().flatMap((replica) -> replica.middlewares().stream()).distinct().toList();
 	}
@@ -49,5 +77,9 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 				&& replica.project().equals(first.project());
 		return new Site(first.site(), all.stream().filter(serves).toList(),
 				all.stream().filter(serves.negate()).toList());
+	}
+
+	/** The replicas of a site that get its requests, and the middlewares before them. */
+	record Version(String name, SiteAddress address, List<String> middlewares, List<Replica> targets) {
 	}
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.server.web.BadRequests;
 
 /**
@@ -17,7 +18,7 @@ import com.deblox.dockermod.server.web.BadRequests;
  */
 record SiteAddress(String domain, String path) {
 
-	private static final int MOST = 100;
+	static final int MOST = 100;
 
 	private static final int LONGEST = 253;
 
@@ -66,6 +67,11 @@ record SiteAddress(String domain, String path) {
 		catch (IllegalArgumentException ex) {
 			return domain;
 		}
+	}
+
+	/** Whether this site would get the requests of another one, if that did not exist. */
+	boolean covers(SiteAddress other) {
+		return this.domain.equals(other.domain) && (other.path + "/").startsWith(this.path + "/");
 	}
 
 	@Override

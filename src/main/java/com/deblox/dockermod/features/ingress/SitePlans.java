@@ -4,13 +4,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.NodeCalls;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -39,16 +44,18 @@ public final class SitePlans {
 	public List<String> findObstacles(Service service) {
 		List<String> obstacles = new ArrayList<>();
 		try {
-			DomainLabels.parseSites(service.domains())
-				.forEach((site) -> findOwnerObstacle(service, site).ifPresent(obstacles::add));
-			this.sites.findObstacle(DomainLabels.parseMiddlewares(service.middlewares()))
-				.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));
-			if (!service.port().isEmpty()) {
-				DomainLabels.parsePort(service.port());
+			Map<String, String> labels = DomainLabels.select(service.labels());
+			for (DomainLabels.Route route : DomainLabels.parse(labels, null)) {
+				findOwnerObstacle(service, route.site()).ifPresent(obstacles::add);
+				this.sites.findObstacle(route.middlewares())
+					.ifPresent((obstacle) -> obstacles.add(String.valueOf(obstacle.getMessage())));
 			}
-			else if (service.exposed() != null) {
-				DomainLabels.exposedPort(service.exposed());
-			}
+			SiteLabels.findOption(labels.keySet())
+				.ifPresent((label) -> this.sites.findNodeWithoutOptions()
+					.ifPresent(
+							(node) -> obstacles.add(NodeCalls.older(node, "ignores the label " + label).getMessage())));
+			// a missing port must not hide the obstacles above
+			DomainLabels.parse(labels, service.exposed());
 		}
 		catch (IngressException ex) {
 			obstacles.add(String.valueOf(ex.getMessage()));
@@ -69,7 +76,7 @@ public final class SitePlans {
 					+ Labels.PLACEMENT + ": " + Labels.SPREAD + "}}}\"");
 		}
 		this.sites.findFrozenProxy().ifPresent(obstacles::add);
-		return obstacles;
+		return obstacles.stream().distinct().toList();
 	}
 
 	/** Says why a site with these labels lacks a protection that they ask for. */
@@ -78,19 +85,13 @@ public final class SitePlans {
 				: ForeignLabels.findLostProtection(labels, this.store::middleware).map(Throwable::getMessage);
 	}
 
-	/** Returns an address that two values of {@link Labels#DOMAIN} have in common. */
-	public static Optional<String> findShared(String one, String other) {
-		try {
-			return DomainLabels.parseSites(one)
-				.stream()
-				.filter(DomainLabels.parseSites(other)::contains)
-				.map(SiteAddress::toString)
-				.findFirst();
-		}
-		catch (IngressException ex) {
-			// a wrong label is an obstacle of its own
-			return Optional.empty();
-		}
+	/** Returns an address that the labels of two services have in common. */
+	static Optional<String> findShared(JsonNode one, JsonNode other) {
+		return addressesIn(one).stream().filter(addressesIn(other)::contains).map(SiteAddress::toString).findFirst();
+	}
+
+	static List<SiteAddress> addressesIn(JsonNode labels) {
+		return DomainLabels.routesIn(labels).stream().map(DomainLabels.Route::site).toList();
 	}
 
 	private Optional<String> findOwnerObstacle(Service service, SiteAddress address) {
@@ -127,18 +128,32 @@ public final class SitePlans {
 	 * @return what is wrong at the deadline, with its remedy
 	 */
 	public Optional<String> awaitRequests(List<String> ids, Deadline deadline) {
-		Optional<String> failure = findUnserved(ids);
+		return poll(() -> findUnserved(ids), deadline, SitePlans::sleep);
+	}
+
+	/** Looks for a failure until there is none, and returns the one at the deadline. */
+	static Optional<String> poll(Supplier<Optional<String>> find, Deadline deadline, Consumer<Duration> pause) {
+		Optional<String> failure = find.get();
 		while (failure.isPresent() && !deadline.isExpired()) {
-			try {
-				Thread.sleep(POLL);
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-				throw new CancellationException("This node stops");
-			}
-			failure = findUnserved(ids);
+			pause.accept(POLL);
+			failure = find.get();
 		}
 		return failure;
+	}
+
+	private static void sleep(Duration time) {
+		try {
+			Thread.sleep(time);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new CancellationException("This node stops");
+		}
+	}
+
+	/** Describes a wrong protocol of one of some containers. */
+	Optional<String> findMismatch(List<String> ids) {
+		return this.sites.serving().flatMap((report) -> report.mismatchesOf(ids)).findFirst();
 	}
 
 	private Optional<String> findUnserved(List<String> ids) {
@@ -146,25 +161,34 @@ public final class SitePlans {
 		if (serving.isEmpty()) {
 			return Optional.of("no ingress host is serving: ask an administrator to look at 'dockermod ingress'");
 		}
-		List<String> apart = serving.stream().filter((report) -> report.misses(ids)).map(Report::node).toList();
-		return apart.isEmpty() ? Optional.empty()
-				: Optional.of(describeSilence(apart) + ". 'dockermod domains' says more");
+		return explain(serving.stream().filter((report) -> report.misses(ids)).toList(), ids)
+			.map((reason) -> reason + ". 'dockermod domains' says more");
 	}
 
-	static String describeSilence(List<String> hosts) {
-		return String.join(", ", hosts)
-				+ " cannot connect to it: let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
+	/** Says why some hosts, if there are any, pass no requests to containers. */
+	static Optional<String> explain(List<Report> apart, List<String> ids) {
+		return apart.stream()
+			.flatMap((report) -> report.mismatchesOf(ids))
+			.findFirst()
+			.or(() -> apart.stream()
+				.map(Report::node)
+				.reduce((first, second) -> first + ", " + second)
+				.map(SitePlans::describeSilence));
+	}
+
+	private static String describeSilence(String hosts) {
+		return hosts + " cannot connect to it: let it listen at 0.0.0.0, and name its port in the label " + Labels.PORT
 				+ ". If it only starts slowly, give it a health check";
 	}
 
 	/** Returns a line for each address of a service without obstacles. */
 	public List<String> describe(Service service) {
 		return !findObstacles(service).isEmpty() ? List.of()
-				: DomainLabels.parseSites(service.domains())
+				: DomainLabels.routesIn(service.labels())
 					.stream()
-					.map((site) -> "https://" + site
-							+ (service.middlewares().isBlank() ? "" : " behind " + service.middlewares().strip())
-							+ ((this.store.certificate(site.domain()) != null) ? ""
+					.map((route) -> "https://" + route.site()
+							+ (route.middlewares().isEmpty() ? "" : " behind " + String.join(",", route.middlewares()))
+							+ ((this.store.certificate(route.site().domain()) != null) ? ""
 									: ", once 'dockermod domains' shows its certificate"))
 					.toList();
 	}
@@ -173,16 +197,13 @@ public final class SitePlans {
 	 * A service that asks for domains.
 	 *
 	 * @param owner the owner of its containers, or an empty string for the administrators
-	 * @param domains its label {@link Labels#DOMAIN}
-	 * @param port its label {@link Labels#PORT}, or an empty string
-	 * @param middlewares its label {@link Labels#MIDDLEWARES}, or an empty string
 	 * @param exposed its ports, as in {@code 80/tcp}, or {@code null} while its image is
 	 * not known
 	 * @param isReachedBy whether a host will have one of its networks, or {@code null} if
 	 * it has none
 	 */
-	public record Service(String owner, String project, String domains, String port, String middlewares,
-			@Nullable Collection<String> exposed, @Nullable Predicate<String> isReachedBy) {
+	public record Service(String owner, String project, JsonNode labels, @Nullable Collection<String> exposed,
+			@Nullable Predicate<String> isReachedBy) {
 	}
 
 }

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,8 +50,11 @@ final class SiteRouters {
 		this.trusted = trusted;
 	}
 
-	/** A site gets no requests unless all its middlewares are usable. */
-	void write(List<Site> sites, Map<SiteAddress, List<String>> targets) {
+	/**
+	 * A site gets no requests unless all its middlewares are usable.
+	 * @param known further domains, which answer as a site without replicas does
+	 */
+	void write(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<String> known) {
 		this.http.middleware("to-https").putObject("redirectScheme").put("scheme", "https").put("permanent", true);
 		this.http.middleware("retry").putObject("retry").put("attempts", ATTEMPTS);
 		this.http.answer(REFUSE, HttpStatus.FORBIDDEN);
@@ -57,16 +62,40 @@ final class SiteRouters {
 		Map<String, Long> paths = sites.stream()
 			.collect(Collectors.groupingBy((site) -> site.address().domain(), Collectors.counting()));
 		List<Entrance> entrances = entrances();
-		for (Site site : sites) {
+		Predicate<String> protects = (name) -> Middleware.protects(this.stored.get(name));
+		Stream<Site.Version> vacant = known.stream()
+			.filter((domain) -> !paths.containsKey(domain))
+			.map((domain) -> new Site.Version("vacant-" + Sha256.hex(domain), new SiteAddress(domain, ""), List.of(),
+					List.of()));
+		for (Site.Version site : Stream
+			.concat(sites.stream()
+				.map((each) -> each.choose(targets.getOrDefault(each.address(), List.of()), protects)), vacant)
+			.toList()) {
 			SiteAddress address = site.address();
-			this.http.router(nameOf(address) + "-http", TraefikFile.HTTP, ruleOf(address), 1)
+			this.http.router(site.name() + "-http", TraefikFile.HTTP, ruleOf(address), 1)
 				.sendTo(TraefikHttp.NO_SERVICE, List.of("to-https"));
-			this.http.service(nameOf(address), targets.getOrDefault(address, List.of()));
+			writeService(site);
 			entrances.forEach((entrance) -> route(site, entrance));
-			if (paths.getOrDefault(address.domain(), 0L) > 1
-					&& site.middlewares().stream().anyMatch((name) -> Middleware.protects(this.stored.get(name)))) {
-				entrances.forEach((entrance) -> refuseDetours(address, entrance));
+			if (paths.getOrDefault(address.domain(), 0L) > 1 && site.middlewares().stream().anyMatch(protects)) {
+				entrances.forEach((entrance) -> refuseDetours(site, entrance));
 			}
+		}
+	}
+
+	private void writeService(Site.Version site) {
+		ObjectNode balancer = this.http.service(site.name(),
+				site.targets().stream().map(Replica::url).distinct().sorted().toList());
+		if (site.targets().stream().anyMatch(Replica::isSticky)) {
+			// its value is a hash of the replica's address, and so fits each ingress host
+			balancer.withObject("/sticky/cookie")
+				.put("name", "dockermod-" + Sha256.hex(site.name()).substring(0, 8))
+				.put("secure", true)
+				.put("httpOnly", true)
+				.put("sameSite", "none");
+		}
+		if (site.targets().stream().anyMatch((replica) -> replica.scheme().equals(ProtocolProbe.HTTPS))) {
+			balancer.put("serversTransport", site.name());
+			this.http.unverifiedTransport(site.name(), site.address().domain());
 		}
 	}
 
@@ -85,9 +114,9 @@ final class SiteRouters {
 						" && HeaderRegexp(`X-Forwarded-Proto`, `^(https|wss)$`) && " + isTrusted, this::decrypted));
 	}
 
-	private void route(Site site, Entrance entrance) {
+	private void route(Site.Version site, Entrance entrance) {
 		SiteAddress address = site.address();
-		String name = nameOf(address);
+		String name = site.name();
 		if (!site.middlewares().isEmpty()) {
 			// Traefik drops a router that it cannot build, and a shorter path would win
 			router(entrance, name + "-closed", ruleOf(address), priorityOf(address) - 1).sendTo(CLOSED, List.of());
@@ -99,14 +128,14 @@ final class SiteRouters {
 		}
 	}
 
-	private List<String> direct(Site site) {
+	private List<String> direct(Site.Version site) {
 		site.middlewares().forEach((name) -> define(DIRECT, name));
 		return site.middlewares().stream().map(DIRECT::concat).toList();
 	}
 
 	/** The visitor is the last address in {@code X-Forwarded-For} that is not trusted. */
-	private List<String> forwarded(Site site) {
-		String cleaning = "headers-" + nameOf(site.address());
+	private List<String> forwarded(Site.Version site) {
+		String cleaning = "headers-" + site.name();
 		ObjectNode headers = this.http.middleware(cleaning).putObject("headers").putObject("customRequestHeaders");
 		headers.put("X-Forwarded-Host", site.address().domain()).put("X-Forwarded-Port", "443");
 		UNCHECKED.forEach((header) -> headers.put(header, ""));
@@ -134,7 +163,7 @@ final class SiteRouters {
 	 * Traefik skips a redirect to the address of the request. Here that address starts
 	 * with {@code http}, so such a redirect would loop.
 	 */
-	private List<String> decrypted(Site site) {
+	private List<String> decrypted(Site.Version site) {
 		List<String> chain = new ArrayList<>(forwarded(site));
 		site.middlewares()
 			.stream()
@@ -155,12 +184,13 @@ final class SiteRouters {
 	 * Refuses the requests that would reach a protected path through another site of its
 	 * domain, which can run the same application.
 	 */
-	private void refuseDetours(SiteAddress address, Entrance entrance) {
+	private void refuseDetours(Site.Version site, Entrance entrance) {
+		SiteAddress address = site.address();
 		String rule = "Host(`" + address.domain() + "`) && PathRegexp(`";
-		router(entrance, nameOf(address) + "-dots", rule + PathSpellings.DOT_SEGMENT + "`)", TraefikHttp.FIRST)
+		router(entrance, site.name() + "-dots", rule + PathSpellings.DOT_SEGMENT + "`)", TraefikHttp.FIRST)
 			.sendTo(CLOSED, List.of(REFUSE));
 		if (!address.path().isEmpty()) {
-			router(entrance, nameOf(address) + "-spellings", rule + PathSpellings.of(address) + "`)",
+			router(entrance, site.name() + "-spellings", rule + PathSpellings.of(address) + "`)",
 					priorityOf(address) - 2)
 				.sendTo(CLOSED, List.of(REFUSE));
 		}
@@ -168,10 +198,6 @@ final class SiteRouters {
 
 	private TraefikHttp.Router router(Entrance entrance, String name, String rule, int priority) {
 		return this.http.router(name + entrance.suffix(), entrance.entryPoint(), rule + entrance.condition(), priority);
-	}
-
-	private static String nameOf(SiteAddress address) {
-		return address.domain().replace('.', '-') + "-" + Sha256.hex(address.toString()).substring(0, 16);
 	}
 
 	/** Leaves room for two more routers of the site above those of a shorter path. */
@@ -193,7 +219,7 @@ final class SiteRouters {
 	 * @param middlewares defines those of a site, and returns their names
 	 */
 	private record Entrance(String suffix, String entryPoint, String condition,
-			Function<Site, List<String>> middlewares) {
+			Function<Site.Version, List<String>> middlewares) {
 	}
 
 }

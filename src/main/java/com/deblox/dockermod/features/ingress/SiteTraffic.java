@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.ingress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tells deploys, updates and moves where the requests of the sites go. It reads the
@@ -23,8 +25,6 @@ import com.deblox.dockermod.features.ingress.IngressEntry.Report;
  * @param patience how long a started application may take to open its port
  */
 record SiteTraffic(IngressStore store, Sites sites, Duration patience) implements SiteRoutes {
-
-	private static final Duration POLL = Duration.ofMillis(200);
 
 	@Override
 	public Arrival expectSuccessors(List<? extends ContainerView> containers) {
@@ -44,21 +44,14 @@ record SiteTraffic(IngressStore store, Sites sites, Duration patience) implement
 	}
 
 	private void await(List<String> hosts, List<String> ids, EngineClient client) {
-		Deadline deadline = Deadline.in(this.patience);
-		while (true) {
-			List<String> apart = this.sites.serving()
-				.filter((report) -> hosts.contains(report.node())
-						&& ids.stream().map(List::of).anyMatch(report::misses))
-				.map(Report::node)
-				.toList();
-			if (apart.isEmpty()) {
-				return;
-			}
-			if (deadline.isExpired()) {
-				throw new DaemonError(ErrorCode.CONFLICT.status(), SitePlans.describeSilence(apart));
-			}
-			client.pause(POLL);
-		}
+		Predicate<IngressEntry.Report> isApart = (report) -> hosts.contains(report.node())
+				&& ids.stream().map(List::of).anyMatch(report::misses);
+		SitePlans
+			.poll(() -> SitePlans.explain(this.sites.serving().filter(isApart).toList(), ids),
+					Deadline.in(this.patience), client::pause)
+			.ifPresent((reason) -> {
+				throw new DaemonError(ErrorCode.CONFLICT.status(), reason);
+			});
 	}
 
 	@Override
@@ -84,8 +77,9 @@ record SiteTraffic(IngressStore store, Sites sites, Duration patience) implement
 	}
 
 	@Override
-	public boolean shareAddress(String domains, String others) {
-		return SitePlans.findShared(domains, others).isPresent();
+	public boolean covers(JsonNode labels, JsonNode others) {
+		List<SiteAddress> addresses = SitePlans.addressesIn(others);
+		return SitePlans.addressesIn(labels).stream().anyMatch((site) -> addresses.stream().anyMatch(site::covers));
 	}
 
 	private Stream<Replica> replicasOf(List<? extends ContainerView> containers) {

@@ -12,14 +12,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.Provenance;
 import com.deblox.dockermod.base.engine.NodeName;
-import com.deblox.dockermod.base.findings.Check;
-import com.deblox.dockermod.base.findings.Finding;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.PortProbe;
 import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.cluster.membership.Nodes;
+import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.features.ingress.IngressEntry.Attempt;
 import com.deblox.dockermod.features.ingress.IngressEntry.Report;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The sites of the cluster and their problems. Its methods answer from memory, on any
  * thread, unless they say otherwise.
  */
-public final class Sites implements Check {
+public final class Sites {
 
 	private final IngressStore store;
 
@@ -149,12 +150,17 @@ public final class Sites implements Check {
 		return isMember(host.value()) && report != null && !report.trusts(this.store.trusted());
 	}
 
-	/** The proxies restart one after the other, in the order of their hosts' names. */
-	boolean waitsForEarlierProxy() {
+	/** Returns the reports of the ingress hosts whose nodes are in the cluster. */
+	List<Report> reportsOfHosts() {
 		return this.store.hosts()
 			.stream()
-			.takeWhile((host) -> !host.equals(this.nodes.self()))
-			.anyMatch((host) -> isOutdated(host) && proxyProblem(host) == null);
+			.filter((host) -> isMember(host.value()))
+			.flatMap((host) -> Stream.ofNullable(this.store.report(host)))
+			.toList();
+	}
+
+	Optional<NodeName> findNodeWithoutOptions() {
+		return this.nodes.lacking(Capability.SITE_OPTIONS).stream().findFirst();
 	}
 
 	@Nullable IngressProblem proxyProblem(NodeName host) {
@@ -198,19 +204,32 @@ public final class Sites implements Check {
 			.toList();
 	}
 
-	/** Describes a proxy that serves while its node is down. Blocks briefly. */
+	/** Describes a proxy that serves while its node or daemon is down. Blocks briefly. */
 	Optional<String> findFrozenProxy() {
 		return this.store.hosts()
 			.stream()
 			.filter(this::hasFrozenProxy)
 			.findFirst()
-			.map((host) -> "the node of the ingress host " + host
-					+ " is down, so its proxy would go on with the old containers: start that node first");
+			.map((host) -> "the " + (isMember(host.value()) ? "Docker engine" : "node") + " of the ingress host " + host
+					+ " is down, so its proxy would go on with the old containers: start it first");
+	}
+
+	/**
+	 * Returns the ingress hosts whose proxy runs, but takes no new routes, as on a full
+	 * disk.
+	 */
+	List<NodeName> stuckProxies() {
+		return this.index.byName(Provenance.INGRESS)
+			.stream()
+			.filter((proxy) -> proxy.isRunning() && proxy.owner() == null)
+			.map(ContainerEntry::node)
+			.filter((host) -> stateOf(host) == HostState.FAILING)
+			.toList();
 	}
 
 	private boolean hasFrozenProxy(NodeName host) {
 		Node node = this.nodes.find(host);
-		return node != null && !isMember(host.value())
+		return node != null && node.state() != NodeState.UP
 				&& PortProbe.failure(node.host() + ":443", Duration.ofSeconds(1)).isEmpty();
 	}
 
@@ -285,14 +304,6 @@ public final class Sites implements Check {
 				certificate.source().equals(SiteCertificate.OWN)
 						? "add a newer one with 'dockermod ingress add-certificate', and remove this one if 'dockermod ingress' still lists it"
 						: "check with 'dockermod ingress' that a host is serving, which then renews it");
-	}
-
-	@Override
-	public List<Finding> run() {
-		return problems().stream()
-			.map((problem) -> Finding.warning("domains", problem.node(), problem.name() + ": " + problem.what(),
-					"Visitors can get an error in place of the site.", problem.fix()))
-			.toList();
 	}
 
 	/** The state of an ingress host. The proxy of a lost node may still serve. */

@@ -32,12 +32,17 @@ record TraefikFile(String text, String marker) {
 	 * Writes the file.
 	 * @param own the administrators' middlewares
 	 */
-	static TraefikFile of(List<Site> sites, Map<SiteAddress, List<String>> targets, List<Middleware> own,
+	static TraefikFile of(List<Site> sites, Map<SiteAddress, List<Replica>> targets, List<Middleware> own,
 			List<SiteCertificate> certificates, TrustedProxies trusted, int challengePort) {
 		ObjectNode root = JsonNodeFactory.instance.objectNode();
 		TraefikHttp http = new TraefikHttp(root.putObject("http"));
 		writeOwnPaths(http, challengePort);
-		new SiteRouters(http, own, trusted).write(sites, targets);
+		new SiteRouters(http, own, trusted).write(sites, targets,
+				certificates.stream()
+					.flatMap((each) -> each.names().stream())
+					.filter(SiteAddress::isDomain)
+					.distinct()
+					.toList());
 		certificates.forEach((certificate) -> root.withObjectProperty("tls")
 			.withArrayProperty("certificates")
 			.addObject()
@@ -59,7 +64,7 @@ record TraefikFile(String text, String marker) {
 			.put("amount", MOST_CHALLENGES)
 			.putObject("sourceCriterion")
 			.put("requestHeaderName", "X-Forwarded-Server");
-		http.service("challenges", List.of("127.0.0.1:" + challengePort));
+		http.service("challenges", List.of("http://127.0.0.1:" + challengePort));
 		http.answer("healthy", HttpStatus.OK);
 		for (String entryPoint : List.of(HTTP, HTTPS)) {
 			http.router("challenges-" + entryPoint, entryPoint,

@@ -15,6 +15,11 @@ record TraefikHttp(ObjectNode json) {
 	/** The priority above the routers of all sites, of which the longest path wins. */
 	static final int FIRST = 100_000;
 
+	static final String DIAL_TIME = "1500ms";
+
+	/** As in the default transport. */
+	private static final int IDLE_CONNECTIONS = 200;
+
 	/** Adds a middleware, and returns its empty definition. */
 	ObjectNode middleware(String name) {
 		return this.json.withObjectProperty("middlewares").putObject(name);
@@ -38,12 +43,24 @@ record TraefikHttp(ObjectNode json) {
 	}
 
 	/** Traefik refuses empty objects, and answers 503 for a service without servers. */
-	void service(String name, List<String> servers) {
+	ObjectNode service(String name, List<String> urls) {
 		ObjectNode balancer = this.json.withObjectProperty("services")
 			.putObject(name)
 			.putObject("loadBalancer")
 			.put("passHostHeader", true);
-		servers.forEach((server) -> balancer.withArrayProperty("servers").addObject().put("url", "http://" + server));
+		urls.forEach((url) -> balancer.withArrayProperty("servers").addObject().put("url", url));
+		return balancer;
+	}
+
+	/** Adds a way to replicas with TLS, whose certificates no CA has signed. */
+	void unverifiedTransport(String name, String domain) {
+		this.json.withObjectProperty("serversTransports")
+			.putObject(name)
+			.put("serverName", domain)
+			.put("insecureSkipVerify", true)
+			.put("maxIdleConnsPerHost", IDLE_CONNECTIONS)
+			.putObject("forwardingTimeouts")
+			.put("dialTimeout", DIAL_TIME);
 	}
 
 	/** A router that still lacks its service. */

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.math.BigInteger;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +25,32 @@ record TrustedProxies(List<String> headers, List<String> proxyProtocol) {
 
 	List<String> all() {
 		return Stream.concat(this.headers.stream(), this.proxyProtocol.stream()).toList();
+	}
+
+	/**
+	 * Returns the last address of {@code X-Forwarded-For} that is not trusted, or else
+	 * the first.
+	 */
+	String visitorIn(String addresses) {
+		String[] hops = addresses.split(",", -1);
+		int last = hops.length - 1;
+		while (last > 0 && includes(hops[last].strip())) {
+			last--;
+		}
+		return hops[last].strip();
+	}
+
+	private boolean includes(String address) {
+		return !address.contains("/") && MiddlewareTypes.isNetwork(address)
+				&& all().stream().anyMatch((network) -> contains(network, InetAddress.ofLiteral(address).getAddress()));
+	}
+
+	private static boolean contains(String network, byte[] address) {
+		String[] parts = network.split("/", 2);
+		byte[] base = InetAddress.ofLiteral(parts[0]).getAddress();
+		int free = (parts.length == 1) ? 0 : base.length * Byte.SIZE - Integer.parseInt(parts[1]);
+		return base.length == address.length
+				&& new BigInteger(1, base).xor(new BigInteger(1, address)).bitLength() <= free;
 	}
 
 	/** Says what is wrong with them, and how to fix it. */

@@ -17,10 +17,10 @@
  * of this package has a timer, and none calls the daemon.
  */
 @ApplicationModule(id = "ingress",
-		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "helpers", "index",
-				"labels", "linux", "membership", "networks", "outgoing", "provisioning", "recreation", "replication",
-				"rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens", "compose",
-				"projectfiles", "deploys :: extensions", "problems" })
+		allowedDependencies = { "bytes", "client", "docker", "engine", "findings", "formats", "helpers", "holds",
+				"index", "labels", "linux", "membership", "networks", "outgoing", "provisioning", "recreation",
+				"replication", "rest", "routing", "security", "settings", "tasks", "traffic", "web", "tokens",
+				"compose", "projectfiles", "deploys :: extensions", "problems" })
 @NullMarked
 package com.deblox.dockermod.features.ingress;
 

@@ -20,7 +20,7 @@ import com.deblox.dockermod.core.templates.Templates;
 import com.deblox.dockermod.core.tokens.HasUsers;
 import com.deblox.dockermod.features.builds.BuildersCheck;
 import com.deblox.dockermod.features.failover.FailoverCheck;
-import com.deblox.dockermod.features.ingress.Sites;
+import com.deblox.dockermod.features.ingress.SiteCheck;
 import com.deblox.dockermod.features.limits.LimitsCheck;
 import com.deblox.dockermod.features.oidc.ProviderCheck;
 import com.deblox.dockermod.features.overlay.OverlayCheck;
@@ -74,7 +74,7 @@ class DoctorConfiguration {
 	/** The findings appear in the order of these checks. */
 	@Bean
 	Check clusterChecks(HostNotices notices, LimitsCheck limits, BuildersCheck builders, FailoverCheck failover,
-			Sites sites, ProblemsCheck problems, ObjectProvider<WebhookCheck> webhook) {
+			SiteCheck sites, ProblemsCheck problems, ObjectProvider<WebhookCheck> webhook) {
 		List<Check> checks = new ArrayList<>(
 				List.of(new NoticesCheck(notices), limits, builders, failover, sites, problems));
 		webhook.ifAvailable(checks::add);

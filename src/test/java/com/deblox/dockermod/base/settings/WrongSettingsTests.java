@@ -111,6 +111,7 @@ class WrongSettingsTests {
 			dockermod.ingress.image | a b | is 'a b': use the name of an image, as in traefik:v3.7
 			dockermod.ingress.acme-directory | http://ca.invalid | is http://ca.invalid: use an address that starts with https://
 			dockermod.ingress.check-dns | some | is some: use true or false
+			dockermod.ingress.access-log | some | is some: use true or false
 			dockermod.builders.image | a b | is 'a b': use the name of an image, as in moby/buildkit:rootless
 			dockermod.builders.memory | 2 | is 2B: use 64MB to 1TB
 			dockermod.builders.processors | 0 | is 0: use 1 to 1024

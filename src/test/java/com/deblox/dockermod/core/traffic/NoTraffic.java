@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.core.projects.Hooks;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The traffic of a cluster without clients: containers stop at once.
@@ -47,7 +48,7 @@ public class NoTraffic implements Traffic, SiteRoutes {
 	}
 
 	@Override
-	public boolean shareAddress(String domains, String others) {
+	public boolean covers(JsonNode labels, JsonNode others) {
 		return false;
 	}
 

@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.labels.Labels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,7 +25,9 @@ class DomainLabelsTests {
 	@Test
 	void labelsOfImagesAndOfComposeRunDoNotCount() {
 		this.labels.put(Labels.PORT, "80").put(Caller.OWNER, "ada");
-		assertThat(read()).isEqualTo(new DomainLabels("", SiteAddress.parseAll("shop.test"), 80, List.of(), null));
+		assertThat(read())
+			.isEqualTo(new DomainLabels("", List.of(new DomainLabels.Route(new SiteAddress("shop.test", ""), 80,
+					List.of(), new Replica.Options("http", false))), null));
 		assertThat(DomainLabels.of(this.container, Labels.PORT::equals).sites()).isEmpty();
 		assertThat(DomainLabels.of(this.container, Labels.DOMAIN::equals).mistake()).hasMessageContaining("no port");
 		this.labels.put(Labels.ONE_OFF, "True");
@@ -37,7 +40,7 @@ class DomainLabelsTests {
 			.putObject("ExposedPorts")
 			.putNull("81/tcp")
 			.putNull("53/udp");
-		assertThat(read().port()).isEqualTo(81);
+		assertThat(read().routes().getFirst().port()).isEqualTo(81);
 		ports.putNull("82/tcp");
 		assertThat(read().mistake()).hasMessageContaining("several ports");
 		this.labels.put(Labels.PORT, "65536");
@@ -47,7 +50,7 @@ class DomainLabelsTests {
 	@Test
 	void middlewaresThatCannotCountCloseTheSite() {
 		this.labels.put(Labels.PORT, "80").put(Labels.MIDDLEWARES, "office, password");
-		assertThat(read().middlewares()).containsExactly("office", "password");
+		assertThat(read().routes().getFirst().middlewares()).containsExactly("office", "password");
 		DomainLabels inherited = DomainLabels.of(this.container, (label) -> !label.equals(Labels.MIDDLEWARES));
 		assertThat(inherited.sites()).isEmpty();
 		assertThat(inherited.mistake()).hasMessageContaining("comes from its image");
@@ -68,7 +71,7 @@ class DomainLabelsTests {
 	void labelsMayBeWrittenAsInABrowserOrInExpose() {
 		this.labels.put(Labels.DOMAIN, "Bücher.test/@me").put(Labels.PORT, "80/tcp");
 		assertThat(read().sites()).map(SiteAddress::toString).containsExactly("xn--bcher-kva.test/@me");
-		assertThat(read().port()).isEqualTo(80);
+		assertThat(read().routes().getFirst().port()).isEqualTo(80);
 	}
 
 	@Test
@@ -77,6 +80,30 @@ class DomainLabelsTests {
 		this.labels.put(Labels.PORT, "http").put("dockermod.middleware", "staff");
 		assertThat(String.join(" ", LabelWarnings.find(this.container, (name) -> null))).contains("is no port",
 				"has no effect");
+	}
+
+	@Test
+	void namedRouteTakesWhatItLacksFromTheOthers() {
+		this.labels.setAll(IngressBeans.labels("port=80", "middlewares=staff", "domain.a=a.test", "port.a=81",
+				"scheme.a=h2c", "domain.b=b.test", "middlewares.b="));
+		assertThat(read().routes())
+			.map((route) -> route.options().scheme() + " " + route.port() + " " + route.middlewares())
+			.containsExactly("http 80 [staff]", "h2c 81 [staff]", "http 80 []");
+		assertThat(DomainLabels.of(this.container, (label) -> !label.endsWith("middlewares.b")).routes()).hasSize(3)
+			.allMatch((route) -> route.middlewares().contains("staff"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			prot=80             | did you mean dockermod.port?
+			middleware.admin=a  | did you mean dockermod.middlewares.admin?
+			port.console=81     | add the label dockermod.domain.console
+			scheme=grpc         | write http or https or h2c
+			domain.a=shop.test  | two of its labels name shop.test
+			""")
+	void createNamesTheFixForALabel(String label, String fix) {
+		this.labels.setAll(IngressBeans.labels(label, "home=a"));
+		assertThat(LabelWarnings.find(this.container, (name) -> null)).singleElement().asString().contains(fix);
 	}
 
 	@ParameterizedTest

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.storage.DurableFile;
 import com.deblox.dockermod.cluster.membership.TestMembers;
@@ -17,11 +18,13 @@ import com.deblox.dockermod.cluster.replication.SealedFile;
 import com.deblox.dockermod.server.security.CertificateAuthority;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The beans of this package that the API needs, and values for its tests.
  */
-@Import(Sites.class)
+@Import({ Sites.class, SiteCheck.class })
 public class IngressBeans {
 
 	@Bean
@@ -30,6 +33,15 @@ public class IngressBeans {
 		return new IngressStore(new DurableMap<>(node.hazelcast, node.handlers, String.valueOf(folder.getFileName()),
 				new SealedFile(new DurableFile(folder.resolve("ingress")), TestMembers.SECRET), IngressEntry.class),
 				node.nodes.self(), clock);
+	}
+
+	/** Returns labels such as {@code port=80}, with the prefix of DockerMod. */
+	static ObjectNode labels(String... labels) {
+		ObjectNode json = JsonNodeFactory.instance.objectNode();
+		Stream.of(labels)
+			.map((label) -> label.split("=", 2))
+			.forEach((label) -> json.put("dockermod." + label[0], label[1]));
+		return json;
 	}
 
 	static SiteCertificate certificate(String source, String name, Instant now) {

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ class LoadBalancerLabTests extends AbstractIngressLabTests {
 		run("ingress", "trust", "--proxy-protocol", addressOf(node3));
 		List<ContainerDetails> proxies = Stream.of("node1", "node2")
 			.map((host) -> new ContainerDetails(lab.engine(host).get("/containers/dockermod-ingress/json").json()))
+			.sorted(Comparator.comparing(ContainerDetails::created))
 			.toList();
 		assertThat(proxies.getLast().created()).isAfter(Instant.parse(proxies.getFirst().startedAt()).plusSeconds(10));
 		startOn("node3", "haproxy", "-db", "-f", write("haproxy.cfg", fence("listen sites")));

@@ -25,15 +25,15 @@ class RoutePortsTests {
 
 	@Test
 	void portOfWhenAContainerIsRemovedUsesAllOtherPortsFirst() {
-		assertThat(this.ports.portOf("web", Set.of(62_000))).isEqualTo(62_001);
+		assertThat(this.ports.portOf("web", 80, Set.of(62_000))).isEqualTo(62_001);
 		List<Integer> later = new ArrayList<>();
 		for (int i = 1; i < RoutePorts.COUNT; i++) {
-			later.add(this.ports.portOf("job" + i, Set.of()));
+			later.add(this.ports.portOf("job" + i, 80, Set.of()));
 			this.ports.retain(Set.of("web"));
 		}
 		assertThat(later).doesNotHaveDuplicates();
-		assertThat(this.ports.portOf("next", Set.of())).isEqualTo(62_002);
-		assertThat(this.ports.portOf("web", Set.of())).isEqualTo(62_001);
+		assertThat(this.ports.portOf("next", 80, Set.of())).isEqualTo(62_002);
+		assertThat(this.ports.portOf("web", 80, Set.of())).isEqualTo(62_001);
 	}
 
 	@Test
@@ -41,10 +41,11 @@ class RoutePortsTests {
 		this.host.open.add("a:62000");
 		this.ports.resume(new IngressEntry.Report("node1",
 				List.of(new Replica("web", "node1", "", "", "web", new SiteAddress("a.test", ""), 1,
-						new Replica.Endpoint("default", "", "a", 62_000, 80), true, null)),
-				false, List.of(), null, 62_007, null));
-		assertThat(this.ports.portOf("web", Set.of())).isEqualTo(62_000);
-		assertThat(this.ports.portOf("new", Set.of())).isEqualTo(62_008);
+						new Replica.Endpoint("default", "", "a", 62_000, 80), true, null, null, null)),
+				false, List.of(), null, 62_007, null, null, null));
+		assertThat(this.ports.portOf("web", 80, Set.of())).isEqualTo(62_000);
+		assertThat(this.ports.portOf("new", 80, Set.of())).isEqualTo(62_008);
+		assertThat(this.ports.portOf("web", 81, Set.of())).isEqualTo(62_009);
 		assertThat(this.ports.open(List.of(WEB))).isEmpty();
 		assertThat(this.host.helpers).isZero();
 	}
@@ -55,8 +56,10 @@ class RoutePortsTests {
 		this.ports.open(List.of(WEB));
 		assertThat(this.host.helpers).isOne();
 		this.host.open.remove("a:62000");
+		this.clock.goOn(Duration.ofMinutes(1));
 		assertThat(this.ports.open(List.of(WEB))).isEmpty();
 		this.host.open.clear();
+		this.clock.goOn(Duration.ofMinutes(1));
 		this.ports.open(List.of(WEB));
 		assertThat(this.host.helpers).isEqualTo(2);
 		this.ports.open(List.of(new Rule("web", "second", "a", RoutePorts.FIRST, 80)));

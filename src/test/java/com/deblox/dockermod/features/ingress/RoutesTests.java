@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestClock;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class RoutesTests {
 
@@ -28,7 +29,8 @@ class RoutesTests {
 	private final TestClock clock = new TestClock();
 
 	private final Routes routes = new Routes(new NodeName("a"),
-			new ReplicaProbes((target) -> this.probed.add(target) && !this.silent.contains(target), this.clock),
+			new ReplicaProbes((target) -> this.probed.add(target) && !this.silent.contains(target),
+					new ReplicaProtocols((replica) -> Optional.of("https").filter(replica.id()::equals)), this.clock),
 			this.leaving::contains, (node) -> !node.equals("lost"), new HashMap<>(), this.clock);
 
 	@Test
@@ -38,6 +40,16 @@ class RoutesTests {
 				replica("starting", "a", "net", false), replica("gateway", "b", "net", true)))
 			.containsExactly("far:80", "local:80");
 		assertThat(this.probed).containsExactlyInAnyOrder("far:80", "local:80");
+	}
+
+	@Test
+	void replicaWithAnotherProtocolIsNoTarget() {
+		await().untilAsserted(() -> {
+			assertThat(choose(replica("old", "a", "", true), replica("https", "a", "", true)))
+				.containsExactly("old:80");
+			assertThat(this.routes.probes().mismatches().get("https")).contains("speaks https, and not http");
+		});
+		assertThat(this.routes.probes().workingIds()).containsExactly("old");
 	}
 
 	@Test
@@ -81,16 +93,19 @@ class RoutesTests {
 		assertThat(this.routes.outageOf(site)).isEmpty();
 	}
 
-	private @Nullable List<String> choose(Replica... replicas) {
+	private List<String> choose(Replica... replicas) {
 		return this.routes
 			.choose(Site.allOf(Stream.of(replicas)),
 					new LocalReplicas.Snapshot(List.of(), List.of(), Set.of("net"), Set.of("gateway"), 0))
-			.get(SHOP);
+			.getOrDefault(SHOP, List.of())
+			.stream()
+			.map(Replica::target)
+			.toList();
 	}
 
 	private static Replica replica(String id, String node, String overlay, boolean ready) {
 		return new Replica(id, node, "", "shop", "web", SHOP, 1, new Replica.Endpoint("default", overlay, id, 80, null),
-				ready, null);
+				ready, null, null, null);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.EngineClient;
@@ -129,7 +130,8 @@ class SitesTests extends ServedApi {
 	void grantWhenItHasHadTooManyDomainsGetsNoOrder() throws InterruptedException {
 		this.store.putGrant("*.example.test", "ada");
 		IntStream.range(0, Grant.MOST_DOMAINS)
-			.forEach((i) -> this.store.putAttempt("n" + i + ".example.test", new IngressEntry.Attempt(1, 0, null)));
+			.forEach((i) -> this.store.putAttempt("n" + i + ".example.test",
+					new IngressEntry.Attempt(1, 0, null, null)));
 		publish(replica("ada", "shop", SHOP, 1));
 		assertThat(ordersAfter(Duration.ZERO)).isZero();
 		assertThat(problems()).contains("100 domains");
@@ -174,13 +176,15 @@ class SitesTests extends ServedApi {
 	void deployLearnsWhetherAnIngressHostReachesItsContainers() {
 		SitePlans plans = new SitePlans(this.store, this.sites);
 		Deadline now = Deadline.in(Duration.ZERO);
-		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), List.of("old"), null, null));
+		this.store.publish(
+				new IngressEntry.Report("node1", List.of(), true, List.of(), List.of("old"), null, null, null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("node1 cannot connect",
 				"dockermod.port");
 		assertThat(plans.awaitRequests(List.of("new", "old"), now)).isEmpty();
-		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), null, null, null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(), true, List.of(), null, null, null, null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now)).isEmpty();
-		this.store.publish(new IngressEntry.Report("node1", List.of(), false, List.of(), List.of(), null, null));
+		this.store
+			.publish(new IngressEntry.Report("node1", List.of(), false, List.of(), List.of(), null, null, null, null));
 		assertThat(plans.awaitRequests(List.of("new"), now).orElseThrow()).contains("no ingress host is serving");
 	}
 
@@ -218,8 +222,11 @@ class SitesTests extends ServedApi {
 
 	@Test
 	void servicesShareOnlyTheSameDomainAndPath() {
-		assertThat(SitePlans.findShared("a.test,b.test", "B.test/")).contains("b.test");
-		assertThat(SitePlans.findShared("a.test", "a.test/api")).isEmpty();
+		assertThat(SitePlans.findShared(IngressBeans.labels("domain=a.test", "domain.b=b.test"),
+				IngressBeans.labels("domain=B.test/")))
+			.contains("b.test");
+		assertThat(SitePlans.findShared(IngressBeans.labels("domain=a.test"), IngressBeans.labels("domain=a.test/api")))
+			.isEmpty();
 	}
 
 	@Test
@@ -261,16 +268,31 @@ class SitesTests extends ServedApi {
 	}
 
 	@Test
+	void ownCertificateServesWhileItsSuccessorIsOrdered() throws InterruptedException {
+		SiteCertificate own = IngressBeans.certificate(SiteCertificate.OWN, SHOP, this.clock.instant());
+		this.store.putOwn(SHOP, own);
+		this.store.putAttempt(SHOP, new IngressEntry.Attempt(0, 0, null, true));
+		this.issuer.failure = new IngressException("refused", "wait");
+		assertThat(ordersAfter(Duration.ZERO)).isOne();
+		assertThat(this.store.dependsOn(SHOP, own)).isTrue();
+		this.issuer.failure = null;
+		assertThat(ordersAfter(Duration.ofHours(1))).isEqualTo(2);
+		assertThat(this.store.dependsOn(SHOP, own)).isFalse();
+		assertThat(this.store.certificatesFor(Stream.empty())).containsExactly(own);
+	}
+
+	@Test
 	void serviceWithoutAnAddressIsNotToldToSpanHosts() {
 		assertThat(new SitePlans(this.store, this.sites)
-			.findObstacles(new SitePlans.Service("", "shop", SHOP, "80", "", null, null))).singleElement()
+			.findObstacles(new SitePlans.Service("", "shop", IngressBeans.labels("domain=" + SHOP), null, null)))
+			.singleElement()
 			.asString()
 			.contains("network_mode");
 	}
 
 	private void reach(boolean isServing, String id) {
 		this.store.publish(new IngressEntry.Report("node1", List.of(guarded(new Replica.Guard(List.of(), true))),
-				isServing, List.of(), List.of(id), null, null));
+				isServing, List.of(), List.of(id), null, null, null, null));
 	}
 
 	private static ContainerDetails container(String id, String domain) {
@@ -281,7 +303,8 @@ class SitesTests extends ServedApi {
 	}
 
 	private static SitePlans.Service service(String domains) {
-		return new SitePlans.Service("", "shop", domains, "80", "small", null, (host) -> true);
+		return new SitePlans.Service("", "shop", IngressBeans.labels("domain=" + domains, "middlewares=small"), null,
+				(host) -> true);
 	}
 
 	private String obstacles() {
@@ -289,7 +312,8 @@ class SitesTests extends ServedApi {
 	}
 
 	private static Replica guarded(Replica.@Nullable Guard guard) {
-		return new Replica("id", "node1", "", "shop", "web", new SiteAddress(SHOP, ""), 1, null, guard == null, guard);
+		return new Replica("id", "node1", "", "shop", "web", new SiteAddress(SHOP, ""), 1, null, guard == null, guard,
+				null, null);
 	}
 
 	/** Each call has new renewals, as after a restart. */
@@ -310,12 +334,13 @@ class SitesTests extends ServedApi {
 	}
 
 	private void publish(Replica... replicas) {
-		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of(), null, null));
+		this.store.publish(new IngressEntry.Report("node1", List.of(replicas), true, List.of(), List.of(), null, null,
+				null, null));
 	}
 
 	private static Replica replica(String owner, String project, String site, long claimed) {
 		return new Replica(owner + project, "node1", owner, project, "web", SiteAddress.parseAll(site).getFirst(),
-				claimed, null, false, new Replica.Guard(List.of(), false));
+				claimed, null, false, new Replica.Guard(List.of(), false), null, null);
 	}
 
 	private final class FakeIssuer implements Renewals.Issuer {

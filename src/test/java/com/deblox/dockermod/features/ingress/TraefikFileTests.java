@@ -8,12 +8,19 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.features.ingress.probes.ProtocolProbe;
+import com.deblox.dockermod.features.ingress.requests.AccessLog;
+import com.deblox.dockermod.features.ingress.requests.LogCollector;
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,12 +65,16 @@ class TraefikFileTests {
 
 	private static final TrustedProxies TRUSTED = new TrustedProxies(List.of(BALANCER), List.of(TCP_BALANCER));
 
+	private static final Path NGINX = Path.of("/usr/sbin/nginx");
+
 	@TempDir
 	private Path folder;
 
 	private int port;
 
 	private int plainPort;
+
+	private int applicationPort;
 
 	@Test
 	void eachSiteGetsItsMiddlewaresOrNoRequests() throws Exception {
@@ -88,6 +99,8 @@ class TraefikFileTests {
 			checkDetours();
 			checkHeaders();
 			checkProxyProtocol();
+			checkVersions();
+			checkAccessLog();
 			assertThat(log()).doesNotContain("ERR");
 		}
 		finally {
@@ -113,6 +126,77 @@ class TraefikFileTests {
 		assertThat(get("moved.test", "/a", "")).contains("Location: https://shop.test/a");
 		assertThat(get("slow.test", "/", "")).contains("page /");
 		assertThat(get("slow.test", "/", "")).startsWith("HTTP/1.0 429");
+	}
+
+	private void checkVersions() throws IOException {
+		assertThat(get("changing.test", "/", Visitor.login("ada", "secret"))).contains("page /");
+		assertThat(get("changing.test", "/", "")).startsWith("HTTP/1.0 401");
+		assertThat(get("vacant.test", "/", "")).startsWith("HTTP/1.0 503");
+	}
+
+	private void checkAccessLog() throws IOException {
+		from(BALANCER, this.port, "shop.test", "/admin/last?key=hidden",
+				Visitor.login("ada", "secret") + "X-Forwarded-For: 192.0.2.9, 192.0.2.1, " + BALANCER + "\r\n");
+		Path file = this.folder.resolve("new");
+		await().until(() -> Files.readString(file).contains("/admin/last"));
+		String site = Site.allOf(Stream.of(replica("shop.test/admin"))).getFirst().name();
+		AccessLog log = new AccessLog(new NodeName("a"), Clock.systemUTC());
+		log.follow(Map.of(site, "shop.test/admin"), Map.of("127.0.0.1:" + this.applicationPort, "web"));
+		Files.readAllLines(file).forEach((line) -> log.add(line, TRUSTED::visitorIn));
+		assertThat(log.read(new AccessLog.Query(List.of(site), 100, false)).requests().toString())
+			.contains("visitor=192.0.2.1, method=GET, path=/admin/last, status=200", "replica=web", "status=401",
+					"status=403")
+			.doesNotContain("hidden");
+		assertThat(Files.readString(file)).doesNotContain("\"ada\"", "Basic");
+	}
+
+	@Test
+	void nginxIsReachedWithEachSchemeAndAWrongOneIsNamed() throws Exception {
+		assumeTrue(Files.exists(Visitor.TRAEFIK) && Files.exists(NGINX), "the lab installs Traefik and nginx");
+		SiteCertificate certificate = IngressBeans.certificate(SiteCertificate.OWN, "other.test", Instant.now());
+		List<Replica> replicas = new ArrayList<>();
+		for (String scheme : List.of("https", "h2c")) {
+			try (ServerSocket free = new ServerSocket(0, 0, LOOPBACK)) {
+				replicas.add(new Replica(scheme, "a", "", "shop", "web", new SiteAddress(scheme + ".test", ""), 1,
+						new Replica.Endpoint("", "", "127.0.0.1", free.getLocalPort(), null), true, null,
+						new Replica.Options(scheme, true), null));
+			}
+		}
+		Files.writeString(this.folder.resolve("pem"), certificate.chain() + certificate.key());
+		Path settings = Files.writeString(this.folder.resolve("nginx.conf"),
+				"""
+						daemon off; master_process off; pid pid; events {}
+						http { access_log off; server { listen %s ssl; listen %s http2; ssl_certificate pem; ssl_certificate_key pem;
+						  return 200 "$scheme $server_protocol $ssl_server_name"; } }
+						"""
+					.formatted(replicas.getFirst().target(), replicas.getLast().target()));
+		List<Site> sites = Site.allOf(replicas.stream());
+		Process nginx = new ProcessBuilder(NGINX.toString(), "-e", "errors", "-p", this.folder.toString(), "-c",
+				settings.toString())
+			.start();
+		Process traefik = start(Files.writeString(this.folder.resolve("routes.yml"),
+				TraefikFile
+					.of(sites, sites.stream().collect(Collectors.toMap(Site::address, Site::replicas)), List.of(),
+							List.of(), TRUSTED, 1)
+					.text()));
+		try {
+			await().atMost(Duration.ofMinutes(1))
+				.ignoreExceptions()
+				.untilAsserted(
+						() -> assertThat(get("https.test", "/", "")).as(log()).endsWith("https HTTP/1.1 https.test"));
+			assertThat(get("h2c.test", "/", "")).contains("http HTTP/2.0", "Set-Cookie: dockermod-",
+					"HttpOnly; Secure");
+			replicas.forEach((replica) -> assertThat(
+					new ProtocolProbe(replica.target(), "a.test").findOtherThan(replica.scheme()))
+				.isEmpty());
+			assertThat(new ProtocolProbe(replicas.getFirst().target(), "a.test").findOtherThan("http"))
+				.contains("https");
+			assertThat(new ProtocolProbe(replicas.getLast().target(), "a.test").findOtherThan("https")).isPresent();
+		}
+		finally {
+			traefik.destroyForcibly().waitFor();
+			nginx.destroyForcibly().waitFor();
+		}
 	}
 
 	private void checkDetours() throws IOException {
@@ -180,17 +264,23 @@ class TraefikFileTests {
 	}
 
 	private Path write(int application) throws IOException {
-		List<Site> sites = Site
-			.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"), replica("shop.test/admin"),
-					replica("shop.test/admin/open"), replica("shop.test/unknown", "here", "unknown"),
-					replica("shop.test/broken", "broken"), replica("shop.test/@team/a.b", "password"),
-					replica("office.test/public"), replica("office.test", "office"),
-					replica("shop.test/api", "here", "headers", "strip", "retry"), replica("moved.test", "moved"),
-					replica("www.test", "www"), replica("new.test", "www", "headers"), replica("slow.test", "slow")));
+		this.applicationPort = application;
+		List<Site> sites = Site.allOf(Stream.of(replica("shop.test"), replica("shop.test/admin", "password"),
+				replica("shop.test/admin"), replica("shop.test/admin/open"),
+				replica("shop.test/unknown", "here", "unknown"), replica("shop.test/broken", "broken"),
+				replica("shop.test/@team/a.b", "password"), replica("office.test/public"),
+				replica("office.test", "office"), replica("shop.test/api", "here", "headers", "strip", "retry"),
+				replica("moved.test", "moved"), replica("www.test", "www"), replica("new.test", "www", "headers"),
+				replica("slow.test", "slow"), replica("changing.test", "password"), replica("changing.test", "next")));
 		TraefikFile file = TraefikFile.of(sites,
-				sites.stream().collect(Collectors.toMap(Site::address, (site) -> List.of("127.0.0.1:" + application))),
-				MIDDLEWARES.entrySet().stream().map((each) -> new Middleware(each.getKey(), each.getValue())).toList(),
-				List.of(), TRUSTED, application);
+				sites.stream().collect(Collectors.toMap(Site::address, Site::replicas)),
+				Stream
+					.concat(MIDDLEWARES.entrySet().stream(),
+							Stream.of(Map.entry("next", MIDDLEWARES.getOrDefault("password", ""))))
+					.map((each) -> new Middleware(each.getKey(), each.getValue()))
+					.toList(),
+				List.of(IngressBeans.certificate(SiteCertificate.ACME, "vacant.test", Instant.now())), TRUSTED,
+				application);
 		return Files.writeString(this.folder.resolve("routes.yml"), file.text());
 	}
 
@@ -206,6 +296,7 @@ class TraefikFileTests {
 				"--entryPoints." + TraefikFile.HTTPS + ".address=127.0.0.1:" + this.port,
 				"--global.checkNewVersion=false", "--global.sendAnonymousUsage=false", "--log.noColor=true");
 		traefik.command().addAll(TRUSTED.arguments());
+		traefik.command().addAll(LogCollector.arguments(this.folder.toString()));
 		return traefik.redirectErrorStream(true).redirectOutput(this.folder.resolve("log").toFile()).start();
 	}
 
@@ -229,9 +320,10 @@ class TraefikFileTests {
 		return socket;
 	}
 
-	private static Replica replica(String site, String... middlewares) {
+	private Replica replica(String site, String... middlewares) {
 		return new Replica(site + middlewares.length, "a", "", "shop", "web", SiteAddress.parseAll(site).getFirst(), 1,
-				null, false, new Replica.Guard(List.of(middlewares), true));
+				new Replica.Endpoint("", "", "127.0.0.1", this.applicationPort, null), false,
+				new Replica.Guard(List.of(middlewares), true), null, null);
 	}
 
 }

@@ -109,13 +109,14 @@ record Visitor(SSLContext trust) {
 	}
 
 	List<String> failuresDuring(String domain, List<LabNode> hosts, Predicate<String> isRight, Runnable event) {
+		URI address = URI.create("https://" + (domain.contains("/") ? domain : domain + "/"));
 		List<String> failures = new CopyOnWriteArrayList<>();
 		AtomicBoolean isOver = new AtomicBoolean();
 		AtomicInteger sent = new AtomicInteger();
 		try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
 			hosts.forEach((host) -> threads.execute(() -> {
 				while (!isOver.get()) {
-					String response = get(host, domain, "/");
+					String response = get(host, address.getHost(), address.getPath());
 					if (!isRight.test(response)) {
 						failures.add(Instant.now() + " " + host.name() + " " + response);
 					}

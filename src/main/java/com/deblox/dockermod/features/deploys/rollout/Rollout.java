@@ -70,7 +70,7 @@ final class Rollout {
 		plan.stream()
 			.filter((step) -> step.is(Action.CREATE, Action.RECREATE, Action.SCALE))
 			.forEach((step) -> this.fresh.plannedImage(step.service()));
-		this.sites.findRenamed(plan);
+		this.sites.prepare(plan);
 		makeRoom(plan);
 		changeAll(plan.stream().collect(Collectors.toMap(DeployStep::service, Function.identity())));
 		this.clients.restartStale();

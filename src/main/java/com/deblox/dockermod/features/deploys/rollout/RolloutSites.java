@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.deploys.rollout;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -34,7 +33,7 @@ final class RolloutSites {
 
 	private final SiteRoutes routes;
 
-	private final List<Renamed> renamed = new CopyOnWriteArrayList<>();
+	private final List<Dropped> dropped = new CopyOnWriteArrayList<>();
 
 	RolloutSites(ComposeModel model, RolloutState state, NewReplicas fresh, OldReplicas old, SiteRoutes routes) {
 		this.model = model;
@@ -58,25 +57,43 @@ final class RolloutSites {
 		}
 	}
 
-	void findRenamed(List<DeployStep> plan) {
-		plan.stream()
-			.filter((step) -> step.is(DeployStep.Action.REMOVE) && !step.limited())
-			.forEach((step) -> findSuccessor(step.service()).ifPresent(this.renamed::add));
+	/** Finds the dropped services whose requests pass to others. */
+	void prepare(List<DeployStep> plan) {
+		plan.stream().filter((step) -> step.is(DeployStep.Action.REMOVE)).forEach(this::prepareRemoval);
 	}
 
-	/** Finds a successor that would also start first if it had the old name. */
-	private Optional<Renamed> findSuccessor(String dropped) {
-		List<ContainerDetails> replicas = this.state.replicas(dropped);
-		if (replicas.isEmpty() || replicas.stream().anyMatch(RolloutSites::holdsAnything)) {
-			return Optional.empty();
+	private void prepareRemoval(DeployStep step) {
+		List<ContainerDetails> replicas = this.state.replicas(step.service());
+		if (replicas.isEmpty()) {
+			return;
 		}
-		String domains = replicas.getFirst().label(Labels.DOMAIN);
-		return this.model.services().keySet().stream().filter((name) -> {
-			JsonNode service = this.model.entry("services", name);
-			return this.routes.shareAddress(domains, ComposeModel.text(service.path("labels").path(Labels.DOMAIN)))
-					&& !service.has("container_name")
-					&& Obstacle.findOfNew(service, this.fresh.plannedImage(name)).isEmpty();
-		}).findFirst().map((name) -> new Renamed(replicas, name, expectSuccessors(dropped)));
+		List<String> successors = this.model.services()
+			.keySet()
+			.stream()
+			.filter((name) -> this.routes.covers(this.model.entry("services", name).path("labels"),
+					replicas.getFirst().labels()))
+			.toList();
+		if (successors.isEmpty()) {
+			return;
+		}
+		if (!step.limited() && replicas.stream().noneMatch(RolloutSites::holdsAnything)
+				&& successors.stream().allMatch(this::mayOverlap)) {
+			this.dropped.add(new Dropped(replicas, successors, expectSuccessors(step.service())));
+		}
+		else if (successors.stream().allMatch(this::exists)) {
+			this.old.handOver(replicas, List.of());
+		}
+	}
+
+	/** A new successor may if it would also start first with the old name. */
+	private boolean mayOverlap(String name) {
+		JsonNode service = this.model.entry("services", name);
+		return exists(name) || (!service.has("container_name")
+				&& Obstacle.findOfNew(service, this.fresh.plannedImage(name)).isEmpty());
+	}
+
+	private boolean exists(String service) {
+		return !this.state.replicas(service).isEmpty();
 	}
 
 	/** Any service of the new version could need its data or its ports. */
@@ -87,20 +104,21 @@ final class RolloutSites {
 	/** Returns the ids of the old containers that are retired, or will be at the end. */
 	Set<String> outgoing() {
 		Set<String> ids = new HashSet<>(this.state.retired());
-		this.renamed.forEach((site) -> site.replicas().forEach((one) -> ids.add(one.id())));
+		this.dropped.forEach((site) -> site.replicas().forEach((one) -> ids.add(one.id())));
 		return ids;
 	}
 
 	/**
-	 * Stops the replicas of the renamed services once their successors get requests.
+	 * Stops the replicas of the dropped services once their successors get requests.
 	 * @param created the ids of the new containers of all services
 	 */
 	void handOver(Collection<String> created) {
-		for (Renamed site : this.renamed) {
-			awaitRequests(site.arrival(), site.successor(),
-					created.stream()
-						.filter((id) -> this.state.client().inspect(id).label(Labels.SERVICE).equals(site.successor()))
-						.toList());
+		for (Dropped site : this.dropped) {
+			site.successors()
+				.forEach((successor) -> awaitRequests(site.arrival(), successor,
+						created.stream()
+							.filter((id) -> this.state.client().inspect(id).label(Labels.SERVICE).equals(successor))
+							.toList()));
 			this.old.handOver(site.replicas(), List.of());
 		}
 	}
@@ -109,7 +127,7 @@ final class RolloutSites {
 	 * A dropped service whose address another service takes. Other dropped services stop
 	 * first, but this one serves until its successor does.
 	 */
-	private record Renamed(List<ContainerDetails> replicas, String successor, SiteRoutes.Arrival arrival) {
+	private record Dropped(List<ContainerDetails> replicas, List<String> successors, SiteRoutes.Arrival arrival) {
 	}
 
 }

@@ -1,0 +1,105 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.SiteLabels;
+import com.deblox.dockermod.base.settings.EditDistance;
+import com.deblox.dockermod.server.web.BadRequests;
+import org.springframework.util.ReflectionUtils;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Describes the labels that look like DockerMod's, and have no effect.
+ *
+ * @param whose follows the name of a label, as in " of the service web"
+ */
+record IgnoredLabels(JsonNode labels, String whose) {
+
+	private static final List<String> WRONG_NUMBER = List.of("dockermod.domains", "dockermod.middleware");
+
+	private static final List<String> OF_USERS = Stream
+		.concat(SiteLabels.ALL.stream(), Stream.of(Labels.UPDATE, Labels.PLACEMENT, Labels.BACKUP, Labels.BACKUP_LEAVE,
+				Labels.DUMP, Labels.LOAD, Labels.DUMP_REPLACES, Caller.OWNER))
+		.toList();
+
+	private static final Set<String> KNOWN = Stream
+		.concat(OF_USERS.stream(),
+				Stream.of(Labels.class.getFields())
+					.map((field) -> String.valueOf(ReflectionUtils.getField(field, null))))
+		.collect(Collectors.toSet());
+
+	private static final int MOST_TYPOS = 2;
+
+	private static final int LONGEST = 100;
+
+	private static final int MOST = 20;
+
+	/**
+	 * Finds the two mistakes that are certain to cost a site its domain or its password.
+	 */
+	Stream<String> findWrongNumber() {
+		return WRONG_NUMBER.stream()
+			.filter(this.labels::has)
+			.map((label) -> describe(label,
+					"write " + Labels.DOMAIN + " for domains, and " + Labels.MIDDLEWARES + " for middlewares."));
+	}
+
+	/** Finds the labels of a named route that lacks a domain. */
+	Stream<String> findIncomplete() {
+		return this.labels.propertyNames()
+			.stream()
+			.filter((label) -> SiteLabels.includes(label) && !SiteLabels.ALL.contains(label))
+			.flatMap((label) -> {
+				String domain = Labels.DOMAIN + label.substring(SiteLabels.withoutRoute(label).length());
+				if (!this.labels.has(domain)) {
+					return Stream.of(describe(label, "add the label " + BadRequests.shown(domain) + "."));
+				}
+				return (label.equals(domain) && this.labels.path(Labels.DOMAIN).asString("").isBlank())
+						? Stream
+							.of(describe(label, "one route must have no name, so write " + Labels.DOMAIN + " for it."))
+						: Stream.empty();
+			})
+			.limit(MOST);
+	}
+
+	/**
+	 * Finds the other unknown labels, and names the nearest right ones.
+	 * @param onlyTypos whether to skip those that are far from each right one, because a
+	 * node of any version can have added them
+	 */
+	Stream<String> findUnknown(boolean onlyTypos) {
+		return this.labels.propertyNames()
+			.stream()
+			.filter((label) -> label.regionMatches(true, 0, "doc", 0, 3) && label.length() < LONGEST)
+			.filter((label) -> !KNOWN.contains(SiteLabels.withoutRoute(label)) && !WRONG_NUMBER.contains(label)
+					&& !label.equals(RequestId.LABEL))
+			.limit(MOST)
+			.flatMap((label) -> findNearest(label.toLowerCase(Locale.ROOT), onlyTypos)
+				.map((right) -> describe(label, "did you mean " + right + "?"))
+				.stream());
+	}
+
+	private static Optional<String> findNearest(String label, boolean onlyTypos) {
+		String[] parts = label.split("\\.", 3);
+		Stream<String> named = (parts.length < 3) ? Stream.empty()
+				: SiteLabels.ALL.stream().map((plain) -> plain + "." + parts[2]);
+		return Stream.concat(OF_USERS.stream(), named)
+			.min(Comparator.comparingInt((right) -> EditDistance.between(label, right)))
+			.filter((right) -> (!onlyTypos && label.startsWith("dockermod."))
+					|| EditDistance.between(label, right) <= MOST_TYPOS);
+	}
+
+	private String describe(String label, String fix) {
+		return "The label " + BadRequests.shown(label) + this.whose + " has no effect: " + fix;
+	}
+
+}

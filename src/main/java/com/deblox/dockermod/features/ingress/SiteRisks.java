@@ -1,0 +1,131 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.Provenance;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.ReschedulePolicy;
+import com.deblox.dockermod.cluster.membership.Node;
+import com.deblox.dockermod.features.compose.FileHosts;
+import com.deblox.dockermod.features.deploys.extensions.FeatureCheck;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tells before a deploy what would take a working site down, now or at the next reboot.
+ */
+record SiteRisks(IngressStore store, Sites sites, FileHosts hosts) {
+
+	void check(FeatureCheck.Planned plan) {
+		boolean hasSites = plan.model().all("services").anyMatch(SiteRisks::hasDomain);
+		plan.model().services().forEach((name, service) -> {
+			checkPorts(plan, name, service, hasSites);
+			if (hasDomain(service)) {
+				checkRestart(plan, name, service);
+				DomainLabels.routesIn(service.path("labels")).forEach((route) -> checkHandover(plan, name, route));
+			}
+		});
+		if (hasSites) {
+			this.sites.stuckProxies()
+				.forEach((host) -> plan.findings()
+					.warn("New containers have downtime at the ingress host " + host
+							+ ", because its proxy takes no new routes: 'dockermod ingress' tells an administrator why."));
+		}
+		if (hasSites && this.sites.stateOf(new NodeName(plan.project().node())) == Sites.HostState.FAILING
+				&& plan.model().all("services").allMatch((service) -> findProxyPort(service).isEmpty())) {
+			running(plan)
+				.filter((row) -> row.ports()
+					.stream()
+					.anyMatch((port) -> Provenance.INGRESS_PORTS.contains(port.publicPort())))
+				.forEach((row) -> plan.findings()
+					.warn("The sites have downtime from the stop of " + row.label(Labels.SERVICE)
+							+ " to the end of the deploy, because the ingress host takes its ports only when no rollback needs them."));
+		}
+	}
+
+	private static boolean hasDomain(JsonNode service) {
+		return !service.path("labels").path(Labels.DOMAIN).asString("").isBlank();
+	}
+
+	private static Stream<ContainerSummary> running(FeatureCheck.Planned plan) {
+		return plan.containers()
+			.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((row) -> row.status().equals("running"));
+	}
+
+	private void checkPorts(FeatureCheck.Planned plan, String name, JsonNode service, boolean hasSites) {
+		findProxyPort(service).ifPresent((port) -> {
+			List<NodeName> places = this.hosts.spans(plan.model(), service)
+					? this.hosts.cluster().nodes().stream().filter((node) -> !node.isLost()).map(Node::name).toList()
+					: List.of(new NodeName(plan.project().node()));
+			boolean isTaken = places.stream().allMatch((host) -> this.sites.stateOf(host) == Sites.HostState.SERVING);
+			if (this.store.hosts().containsAll(places) && (hasSites || isTaken)) {
+				plan.findings()
+					.objectOrWarn(plan.isNewVersion().test(name) && (isTaken || hasDomain(service)),
+							"The service " + name + " publishes the port " + port
+									+ ", which the proxy of its ingress host needs: remove that from its ports"
+									+ (hasDomain(service) ? "." : ", and use the label " + Labels.DOMAIN + "."));
+			}
+		});
+	}
+
+	private static Optional<String> findProxyPort(JsonNode service) {
+		return service.path("ports")
+			.valueStream()
+			.filter((port) -> port.path("protocol").asString("tcp").equals("tcp"))
+			.map((port) -> port.path("published").asString(""))
+			.filter((port) -> Provenance.INGRESS_PORTS.stream().map(String::valueOf).anyMatch(port::equals))
+			.findFirst();
+	}
+
+	private static void checkRestart(FeatureCheck.Planned plan, String name, JsonNode service) {
+		String policy = service.at("/deploy/restart_policy/condition").asString(service.path("restart").asString(""));
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().set("Labels", service.path("labels"));
+		service.path("environment").propertyNames().forEach(spec.putArray("Env")::add);
+		if (!policy.matches("any|always|unless-stopped") && ReschedulePolicy.askedIn(spec) == null) {
+			plan.findings()
+				.warn("The site of the service " + name
+						+ " stays down after a reboot of its host: add \"restart: unless-stopped\".");
+		}
+	}
+
+	/**
+	 * Announces the changes in which the former service does not wait for the next one.
+	 */
+	private void checkHandover(FeatureCheck.Planned plan, String name, DomainLabels.Route route) {
+		List<ContainerSummary> former = running(plan)
+			.filter((row) -> SitePlans.addressesIn(row.labels()).contains(route.site()))
+			.toList();
+		boolean isClosed = former.isEmpty()
+				&& route.middlewares().stream().anyMatch((each) -> Middleware.protects(this.store.middleware(each)))
+				&& running(plan).flatMap((row) -> SitePlans.addressesIn(row.labels()).stream())
+					.anyMatch((site) -> site.covers(route.site()));
+		if (isClosed) {
+			plan.findings()
+				.warn(route.site() + " has downtime until " + name
+						+ " is ready, because no other route answers for a protected path.");
+		}
+		former.stream()
+			.filter((row) -> !row.label(Labels.SERVICE).equals(name) && !isPlainRename(plan, row, name))
+			.forEach((row) -> plan.findings()
+				.warn(route.site() + " can have downtime, because " + row.label(Labels.SERVICE) + " may stop before "
+						+ name + " is ready."));
+	}
+
+	private static boolean isPlainRename(FeatureCheck.Planned plan, ContainerSummary old, String name) {
+		JsonNode service = plan.model().entry("services", name);
+		return !plan.model().services().containsKey(old.label(Labels.SERVICE))
+				&& old.mounts().noneMatch(MountPoint::isWritable)
+				&& old.ports().stream().allMatch((port) -> port.publicPort() == 0) && service.has("healthcheck")
+				&& Stream.of("ports", "volumes", "container_name").noneMatch(service::has);
+	}
+
+}

@@ -1,0 +1,81 @@
+package com.deblox.dockermod.features.ingress;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.util.List;
+
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.server.security.CertificateAuthority;
+import com.deblox.dockermod.server.security.Pem;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What serves goes on serving until its successor does.
+ */
+@Tag("release-variants")
+class SuccessorsLabTests extends AbstractIngressLabTests {
+
+	@Test
+	void pathAndCertificatePassOnWithoutALostRequest() throws IOException {
+		SiteCertificate own = IngressBeans.certificate(SiteCertificate.OWN, this.shop, Instant.now());
+		String issuer = Pem.of(List.of(CertificateAuthority.forSites("test").certificate()));
+		run("ingress", "add-certificate",
+				Files.writeString(this.folder.resolve("chain"), own.chain() + issuer).toString(),
+				Files.writeString(this.folder.resolve("key"), own.key()).toString());
+		run("ingress", "add", "node1");
+		String web = service("web", "", site(""));
+		succeed(web);
+		Visitor visitor = Visitor.trusting(issuer + Files.readString(lab.folder().resolve("acme-root.pem")));
+		visitor.await(node1, this.shop, "/api/", "page of web");
+		assertThat(visitor.failuresDuring(this.shop + "/api/", List.of(node1), () -> {
+			succeed(web, service("api", "sleep 3;", site("/api")));
+			visitor.await(node1, this.shop, "/api/", "page of api");
+			succeed(web);
+			run("ingress", "remove-certificate", this.shop);
+			visitor().await(node1, this.shop, "/api/", "page of web");
+		})).isEmpty();
+	}
+
+	@Test
+	void ownProxyReturnsIfTheChangeToOursFails() {
+		String ports = "ports: ['80:80']";
+		succeed(service("proxy", "", ports));
+		assertThat(Dockermod.run(node1, "ingress", "add", "node1").err()).contains("port 80 is taken");
+		assertThat(deployAll(service("proxy", "", ports + ", " + site(""))).toString())
+			.contains("remove that from its ports", "Nothing has changed");
+		assertThat(deployAll(service("web", "sleep 12; exit 1;", site(""))).toString())
+			.contains("The sites have downtime", "The deploy is rolled back");
+		await(30).ignoreExceptions().untilAsserted(() -> {
+			try (Socket socket = Visitor.connect(node1, 80)) {
+				assertThat(Visitor.get(socket, this.shop, "/")).contains("page of proxy");
+			}
+		});
+		succeed(service("web", "", site("")));
+		visitor().await(node1, this.shop, "/", "page of web");
+	}
+
+	private String site(String path) {
+		return "labels: {dockermod.domain: " + this.shop + path + "}";
+	}
+
+	private static String service(String name, String first, String more) {
+		return ("%s: {image: busybox, stop_signal: SIGKILL, expose: [80], environment: {V: %1$s}, command: [sh, -c, '%s %s'], "
+				+ "healthcheck: {test: 'wget -qO- 127.0.0.1', interval: 1s, retries: 30}, %s}")
+			.formatted(name, first, SERVER.replace("$", "$$"), more);
+	}
+
+	private void succeed(String... services) {
+		Dockermod deploy = deployAll(services);
+		assertThat(deploy.status()).as(deploy.toString()).isZero();
+	}
+
+	private Dockermod deployAll(String... services) {
+		return deploy("", (file) -> "{name: site, services: {" + String.join(", ", services) + "}}");
+	}
+
+}
