@@ -41,7 +41,9 @@ final class Bench {
 			UpgradeMeasurement.create(), LargeMap.create(), InspectMeasurements.metricsCost(),
 			WebUiMeasurements.create(), MoveMeasurement.create(), DeployMeasurement.create(),
 			DeploySpeedMeasurement.create(), DeployFilesMeasurement.create(), IngressMeasurement.create(),
-			BuildMeasurement.create(), BackupMeasurement.create(), FailoverMeasurement.create());
+			BuildMeasurement.create(), BackupMeasurement.create(), FailoverMeasurement.create(),
+			DeployImageMeasurement.create("classic", "plain"),
+			DeployImageMeasurement.create("containerd", "containerd-store"));
 
 	private Bench() {
 	}

@@ -95,7 +95,11 @@ final class BenchLab {
 
 	/** The folder in {@code dockermod.placement.shared-folders} of the lab's nodes. */
 	static Path sharedFolder() throws IOException {
-		return Path.of(env().getOrDefault("LAB_DOCKER_CONFIG", "")).resolveSibling("shared");
+		return dockerConfig().resolveSibling("shared");
+	}
+
+	static Path dockerConfig() throws IOException {
+		return Path.of(env().getOrDefault("LAB_DOCKER_CONFIG", ""));
 	}
 
 	private static String value(String variable, BenchHost host) throws IOException {

@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.deblox.dockermod.base.formats.DockerFormat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -29,7 +28,7 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 
 	/** Returns the names by which registries know exactly this image. */
 	public Stream<String> digests() {
-		return this.json.path("RepoDigests").valueStream().map((name) -> name.asString(""));
+		return new ImageSummary(this.json).digests().stream();
 	}
 
 	/** Whether it is the image of an id, which in the containerd store is a digest. */
@@ -42,7 +41,7 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 	 * pulls no layer that it has unpacked before.
 	 */
 	public boolean isPartial() {
-		return this.json.has("Descriptor") && platform() == null && layers().isEmpty();
+		return hasDescriptor() && platform() == null && layers().isEmpty();
 	}
 
 	/** Returns {@code os/architecture}, or {@code null} if the image does not tell. */
@@ -52,7 +51,16 @@ public record ImageDetails(JsonNode json) implements DockerObject {
 	}
 
 	public List<String> tags() {
-		return DockerFormat.texts(this.json.path("RepoTags"));
+		return new ImageSummary(this.json).tags();
+	}
+
+	public long size() {
+		return this.json.path("Size").asLong(0);
+	}
+
+	/** Whether it is in the containerd store of Docker 28 or later. */
+	public boolean hasDescriptor() {
+		return this.json.has("Descriptor");
 	}
 
 	/** Returns the digests of the unpacked layers. */

@@ -19,6 +19,9 @@ public record ImageReference(String name, String tag) {
 	 */
 	public static final List<String> PRIVATE_HOSTS = List.of("user.localhost", "group.localhost");
 
+	/** Begins the repository under which a node reads an image for a copy. */
+	public static final String COPY = "dockermod-copy-";
+
 	private static final String HUB = "docker.io/";
 
 	private static final String OFFICIAL = "library/";
@@ -79,6 +82,11 @@ public record ImageReference(String name, String tag) {
 	public static boolean isPrivate(String text) {
 		String tag = toTag(text.replaceFirst("@.*", ""));
 		return tag != null && PRIVATE_HOSTS.contains(registry(tag));
+	}
+
+	/** Whether a node has given this name to an image while it reads it for a copy. */
+	public static boolean isOfCopy(String name) {
+		return name.startsWith("127.0.0.1:") && name.startsWith(COPY, name.indexOf('/') + 1);
 	}
 
 	/**

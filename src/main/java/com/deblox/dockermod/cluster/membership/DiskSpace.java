@@ -10,7 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param free the bytes that are still available
  * @param total its size in bytes
  * @param fullSince the time since which it is nearly full, or {@code null}
+ * @param usage what takes the room of a nearly full disk, in sentences, or an empty
+ * string
  */
-public record DiskSpace(long free, long total, @Nullable Instant fullSince) {
+public record DiskSpace(long free, long total, @Nullable Instant fullSince, String usage) {
+
+	private static final long ROOM = 1L << 30;
+
+	public DiskSpace(long free, long total, @Nullable Instant fullSince) {
+		this(free, total, fullSince, "");
+	}
+
+	/** A large disk counts as nearly full long before containers fail. */
+	boolean hasRoom() {
+		return this.fullSince == null || this.free >= ROOM;
+	}
 
 }

@@ -50,6 +50,13 @@ public record Node(NodeName name, NodeState state, Instant since, boolean regist
 		return this.address.replaceFirst(":\\d+$", "");
 	}
 
+	/**
+	 * Whether its disk has room for new containers, as far as the node can measure it.
+	 */
+	public boolean hasRoom() {
+		return this.disk == null || this.disk.hasRoom();
+	}
+
 	public boolean isLost() {
 		return this.state == NodeState.LOST;
 	}

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
@@ -95,7 +96,8 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			}
 			String fullSince = reader.readString("diskFullSince");
 			return new DiskSpace(reader.readInt64("diskFree"), reader.readInt64("diskTotal"),
-					(fullSince != null) ? Instant.parse(fullSince) : null);
+					(fullSince != null) ? Instant.parse(fullSince) : null,
+					Objects.requireNonNullElse(CompactFields.textIfThere(reader, "diskUsage"), ""));
 		}
 
 		private static TrackingStatus readTracking(CompactReader reader) {
@@ -140,6 +142,7 @@ record NodeRecord(NodeName name, UUID member, String address, Map<String, String
 			DiskSpace disk = (node.disk() != null) ? node.disk() : new DiskSpace(0, 0, null);
 			writer.writeInt64("diskFree", disk.free());
 			writer.writeInt64("diskTotal", disk.total());
+			writer.writeString("diskUsage", disk.usage());
 			writer.writeString("diskFullSince", (disk.fullSince() != null) ? disk.fullSince().toString() : null);
 			write(writer, (node.engine() != null) ? node.engine() : UNKNOWN);
 		}

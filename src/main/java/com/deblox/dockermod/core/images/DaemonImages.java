@@ -47,15 +47,17 @@ final class DaemonImages {
 	/** Testcontainers starts its containers on the host where it has built an image. */
 	private static final String FOR_TESTS = "org.testcontainers";
 
+	private static final int MOST_UNLISTED = 50;
+
 	private static final int LONGEST_EVENT = 4096;
 
 	private static final String NO_NAME = "<none>";
 
 	/**
-	 * Only this storage driver skips the layers that it already has when it loads an
-	 * image.
+	 * Of the classic store, only this storage driver skips the layers that it already has
+	 * when it loads an image.
 	 */
-	private static final String LAYERED_STORE = "overlay2";
+	static final String LAYERED_STORE = "overlay2";
 
 	private final EngineClient daemon;
 
@@ -67,6 +69,9 @@ final class DaemonImages {
 
 	/** The contents by the daemon's image ids. The content of an id never changes. */
 	private final Map<String, Content> contents = new HashMap<>();
+
+	/** The ids of the newest images that {@link #list()} has left out. */
+	private List<String> unlisted = List.of();
 
 	/** The time of the last event, in nanoseconds since 1970. */
 	private long seen;
@@ -92,6 +97,7 @@ final class DaemonImages {
 	List<Tagged> list() {
 		List<Tagged> tagged = new ArrayList<>();
 		Set<String> ids = new HashSet<>();
+		List<String> unlisted = new ArrayList<>();
 		Iterator<JsonNode> images = read(DockerPath.of("images", "json"));
 		while (images.hasNext()) {
 			ImageSummary image = new ImageSummary(images.next());
@@ -104,7 +110,11 @@ final class DaemonImages {
 					tagged.add(new Tagged(name, id, digests(image, name)));
 				}
 			}
+			if (unlisted.size() < MOST_UNLISTED && ids.add(id)) {
+				unlisted.add(id);
+			}
 		}
+		this.unlisted = unlisted;
 		this.contents.keySet().retainAll(ids);
 		return tagged;
 	}
@@ -162,7 +172,9 @@ final class DaemonImages {
 	 * Returns the layers of each image, the lowest first, if {@code docker load} can skip
 	 * them.
 	 */
-	List<List<String>> layers() {
+	List<Map<String, List<String>>> layers() {
+		// a move or a failover can leave an image without a tag
+		this.unlisted.forEach(this::content);
 		return this.contents.values().stream().map(Content::layers).filter((layers) -> !layers.isEmpty()).toList();
 	}
 
@@ -247,16 +259,20 @@ final class DaemonImages {
 	 * The content of an image.
 	 *
 	 * @param identity its {@link ImageContent}
-	 * @param layers its layers that need not be loaded again
+	 * @param layers its layers that need not be loaded again, under their field in a list
+	 * for copies
 	 * @param repositories the repositories that it was pulled from or pushed to, as far
 	 * as the daemon knows them
 	 */
-	private record Content(String identity, List<String> layers, Set<String> repositories) {
+	private record Content(String identity, Map<String, List<String>> layers, Set<String> repositories) {
 
 		static Content of(JsonNode image) {
 			boolean skips = image.path("GraphDriver").path("Name").asString("").equals(LAYERED_STORE);
+			ImageDetails details = new ImageDetails(image);
 			return new Content(ImageContent.of(image),
-					!skips ? List.of() : DockerFormat.texts(new ImageDetails(image).layers()),
+					(skips || details.hasDescriptor())
+							? Map.of(skips ? "Layers" : ImageTagFilter.UNPACKED, DockerFormat.texts(details.layers()))
+							: Map.of(),
 					image.path("Identity")
 						.path("Pull")
 						.valueStream()

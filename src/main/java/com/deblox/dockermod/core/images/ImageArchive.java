@@ -17,7 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  */
 final class ImageArchive extends BulkStream {
 
-	private static final String BLOBS = "blobs/sha256/";
+	static final String BLOBS = "blobs/sha256/";
 
 	/** More than the extended headers of one file ever need. */
 	private static final int MAX_EXTENSION = 64 * 1024;

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.images;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,8 +18,6 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Serves the requests with which another node copies an image from this host, or to it:
@@ -55,27 +54,25 @@ final class ImageCopyRequests {
 
 	EngineResponse execute(EngineRequest request, Engine next) {
 		return switch (request.path().segments().getLast()) {
-			case "json" -> layers();
+			case "json" -> EngineResponse.json(this.self, this.tracker.layers());
 			case "get" -> save(request, next);
 			case "tag" -> tag(request, next);
 			default -> next.execute(request);
 		};
 	}
 
-	private EngineResponse layers() {
-		ArrayNode images = JsonNodeFactory.instance.arrayNode();
-		this.tracker.layers().forEach((layers) -> layers.forEach(images.addObject().putArray("Layers")::add));
-		return EngineResponse.json(this.self, images);
+	static Set<String> presentLayers(EngineRequest request) {
+		String layers = request.header(ImageTagFilter.WITHOUT);
+		return (layers != null) ? Set.copyOf(List.of(layers.split(",", -1))) : Set.of();
 	}
 
 	private EngineResponse save(EngineRequest request, Engine next) {
 		if (request.caller().equals(Caller.NODE) && this.leaving.get() >= MAX_COPIES) {
 			throw new EngineException(ErrorCode.BUSY, this.self, this.self + " already sends images to other hosts");
 		}
-		String omitted = request.header(ImageTagFilter.WITHOUT);
 		EngineResponse response = count(this.leaving, () -> next.execute(request));
-		return response.isError() ? response : response
-			.withStream(new ImageArchive(response.body(), Set.of(((omitted != null) ? omitted : "").split(","))));
+		return response.isError() ? response
+				: response.withStream(new ImageArchive(response.body(), presentLayers(request)));
 	}
 
 	/**

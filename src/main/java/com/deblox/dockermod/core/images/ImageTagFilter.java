@@ -42,6 +42,13 @@ public final class ImageTagFilter implements EngineFilter {
 	 */
 	public static final String WITHOUT = "X-DockerMod-Without-Layers";
 
+	/**
+	 * The field with the layers of an image in the containerd store. It can have a layer
+	 * in another compression, and then needs it all the same. Older nodes do not check
+	 * that, and read only {@code Layers}.
+	 */
+	public static final String UNPACKED = "UnpackedLayers";
+
 	private static final Logger logger = LoggerFactory.getLogger(ImageTagFilter.class);
 
 	/**

@@ -134,7 +134,7 @@ final class ImageTracker {
 	}
 
 	/** Returns the layers of each image that a copy need not contain. */
-	synchronized List<List<String>> layers() {
+	synchronized List<Map<String, List<String>>> layers() {
 		return this.images.layers();
 	}
 

@@ -1,14 +1,17 @@
 package com.deblox.dockermod.core.images;
 
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.docker.DaemonInfo;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.storage.StateFiles;
 import com.deblox.dockermod.cluster.membership.IdentityGuard;
 import com.deblox.dockermod.cluster.membership.Node;
@@ -68,6 +71,18 @@ class ImagesConfiguration {
 			.map(DaemonInfo::storageDriver)
 			.distinct()
 			.count() > 1;
+	}
+
+	@Bean(initMethod = "start")
+	ImageExportFilter imageExports(NodeName self, DockerEngine engine, Nodes nodes, StateFiles files) {
+		return new ImageExportFilter(self, engine, (name) -> hasClassicStore(nodes.find(name)),
+				Objects.requireNonNullElseGet(files.inCache("image-copies").path(),
+						() -> Path.of(System.getProperty("java.io.tmpdir"), ImageReference.COPY + UUID.randomUUID())));
+	}
+
+	private static boolean hasClassicStore(@Nullable Node node) {
+		DaemonInfo engine = (node != null) ? node.engine() : null;
+		return engine != null && engine.storageDriver().equals(DaemonImages.LAYERED_STORE);
 	}
 
 	@Bean

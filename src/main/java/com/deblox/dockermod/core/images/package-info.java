@@ -8,6 +8,11 @@
  * agree even after all nodes have stopped. Removing its tag instead would also delete
  * layers that the newer image shares. A host gets only the images that it runs, had
  * before, or may need for a build, because most others would never be used there.
+ * <p>
+ * A copy begins as a push, the only request for which a daemon reads single layers. The
+ * node may not open containerd's socket, and the classic store has none. The copy ends as
+ * a load, because a pull would leave an image in the containerd store without the layers
+ * that it has unpacked before.
  */
 @ApplicationModule(id = "images",
 		allowedDependencies = { "membership", "replication", "bytes", "client", "docker", "engine", "formats", "labels",

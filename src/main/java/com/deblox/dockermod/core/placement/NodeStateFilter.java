@@ -1,5 +1,6 @@
 package com.deblox.dockermod.core.placement;
 
+import java.util.List;
 import java.util.function.Function;
 
 import com.deblox.dockermod.base.engine.NodeName;
@@ -23,6 +24,14 @@ record NodeStateFilter(String name, Function<Node, @Nullable String> check) impl
 
 	static final NodeStateFilter NOT_DRAINING = new NodeStateFilter("draining",
 			(node) -> node.draining() ? "it is draining" : null);
+
+	/**
+	 * Excludes the nodes with a full disk, unless the container can run on no other one.
+	 */
+	static NodeStateFilter withRoom(List<Node> remaining) {
+		boolean hasChoice = remaining.stream().anyMatch(Node::hasRoom);
+		return new NodeStateFilter("disk", (node) -> (node.hasRoom() || !hasChoice) ? null : "its disk is full");
+	}
 
 	/** Excludes all other nodes if the client has named one. */
 	static NodeStateFilter requested(@Nullable NodeName requested) {

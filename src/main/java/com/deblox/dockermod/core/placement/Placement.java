@@ -272,6 +272,7 @@ public final class Placement implements MeterBinder {
 		remaining.apply(NodeStateFilter.UP, NodeStateFilter.REGISTERED, NodeStateFilter.NOT_DRAINING,
 				new PlatformFilter(order), overlays, new GuardFilter(order, daemons), new PortFilter(order, daemons),
 				new ReservationFilter(order, daemons, this.reservations));
+		remaining.apply(NodeStateFilter.withRoom(remaining.nodes()));
 		if (remaining.nodes().isEmpty()) {
 			this.metrics.refused();
 			throw new NoNodeException(order.node(), remaining.refusals());
@@ -326,8 +327,11 @@ public final class Placement implements MeterBinder {
 			return remaining.getFirst();
 		}
 		NodeName former = homes.isEmpty() ? this.projects.formerHome(order) : null;
+		List<Node> available = nodes.stream().filter(Placement::isAvailable).toList();
+		PlacementFilter room = NodeStateFilter.withRoom(available);
 		return this.projects.findOrClaimHome(order.spec(), (former != null) ? former : order.asked(),
-				() -> leastLoaded(nodes.stream().filter(Placement::isAvailable).map(Node::name).toList()),
+				() -> leastLoaded(
+						available.stream().filter((node) -> room.refuse(node) == null).map(Node::name).toList()),
 				order.context());
 	}
 

@@ -59,7 +59,7 @@ final class PlacementMetrics {
 			.description("Nodes that a filter excluded for a new container. `filter` is `asked-for`, `up`, "
 					+ "`registered` or `draining`. These appear once they have excluded a node: `constraint`, "
 					+ "`affinity`, `platform`, `container`, `volume`, `replaced`, `project`, `network`, `overlay`, "
-					+ "`address`, `folder`, `guard`, `port`, `reservation`, `testcontainers`")
+					+ "`address`, `folder`, `guard`, `port`, `disk`, `reservation`, `testcontainers`")
 			.tag("filter", filter)
 			.register(registry);
 	}

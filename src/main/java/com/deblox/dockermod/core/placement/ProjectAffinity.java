@@ -1,16 +1,26 @@
 package com.deblox.dockermod.core.placement;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
+import com.deblox.dockermod.core.index.ReplicaTrait;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,10 +82,51 @@ record ProjectAffinity(@Nullable NodeName home, @Nullable ContainerEntry replace
 			.anyMatch((node) -> node.name().equals(home) && (node.state() != NodeState.UP || node.draining()));
 	}
 
-	/** A changed service keeps its hosts, which have its image, if they can take it. */
+	/**
+	 * A changed service keeps its hosts, which have its image, as long as none has two
+	 * replicas more than another. Compose replaces several replicas at once, so each one
+	 * computes the hosts of all, with the same result.
+	 */
 	List<NodeName> prefer(List<NodeName> nodes, ContainerIndex containers) {
-		return (this.former != null && containers.on(this.former.node(), this.former.id()) != null
-				&& nodes.contains(this.former.node())) ? List.of(this.former.node()) : nodes;
+		if (this.former == null || this.service == null
+				|| containers.on(this.former.node(), this.former.id()) == null) {
+			return nodes;
+		}
+		List<ContainerEntry> replicas = replicasOf(this.service, containers);
+		List<NodeName> hosts = new ArrayList<>(replicas.stream().map(ContainerEntry::node).toList());
+		for (ContainerEntry replica : replicas) {
+			hosts.remove(replica.node());
+			NodeName host = Collections.min(nodes, Comparator
+				.comparingInt((NodeName node) -> Collections.frequency(hosts, node))
+				.thenComparing((node) -> !node.equals(replica.node()))
+				// the loads change meanwhile, and by their names one host would get all
+				// services
+				.thenComparing(
+						(node) -> UUID.nameUUIDFromBytes((replica.name() + node).getBytes(StandardCharsets.UTF_8))));
+			if (replica.id().equals(this.former.id())) {
+				return (replicas.size() > 1 || host.equals(replica.node())) ? List.of(host) : nodes;
+			}
+			hosts.add(host);
+		}
+		return nodes.contains(this.former.node()) ? List.of(this.former.node()) : nodes;
+	}
+
+	/**
+	 * Lists the replicas by their numbers. A successor counts once the old one has lost
+	 * its name.
+	 */
+	private static List<ContainerEntry> replicasOf(SpreadStrategy.Service service, ContainerIndex containers) {
+		Map<String, ContainerEntry> replicas = new TreeMap<>(
+				Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+		for (ContainerEntry one : containers.byProject(service.project())) {
+			Set<ReplicaTrait> traits = ReplicaTrait.of(one);
+			if (service.name().equals(one.labels().get(Labels.SERVICE)) && !TemporaryName.isRetired(one.name())
+					&& (traits == null || !traits.contains(ReplicaTrait.ONE_OFF))) {
+				replicas.merge(TemporaryName.withoutComposePrefix(one.name()), one,
+						(first, second) -> TemporaryName.hasComposePrefix(first.name()) ? second : first);
+			}
+		}
+		return List.copyOf(replicas.values());
 	}
 
 }

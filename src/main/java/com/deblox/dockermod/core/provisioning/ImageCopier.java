@@ -2,7 +2,9 @@ package com.deblox.dockermod.core.provisioning;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -10,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -22,11 +25,14 @@ import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.RequestId;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies images between nodes. Requests for the same image on the same node share one
@@ -40,6 +46,12 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 
 	/** The interval between two checks for a stalled copy. */
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
+	private static final Logger logger = LoggerFactory.getLogger(ImageCopier.class);
+
+	private final Map<RequestId, Consumer<String>> watchers = new ConcurrentHashMap<>();
 
 	private final Function<NodeName, Engine> engines;
 
@@ -124,12 +136,23 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 		return Objects.requireNonNullElse(copy.id(), image);
 	}
 
+	/**
+	 * Reports the progress of the long copies of a request, which otherwise goes to the
+	 * log.
+	 */
+	public Watch watch(RequestId request, Consumer<String> progress) {
+		this.watchers.put(request, progress);
+		return () -> this.watchers.remove(request);
+	}
+
 	private Copy run(String image, NodeName source, NodeName target, RequestContext context) {
 		String failed = "The image " + image + " could not be copied from " + source + " to " + target + ": ";
 		try {
 			ImageTransfer transfer = new ImageTransfer(image, this.engines.apply(source), this.engines.apply(target),
-					context.privileged(), this.deadlines.get(), this.copied, this.login);
-			String refusal = await(transfer, this.threads.submit(transfer));
+					target, context.privileged(), this.deadlines.get(), this.copied, this.login);
+			String refusal = await(transfer, this.threads.submit(transfer), () -> this.watchers
+				.getOrDefault(context.id(), logger::info)
+				.accept("Image " + image + "  Copying from " + source + " to " + target + ": " + transfer.progress()));
 			return (refusal == null) ? new Copy(null, transfer.id())
 					: new Copy(new EngineException(ErrorCode.NOT_COPIED, target, failed + refusal), null);
 		}
@@ -138,7 +161,8 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 		}
 	}
 
-	private static @Nullable String await(ImageTransfer transfer, Future<@Nullable String> pending) {
+	private static @Nullable String await(ImageTransfer transfer, Future<@Nullable String> pending, Runnable report) {
+		Deadline nextReport = Deadline.in(PROGRESS_INTERVAL);
 		try {
 			while (true) {
 				try {
@@ -148,6 +172,10 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 					if (transfer.isStalled()) {
 						pending.cancel(true);
 						throw new EngineException(ErrorCode.TIMEOUT, null, "nothing moved for too long", ex);
+					}
+					if (nextReport.isExpired()) {
+						report.run();
+						nextReport = Deadline.in(PROGRESS_INTERVAL);
 					}
 				}
 			}
@@ -192,6 +220,14 @@ public final class ImageCopier implements MeterBinder, AutoCloseable {
 	 * the image by the name that was asked for
 	 */
 	record Copy(@Nullable EngineException failure, @Nullable String id) {
+	}
+
+	/** Ends the reports of progress. */
+	public interface Watch extends AutoCloseable {
+
+		@Override
+		void close();
+
 	}
 
 	/** Identifies a copy. */

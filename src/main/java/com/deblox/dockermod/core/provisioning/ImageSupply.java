@@ -1,6 +1,7 @@
 package com.deblox.dockermod.core.provisioning;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -211,6 +212,8 @@ public final class ImageSupply {
 		EngineException failure = null;
 		List<NodeName> others = new ArrayList<>(this.sources.nodes().up());
 		others.remove(node);
+		// a deploy builds on this host, which may have read the layers for another target
+		others.sort(Comparator.comparing((other) -> !other.equals(this.sources.nodes().self())));
 		for (int i = 0; i < MAX_SOURCES; i++) {
 			NodeName source = holders(others).stream().findFirst().orElse(null);
 			if (source == null) {

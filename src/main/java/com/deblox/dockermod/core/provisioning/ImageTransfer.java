@@ -19,16 +19,19 @@ import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.StreamOptions;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.core.images.ImageExportFilter;
 import com.deblox.dockermod.core.images.ImageTagFilter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * One copy of an image: sends the response of {@code GET /images/{id}/get} to
@@ -53,6 +56,8 @@ final class ImageTransfer implements Callable<@Nullable String> {
 
 	private final Engine target;
 
+	private final NodeName targetName;
+
 	private final RequestContext context;
 
 	private final Deadline deadline;
@@ -60,6 +65,8 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	private final LongAdder copied;
 
 	private final UnaryOperator<EngineRequest> login;
+
+	private final LongAdder sent = new LongAdder();
 
 	private volatile @Nullable String id;
 
@@ -75,15 +82,20 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	 * @param deadline limits the time without a byte
 	 * @param copied counts the bytes
 	 */
-	ImageTransfer(String image, Engine source, Engine target, RequestContext context, Deadline deadline,
-			LongAdder copied, UnaryOperator<EngineRequest> login) {
+	ImageTransfer(String image, Engine source, Engine target, NodeName targetName, RequestContext context,
+			Deadline deadline, LongAdder copied, UnaryOperator<EngineRequest> login) {
 		this.image = image;
 		this.source = source;
 		this.target = target;
+		this.targetName = targetName;
 		this.context = context;
 		this.deadline = deadline;
 		this.copied = copied;
 		this.login = login;
+	}
+
+	String progress() {
+		return this.started ? this.sent.sum() / 1_000_000 + " MB sent" : "reading its layers";
 	}
 
 	boolean isStalled() {
@@ -122,7 +134,7 @@ final class ImageTransfer implements Callable<@Nullable String> {
 		}
 		List<String> present = present(original.layers());
 		String failure = transfer(id, present);
-		// the target may have removed an image with these layers meanwhile
+		// the target may have removed these layers meanwhile, or have another compression
 		return (failure != null && !present.isEmpty() && !failure.contains(NO_SPACE)) ? transfer(id, List.of())
 				: failure;
 	}
@@ -134,10 +146,15 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	}
 
 	private @Nullable String idOnTarget(String reference) {
+		ImageDetails image = findOnTarget(reference);
+		return image.isMissing() ? null : image.id();
+	}
+
+	private ImageDetails findOnTarget(String reference) {
 		try (EngineResponse inspected = this.target
 			.execute(request("GET", DockerPath.of("images", reference, "json")))) {
-			return inspected.isError() ? null
-					: new ImageDetails(JsonMapper.shared().readTree(inspected.readBody())).id();
+			return new ImageDetails(inspected.isError() ? MissingNode.getInstance()
+					: JsonMapper.shared().readTree(inspected.readBody()));
 		}
 	}
 
@@ -161,11 +178,13 @@ final class ImageTransfer implements Callable<@Nullable String> {
 	}
 
 	private @Nullable String transfer(String id, List<String> present) {
+		this.started = false;
 		EngineRequest save = request("GET", DockerPath.of("images", id, "get")).withStreaming(StreamOptions.ANSWER)
-			.withHeader(ImageTagFilter.COPY, "1");
+			.withHeader(ImageTagFilter.COPY, "1")
+			.withHeader(ImageExportFilter.TARGET, this.targetName.value());
 		try (EngineResponse saved = this.source
 			.execute(present.isEmpty() ? save : save.withHeader(ImageTagFilter.WITHOUT, String.join(",", present)))) {
-			return saved.isError() ? message(saved) : load(saved, id);
+			return saved.isError() ? message(saved) : load(saved, id, present);
 		}
 	}
 
@@ -177,20 +196,24 @@ final class ImageTransfer implements Callable<@Nullable String> {
 			for (JsonNode image : listed.isError() ? JsonNodeFactory.instance.arrayNode()
 					: JsonMapper.shared().readTree(listed.readBody())) {
 				int same = 0;
-				JsonNode others = image.path("Layers");
+				JsonNode others = image.path(image.has("Layers") ? "Layers" : ImageTagFilter.UNPACKED);
 				while (same < layers.size() && layers.get(same).equals(others.get(same))) {
 					same++;
 				}
 				most = Math.max(most, same);
 			}
 		}
+		// an archive has one file for a layer that occurs twice, such as an empty one
+		List<JsonNode> missing = layers.valueStream().skip(most).toList();
 		return layers.valueStream()
 			.limit(most)
+			.distinct()
+			.filter((layer) -> !missing.contains(layer))
 			.map((layer) -> layer.asString("").substring(layer.asString("").indexOf(':') + 1))
 			.toList();
 	}
 
-	private @Nullable String load(EngineResponse saved, String original) {
+	private @Nullable String load(EngineResponse saved, String original, List<String> present) {
 		EngineRequest load = request("POST", DockerPath.of("images", "load").with("quiet", "0"))
 			.withHeader("Content-Type", "application/x-tar")
 			.withStreaming(StreamOptions.of(new MonitoredStream(saved.body(), true)));
@@ -203,7 +226,11 @@ final class ImageTransfer implements Callable<@Nullable String> {
 				return progress.error();
 			}
 			Matcher copy = LOADED.matcher(progress.text());
-			return copy.find() ? tag(original, copy.group(1)) : "the daemon did not name the loaded image";
+			if (!copy.find()) {
+				return "the daemon did not name the loaded image";
+			}
+			return (!present.isEmpty() && findOnTarget(copy.group(1)).isPartial()) ? "the copy lacks layers"
+					: tag(original, copy.group(1));
 		}
 		catch (EngineException ex) {
 			String reason = this.sourceFailure;
@@ -257,6 +284,7 @@ final class ImageTransfer implements Callable<@Nullable String> {
 				ImageTransfer.this.started = true;
 				if (this.isSource && read > 0) {
 					ImageTransfer.this.copied.add(read);
+					ImageTransfer.this.sent.add(read);
 				}
 				return read;
 			}

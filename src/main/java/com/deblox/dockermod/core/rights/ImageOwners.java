@@ -21,7 +21,7 @@ record ImageOwners(UserImageNames names, ImageIndex index, NodeName self) implem
 			return name;
 		}
 		List<String> candidates = this.names.candidates(name, caller);
-		if (candidates.isEmpty() || isUnpushedOfOthers(name, caller)) {
+		if (candidates.isEmpty() || ImageReference.isOfCopy(name) || isUnpushedOfOthers(name, caller)) {
 			return null;
 		}
 		return this.names.areBuildsAllowed() ? candidates.stream().filter(this.index::isKnown).findFirst().orElse(name)
@@ -46,8 +46,8 @@ record ImageOwners(UserImageNames names, ImageIndex index, NodeName self) implem
 
 	/** Whether all users may read the image that has a name on this host. */
 	boolean isCommon(String name) {
-		return !UserImageNames.isPrivate(name) && (!this.names.isInPushRegistry(name) || name.contains("@")
-				|| this.index.mayBeOfRegistry(name, this.self));
+		return !UserImageNames.isPrivate(name) && !ImageReference.isOfCopy(name) && (!this.names.isInPushRegistry(name)
+				|| name.contains("@") || this.index.mayBeOfRegistry(name, this.self));
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.engine.EngineException;
+import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.journal.JournalEntries;
@@ -38,7 +39,9 @@ record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, 
 			JournalWriter journal = this.entries.writerFor(run, this.files.describe(run.plan(), run.context()));
 			changeFiles(run, journal);
 			return () -> {
-				journal.notingFailure(() -> changeContainers(run, journal));
+				try (ImageCopier.Watch _ = this.pulls.showCopies(run, journal.journal())) {
+					journal.notingFailure(() -> changeContainers(run, journal));
+				}
 				this.checks.checkResult(run);
 			};
 		});

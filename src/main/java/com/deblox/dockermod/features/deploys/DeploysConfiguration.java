@@ -12,6 +12,7 @@ import com.deblox.dockermod.features.deploys.containers.LastDeploys;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.containers.UnspreadServices;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.files.SnapshotUpkeep;
 import com.deblox.dockermod.features.deploys.history.Deploy;
@@ -29,7 +30,6 @@ import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 import com.deblox.dockermod.features.deploys.settlement.DeploySettlement;
 import com.deblox.dockermod.server.security.RoleRights;
-
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -42,8 +42,8 @@ import org.springframework.context.annotation.Import;
 		DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class,
 		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
 		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,
-		LastDeploys.class, FailedDeploys.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
-		ComposeFilter.Services.class })
+		LastDeploys.class, FailedDeploys.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class,
+		NetworkChanges.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

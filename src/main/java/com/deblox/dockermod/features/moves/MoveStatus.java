@@ -132,6 +132,10 @@ final class MoveStatus {
 		return isNew;
 	}
 
+	synchronized void endWait() {
+		this.waiting = null;
+	}
+
 	/** Records the first failure, which clients see only if the move is rolled back. */
 	synchronized void fail(String reason) {
 		this.error = Objects.requireNonNullElse(this.error, reason);

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
@@ -109,7 +110,7 @@ final class TargetBuilder {
 	private String supply(String name, String image) {
 		String id = this.source.client().image(image).id();
 		if (has(this.source, name, id) && !has(this.target, name, id)) {
-			String copy = this.images.bring(name, this.source.name(), this.target.name(), this.journal.context());
+			String copy = copy(name);
 			if (!copy.equals(name)) {
 				return copy;
 			}
@@ -117,7 +118,17 @@ final class TargetBuilder {
 		if (has(this.target, name, id)) {
 			return name;
 		}
-		return this.images.bring(id, this.source.name(), this.target.name(), this.journal.context());
+		return copy(id);
+	}
+
+	private String copy(String image) {
+		RequestContext context = this.journal.context();
+		try (ImageCopier.Watch _ = this.images.watch(context.id(), this.status::waitFor)) {
+			return this.images.bring(image, this.source.name(), this.target.name(), context);
+		}
+		finally {
+			this.status.endWait();
+		}
 	}
 
 	private static boolean has(DataHost host, String name, String id) {

@@ -13,8 +13,8 @@ import com.deblox.dockermod.cluster.membership.DiskSpace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the free space of this host's daemon. One thread calls {@link #run()}, and any
- * thread the rest.
+ * Measures the free space of this host's daemon. One thread calls {@link #run()}, one
+ * {@link #explain}, and any thread the rest.
  */
 final class DiskWatch implements DaemonListener, Runnable {
 
@@ -23,6 +23,9 @@ final class DiskWatch implements DaemonListener, Runnable {
 
 	/** A measurement can hang, for example on a network file system. */
 	private static final Duration VALID = Duration.ofMinutes(1);
+
+	/** The daemon reads all its folders to tell what takes the room. */
+	private static final Duration USAGE_VALID = Duration.ofMinutes(30);
 
 	private final DataRoot root;
 
@@ -36,13 +39,37 @@ final class DiskWatch implements DaemonListener, Runnable {
 
 	private volatile Instant measured = Instant.EPOCH;
 
+	private volatile String usage = "";
+
+	private Instant nextUsage = Instant.MIN;
+
 	DiskWatch(DataRoot root, Clock clock) {
 		this.root = root;
 		this.clock = clock;
 	}
 
 	@Nullable DiskSpace disk() {
-		return this.measured.plus(VALID).isAfter(this.clock.instant()) ? this.disk : null;
+		DiskSpace disk = this.disk;
+		return (disk != null && this.measured.plus(VALID).isAfter(this.clock.instant()))
+				? new DiskSpace(disk.free(), disk.total(), disk.fullSince(), this.usage) : null;
+	}
+
+	/**
+	 * Finds out what takes the room, if the disk is nearly full. That can take minutes.
+	 */
+	void explain(DiskConsumers consumers) {
+		DiskSpace disk = this.disk;
+		Instant now = this.clock.instant();
+		if (disk == null || disk.fullSince() == null) {
+			this.usage = "";
+			this.nextUsage = Instant.MIN;
+		}
+		else if (now.isAfter(this.nextUsage)) {
+			// the time for another attempt if the daemon fails
+			this.nextUsage = now.plus(USAGE_VALID.dividedBy(3));
+			this.usage = consumers.describe();
+			this.nextUsage = now.plus(USAGE_VALID);
+		}
 	}
 
 	@Override

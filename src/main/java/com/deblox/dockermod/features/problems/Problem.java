@@ -49,7 +49,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 	static final Set<Kind> OF_DOMAINS = Set.of(Kind.INGRESS_FAILING, Kind.DOMAIN_UNREACHABLE, Kind.CERTIFICATE_NEEDED);
 
 	private static final Set<Kind> OF_PROJECTS = Set.of(Kind.CHANGE_UNFINISHED, Kind.DEPLOY_FAILED, Kind.BACKUP_FAILED,
-			Kind.BACKUP_OVERDUE);
+			Kind.BACKUP_OVERDUE, Kind.NOT_SPREAD);
 
 	static Problem of(Kind kind, NodeName node, Instant since, String reason) {
 		return new Problem(kind, node, "", node.value(), null, since.getEpochSecond(), 0, reason, "");
@@ -111,6 +111,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 			case CHANGE_UNFINISHED -> "change/" + this.owner + "/" + this.name;
 			case DEPLOY_FAILED -> "deploy/" + this.owner + "/" + this.name;
 			case BACKUP_FAILED, BACKUP_OVERDUE -> "backup/" + this.owner + "/" + this.name;
+			case NOT_SPREAD -> "spread/" + this.owner + "/" + this.name;
 			case UPDATE_FAILED -> "update/" + this.containerId;
 			default -> (NOTICES.contains(this.kind) || OF_DOMAINS.contains(this.kind))
 					? this.kind.label() + "/" + this.name : this.containerId;
@@ -141,10 +142,18 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 				&& this.kind != Kind.UPDATE_FAILED && !ProblemClassifier.isExit(this.reason));
 	}
 
+	/**
+	 * After its first sentence, the reason for a full disk names the things of all
+	 * owners.
+	 */
+	private String reasonFor(Caller caller) {
+		return (this.kind == Kind.DISK_FULL && !caller.isAdmin()) ? this.reason.split("\\. ", 2)[0] : this.reason;
+	}
+
 	Shown shownTo(Caller caller) {
 		// the notice of a host names the containers of all owners
 		boolean hasReason = !this.reason.isEmpty() && (!NOTICES.contains(this.kind) || caller.sees(null));
-		String shownReason = (mayQuoteDaemon() && !caller.owns(this.owner)) ? Caller.HIDDEN_ERROR : this.reason;
+		String shownReason = (mayQuoteDaemon() && !caller.owns(this.owner)) ? Caller.HIDDEN_ERROR : reasonFor(caller);
 		return new Shown(this.kind.label(), this.node.value(), Instant.ofEpochSecond(this.since).toString(), summary(),
 				isOfContainer() ? this.containerId : null, isOfContainer() ? this.name : null, this.owner,
 				(this.restarts > 0) ? this.restarts : null, hasReason ? shownReason : null,
@@ -180,7 +189,7 @@ public record Problem(Kind kind, NodeName node, String containerId, String name,
 		CERTIFICATE_NEEDED("needs a certificate"), RESTART_LOOP("restarts again and again"), UNHEALTHY("is unhealthy"),
 		START_FAILED("could not start"), FAILED("has failed"), UPDATE_FAILED("could not get its newer image"),
 		DEPLOY_FAILED("has a failed deploy"), BACKUP_FAILED("has a failed backup"),
-		BACKUP_OVERDUE("has no recent backup");
+		BACKUP_OVERDUE("has no recent backup"), NOT_SPREAD("has all replicas of a service on one host");
 
 		private final String words;
 

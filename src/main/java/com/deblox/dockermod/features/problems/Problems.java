@@ -97,8 +97,9 @@ public final class Problems {
 		}
 		DiskSpace disk = node.disk();
 		if (disk != null && disk.fullSince() != null) {
-			all.add(Problem.of(Kind.DISK_FULL, node.name(), disk.fullSince(), String.format(Locale.ROOT,
-					"%.1f of %.1f GiB are free", disk.free() / GIGABYTE, disk.total() / GIGABYTE)));
+			all.add(Problem.of(Kind.DISK_FULL, node.name(), disk.fullSince(),
+					String.format(Locale.ROOT, "%.1f of %.1f GiB are free", disk.free() / GIGABYTE,
+							disk.total() / GIGABYTE) + (disk.usage().isEmpty() ? "" : ". " + disk.usage())));
 		}
 	}
 

@@ -47,7 +47,8 @@ public final class ProblemsCheck implements Check {
 	}
 
 	private static boolean isLeftToItsOwner(Problem problem) {
-		return problem.owner() != null && (problem.isOfContainer() || problem.kind() == Kind.DEPLOY_FAILED);
+		return problem.owner() != null && (problem.isOfContainer() || problem.kind() == Kind.DEPLOY_FAILED
+				|| problem.kind() == Kind.NOT_SPREAD);
 	}
 
 	/** People pass this report on, so it has no output, which can hold secrets. */

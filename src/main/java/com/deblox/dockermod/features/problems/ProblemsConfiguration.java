@@ -12,6 +12,7 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.docker.DaemonMonitor;
 import com.deblox.dockermod.base.docker.DaemonSubscription;
 import com.deblox.dockermod.base.docker.DockerEngine;
+import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -124,8 +125,10 @@ class ProblemsConfiguration {
 
 	@Bean
 	ProblemsScheduler problemsScheduler(IdentityGuard identity, ContainerWatch containers, DiskWatch disk,
-			ObjectProvider<WebhookTrigger> webhook) {
-		List<Runnable> tasks = new ArrayList<>(List.of(containers, disk));
+			ObjectProvider<WebhookTrigger> webhook, DockerEngine daemon, NodeName self) {
+		DiskConsumers consumers = new DiskConsumers(
+				clientOf(daemon).withDeadlines(() -> Deadline.in(Duration.ofMinutes(5))), self);
+		List<Runnable> tasks = new ArrayList<>(List.of(containers, disk, () -> disk.explain(consumers)));
 		webhook.ifAvailable(tasks::add);
 		return new ProblemsScheduler(identity, tasks);
 	}

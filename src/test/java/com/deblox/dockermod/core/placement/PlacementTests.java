@@ -126,8 +126,8 @@ class PlacementTests {
 		CreateOrder order = new CreateOrder(spec, null, null, PullPolicy.NEVER, null, null, Requests.ORIGIN);
 		assertThat(this.cluster.placement.candidates(order).filters()).extracting(PlacementFilter::name)
 			.containsOnly("asked-for", "up", "registered", "draining", "testcontainers", "platform", "container",
-					"volume", "constraint", "affinity", "network", "overlay", "address", "guard", "port",
-					"reservation");
+					"volume", "constraint", "affinity", "network", "overlay", "address", "guard", "port", "reservation",
+					"disk");
 	}
 
 	@Test

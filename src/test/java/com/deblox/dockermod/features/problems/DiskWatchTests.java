@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
 
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.FakeEngine;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.DiskSpace;
 import com.deblox.dockermod.core.streams.JsonLine;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,14 @@ class DiskWatchTests {
 				: daemon.answer(ownContainer, "{}"));
 		assertThat(new DataRoot(ProblemsConfiguration.clientOf(daemon), address, root).find())
 			.isEqualTo((measured != null) ? root.resolve(measured) : null);
+	}
+
+	@Test
+	void problemShowsWhatTakesTheRoomOnlyToAdministrators() {
+		Problem full = Problem.of(Problem.Kind.DISK_FULL, new NodeName("a"), Instant.EPOCH,
+				"0.1 of 9.0 GiB are free. The log of web");
+		assertThat(full.shownTo(Caller.NODE).reason()).endsWith("The log of web");
+		assertThat(full.shownTo(Caller.parse("user/ann/")).reason()).isEqualTo("0.1 of 9.0 GiB are free");
 	}
 
 	@Test

@@ -13,12 +13,14 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountRequest;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.Engine;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.EngineResponse;
@@ -119,7 +121,27 @@ public final class ProjectContainers {
 				return EngineResponse.error(this.cluster.self(), ex.errorCode().status(),
 						String.valueOf(ex.getMessage()));
 			}
-		}, context);
+		}, context).onRefusal((request, answer) -> new DaemonError(answer.status(), describe(answer)));
+	}
+
+	/** Lets the errors that compose gets from daemons name their hosts. */
+	public Engine namingHosts(Engine next) {
+		return (request) -> {
+			EngineResponse response = next.execute(request);
+			return (response.isError() && !request.isRead()) ? EngineResponse.error(response.node(), response.status(),
+					describe(NodeResponse.Answered.of(response))) : response;
+		};
+	}
+
+	/** What is not found is on no host. */
+	private String describe(NodeResponse.Answered error) {
+		return error.errorMessage() + ((error.status() == ErrorCode.NOT_FOUND.status()) ? ""
+				: " (on " + error.node() + (isFull(error.node())
+						? ", whose disk is full: 'dockermod problems' shows what takes the room)" : ")"));
+	}
+
+	public boolean isFull(NodeName host) {
+		return this.cluster.nodes().stream().anyMatch((node) -> node.name().equals(host) && !node.hasRoom());
 	}
 
 	private Map<String, List<ContainerSummary>> list(List<NodeName> nodes, ProjectId project, RequestContext context,

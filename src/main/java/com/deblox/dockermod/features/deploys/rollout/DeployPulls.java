@@ -21,11 +21,13 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.cluster.membership.NodeState;
+import com.deblox.dockermod.core.provisioning.ImageCopier;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
 import com.deblox.dockermod.core.routing.Cluster;
@@ -34,6 +36,7 @@ import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
@@ -45,7 +48,8 @@ import tools.jackson.databind.JsonNode;
  * Pulls each image of a deploy on one host of each architecture, before any container
  * changes. Another host gets a copy with its first container of that image.
  */
-public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, OperationDeadlines deadlines) {
+public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins logins, OperationDeadlines deadlines,
+		ImageCopier copies) {
 
 	private static final int AT_ONCE = 4;
 
@@ -89,6 +93,11 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		return !wanted.isEmpty();
 	}
 
+	/** Shows the progress of the long copies of a deploy, until the result is closed. */
+	public ImageCopier.Watch showCopies(DeployRun run, Deploy.Journal journal) {
+		return this.copies.watch(new RequestId(journal.id()), run.progress()::print);
+	}
+
 	private boolean needsPull(DeployRun run, DeployStep step, ImageDetails image) {
 		JsonNode service = run.model().entry("services", step.service());
 		String policy = service.path("pull_policy").asString(run.request().images().pull());
@@ -130,7 +139,8 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		List<Node> nodes = this.cluster.nodes()
 			.stream()
 			.filter((node) -> node.state() == NodeState.UP && (node.registered() || used.contains(node.name())))
-			.sorted(Comparator.comparing((Node node) -> !used.contains(node.name()))
+			.sorted(Comparator.comparing((Node node) -> !node.hasRoom())
+				.thenComparing((node) -> !used.contains(node.name()))
 				.thenComparing((node) -> !node.name().equals(this.cluster.self())))
 			.toList();
 		Set<String> architectures = new HashSet<>();

@@ -123,7 +123,7 @@ final class NewReplicas {
 					this.run.model()
 						.command("up", "--detach", "--no-build", "--pull=never", "--no-deps", "--no-recreate",
 								"--scale=" + service + "=" + scale, service),
-					this.run.context().caller(), gate, (line) -> {
+					this.run.context().caller(), (next) -> gate.apply(this.containers.namingHosts(next)), (line) -> {
 						if (!PROGRESS.matcher(line).matches()) {
 							this.run.progress().printOfCompose(line);
 						}

@@ -1,11 +1,16 @@
 package com.deblox.dockermod.features.deploys.rollout;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.DaemonError;
 import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Retirement;
@@ -29,6 +34,12 @@ final class OldReplicas {
 
 	private final RunOutput progress;
 
+	/** The old containers that a full disk keeps from being renamed, by their ids. */
+	private final Map<String, ContainerDetails> stuck = new ConcurrentHashMap<>();
+
+	/** The new containers that wait for the names of those. */
+	private final List<ReplicaGate.Created> unnamed = new CopyOnWriteArrayList<>();
+
 	OldReplicas(Deploy.Journal journal, RolloutState state, RolloutClients clients, Traffic traffic,
 			RunOutput progress) {
 		this.journal = journal;
@@ -45,8 +56,31 @@ final class OldReplicas {
 
 	/** Retires replicas of one service whose successors serve already. */
 	void handOver(List<ContainerDetails> replicas, List<ReplicaGate.Created> successors) {
-		stop(rename(replicas, successors), (running, stop) -> this.traffic.without(running, () -> {
-			this.clients.reload(replicas.getFirst().label(Labels.SERVICE));
+		// a stuck one serves to the end, because a rollback could not start it again
+		stopServing(rename(replicas, successors).stream().filter((one) -> !this.stuck.containsKey(one.id())).toList(),
+				replicas.getFirst().label(Labels.SERVICE));
+	}
+
+	/**
+	 * Removes the stuck containers. That needs no room, but cannot be rolled back, so it
+	 * comes last.
+	 */
+	void removeStuck() {
+		EngineClient client = this.state.client();
+		for (ContainerDetails one : this.stuck.values()) {
+			this.state.checkWanted();
+			stopServing(List.of(client.inspect(one.id())), one.label(Labels.SERVICE));
+			new Retirement(client).discard(one.id());
+			this.progress.print(one.name(), "Removed the old one, whose host has a full disk");
+			this.unnamed.stream()
+				.filter((successor) -> one.equals(successor.old()))
+				.forEach((successor) -> client.rename(successor.id(), successor.name()));
+		}
+	}
+
+	private void stopServing(List<ContainerDetails> replicas, String service) {
+		stop(replicas, (running, stop) -> this.traffic.without(running, () -> {
+			this.clients.reload(service);
 			stop.run();
 		}));
 	}
@@ -63,17 +97,50 @@ final class OldReplicas {
 		List<ContainerDetails> old = containers.stream().filter((one) -> !retired.contains(one.id())).toList();
 		Concurrently.forEach(old, (one) -> {
 			this.state.noteRetired(one.id());
-			client.rename(one.id(), this.journal.retiredName(one.name()));
+			try {
+				client.rename(one.id(), this.journal.retiredName(one.name()));
+			}
+			catch (DaemonError ex) {
+				if (!isOnFullDisk(one)) {
+					throw ex;
+				}
+				this.stuck.put(one.id(), one);
+			}
 		});
-		Concurrently.forEach(successors, (one) -> client.rename(one.id(), one.name()));
+		Concurrently.forEach(successors, (one) -> {
+			if (one.old() != null && this.stuck.containsKey(one.old().id())) {
+				this.unnamed.add(one);
+			}
+			else {
+				client.rename(one.id(), one.name());
+			}
+		});
 		return old;
+	}
+
+	private boolean isOnFullDisk(ContainerDetails old) {
+		return this.journal.replicas()
+			.stream()
+			.anyMatch((one) -> one.name().equals(old.name()) && this.state.isFull(new NodeName(one.node())));
+	}
+
+	private void stop(ContainerDetails old) {
+		try {
+			new Retirement(this.state.client()).retire(old.id());
+		}
+		catch (DaemonError ex) {
+			// the daemon can stop a container without room, but cannot store its restart
+			// policy
+			if (!isOnFullDisk(old) || this.state.client().inspect(old.id()).isRunningOrRestarting()) {
+				throw ex;
+			}
+		}
 	}
 
 	private void stop(List<ContainerDetails> old, BiConsumer<List<ContainerDetails>, Runnable> withoutTraffic) {
 		List<ContainerDetails> running = old.stream().filter(ContainerDetails::isRunningOrRestarting).toList();
 		running.forEach((one) -> this.progress.print(one.name(), "Stopping the old one"));
-		withoutTraffic.accept(running,
-				() -> Concurrently.forEach(old, (one) -> new Retirement(this.state.client()).retire(one.id())));
+		withoutTraffic.accept(running, () -> Concurrently.forEach(old, this::stop));
 		running.forEach((one) -> this.progress.print(one.name(), "Stopped the old one"));
 	}
 

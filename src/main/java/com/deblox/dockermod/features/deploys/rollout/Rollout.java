@@ -77,6 +77,7 @@ final class Rollout {
 		this.state.awaitAll(this.sites.outgoing());
 		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
 		this.sites.handOver(this.state.started());
+		this.old.removeStuck();
 	}
 
 	/** Retires the containers whose ports or volumes another service may need. */

@@ -73,6 +73,10 @@ final class RolloutState {
 		return this.containers.client(this.run.context());
 	}
 
+	boolean isFull(NodeName host) {
+		return this.containers.isFull(host);
+	}
+
 	void fail(RuntimeException cause) {
 		this.failure.compareAndSet(null, cause);
 	}

@@ -84,7 +84,8 @@ public final class WholeStart {
 					this.run.model()
 						.command("up", "--detach", "--no-build", "--pull=never", "--remove-orphans",
 								"--force-recreate=" + recreates),
-					this.run.context().caller(), (next) -> (request) -> pass(request, next),
+					this.run.context().caller(),
+					(next) -> (request) -> pass(request, this.containers.namingHosts(next)),
 					this.run.progress()::printOfCompose);
 		}
 		catch (ComposeFailure ex) {

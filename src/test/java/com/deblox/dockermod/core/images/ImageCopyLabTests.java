@@ -1,0 +1,106 @@
+package com.deblox.dockermod.core.images;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Random;
+
+import com.deblox.dockermod.base.formats.ImageReference;
+import com.deblox.dockermod.lab.LabTests;
+import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.OverlayLab;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A copy costs what has changed. {@code node3} has the containerd store, and the others
+ * the classic one.
+ */
+@Tag("release-variants")
+class ImageCopyLabTests extends LabTests {
+
+	private static final int BASE = 6_000_000;
+
+	@TempDir
+	private Path folder;
+
+	@AfterEach
+	void clear() {
+		removeContainers();
+		lab.docker("node1", "rmi", "-f", "layered:1", "layered:2");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "node1, node2, false", "node3, node2, false", "node1, node3, true" })
+	void runWhenTheHostHasTheBaseGetsOnlyTheNewLayer(String source, String target, boolean saves) throws IOException {
+		checkCopy(source, target, saves);
+	}
+
+	@Test
+	void runBetweenContainerdStoresGetsOnlyTheNewLayerAndKeepsTheId() throws IOException {
+		try {
+			restartSecondHost("--containerd-store");
+			checkCopy("node3", "node2", false);
+			assertThat(MoveLab.onDaemon("node2", "inspect -f {{.Id}} layered:2"))
+				.isEqualTo(MoveLab.onDaemon("node3", "inspect -f {{.Id}} layered:2"));
+		}
+		finally {
+			restartSecondHost("--strict");
+		}
+	}
+
+	private void restartSecondHost(String kind) {
+		breaks("start-host", "node2", kind);
+		awaitWhole();
+	}
+
+	private void checkCopy(String source, String target, boolean saves) throws IOException {
+		byte[] base = new byte[BASE];
+		new Random().nextBytes(base);
+		Files.write(this.folder.resolve("base"), base);
+		// the label keeps hosts with builds from fetching the image in the background
+		Files.writeString(this.folder.resolve("Dockerfile"),
+				"FROM busybox\nLABEL org.testcontainers=true\nCOPY base /\nWORKDIR /bin\nCOPY version /\nWORKDIR /etc");
+		assertThat(buildAndRun("1", source, target)).isGreaterThan(BASE);
+		Instant start = Instant.now();
+
+		assertThat(buildAndRun("2", source, target)).isBetween(1L, 100_000L);
+
+		String events = MoveLab.onDaemon(source,
+				"events -f type=image --format {{.Action}} --since " + start + " --until " + Instant.now());
+		assertThat(events.contains("save")).as(events).isEqualTo(saves);
+		assertThat(MoveLab.onDaemon(source, "images --digests")).doesNotContain(ImageReference.COPY);
+		MoveLab.onDaemon(target, "rmi layered:1");
+		Path saved = this.folder.resolve("saved.tar");
+		MoveLab.onDaemon(target, "save layered:2 -o", saved.toString());
+		assertThat(Files.size(saved)).as("the copy is whole").isGreaterThan(BASE);
+	}
+
+	/** Returns the bytes that were sent. */
+	private long buildAndRun(String version, String source, String target) throws IOException {
+		Files.writeString(this.folder.resolve("version"), "version " + version);
+		MoveLab.onDaemon(source, "build -q -t layered:" + version, this.folder.toString());
+		long before = copied();
+		assertThat(
+				OverlayLab.docker("run --rm -e constraint:node==" + target + " layered:" + version + " cat /version"))
+			.contains("version " + version);
+		return copied() - before;
+	}
+
+	private static long copied() {
+		return node1.send("GET", "/actuator/prometheus")
+			.text()
+			.lines()
+			.filter((line) -> line.startsWith("dockermod_images_copied_bytes"))
+			.mapToLong((line) -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+			.sum();
+	}
+
+}
