@@ -426,6 +426,106 @@ regroup() {
   mv regrouped/* .
 }
 
+# pick TREE... prints an archive of some parts of an unpacked backup.
+pick() {
+  "${CREATE[@]}" -- "$@"
+}
+
+# The next commands replace the data of a project, and keep the former data in a volume, in the form of an unpacked backup. Those that
+# roll back can be repeated after a crash.
+
+# describe_former FOLDER reads the manifest of the former data.
+describe_former() {
+  (umask 077 && cat >"$1/manifest.json")
+}
+
+# set_aside FROM TO... empties volumes.
+set_aside() {
+  while (($#)); do
+    mkdir -p -- "${2%/*}"
+    mv -T -- "$1" "$2"
+    mkdir -- "$1"
+    shift 2
+  done
+  sync -f .
+}
+
+# put_back VOLUME FORMER SPARE... rolls "set_aside" back. What the volume has now goes to SPARE, unless that is an empty word.
+put_back() {
+  while (($#)); do
+    if [[ -e $2 ]]; then
+      [[ -z $3 || -e $3 || -n $(empty "$1") ]] || set_aside "$1" "$3"
+      rm -rf --one-file-system -- "$1"
+      mv -T -- "$2" "$1"
+    fi
+    shift 3
+  done
+  sync -f .
+}
+
+# withdraw TREE... moves folders and files to "former". It copies them, because each can be a disk of its own.
+withdraw() {
+  local left
+  mkdir -p former/lists
+  names "$@" | copy_to former
+  : >former/lists/withdrawn
+  sync -f former
+  names "$@" | delete
+  left=$(list "$@" | sed -z '/^d/d' | paths | sed -zn '1s/^folders//p' | tr -d '\0')
+  [[ -z $left ]] || fail "$left cannot be replaced: leave it out (--leave)"
+}
+
+# deliver TREE... writes the files of "backup" that the trees lack.
+deliver() {
+  local LISTS=$PWD/former/lists
+  mkdir -p "$LISTS"
+  lacking "$@" >/dev/null
+  fill "$@"
+}
+
+# undeliver TREE... rolls back "deliver", and "withdraw" of these trees. If there is a folder "spare", it gets what this removes.
+undeliver() {
+  local LISTS=$PWD/former/lists tree
+  [[ -e $LISTS/filling || -e $LISTS/withdrawn ]] || return 0
+  if [[ -d spare && ! -e $LISTS/spared ]]; then
+    delivered "$@" | sort -zu | copy_to spare
+    : >"$LISTS/spared"
+    sync -f former
+  fi
+  delivered "$@" | delete
+  rm -f "$LISTS/filling"
+  [[ -e $LISTS/withdrawn ]] || return 0
+  for tree; do
+    (cd former && names "$tree" | copy_to ..)
+    [[ ! -e $tree ]] || sync -f "$tree"
+  done
+  rm "$LISTS/withdrawn"
+  sync -f former
+}
+
+delivered() {
+  # shellcheck disable=SC2016 # the inner shell expands it
+  [[ ! -e $LISTS/filling ]] || filled | xargs -0r bash -c 'find "$@" -name lost+found -prune -o -print0' -
+  [[ ! -e $LISTS/withdrawn ]] || names "$@"
+}
+
+names() {
+  local tree
+  for tree; do
+    [[ ! -e $tree && ! -L $tree ]] || walk "$tree" -name lost+found -prune -o -print0
+  done
+}
+
+copy_to() {
+  "${CREATE[@]}" --acls --no-recursion --null --verbatim-files-from --files-from=- | "${EXTRACT[@]}" --acls --ignore-zeros --directory="$1"
+  sync -f "$1"
+}
+
+# A folder stays if it is a mount, or has something that is left out.
+delete() {
+  sort -zru | { xargs -0r rm -df -- 2>/dev/null || true; }
+}
+
 # The next commands change the folder of a project. Each CHANGE is the name of a folder for copies.
 KEPT=.dockermod-kept
 

@@ -21,6 +21,8 @@
     started?: boolean;
     /** The containers that have loaded their dumps. */
     loaded?: string[];
+    /** The volume with the data that was replaced. */
+    former?: string;
   }
 
   let { onclose }: { onclose: () => void } = $props();
@@ -30,7 +32,7 @@
   let chosen = $state.raw<{ file: File; manifest: Manifest }>();
   let refusal = $state('');
   let host = $state(node.name);
-  let mode = $state<'start' | 'copy' | 'data'>('data');
+  let mode = $state<'start' | 'replace' | 'copy' | 'data'>('data');
   let copy = $state('');
   let sent = $state<number>();
   let restored = $state.raw<Restored>();
@@ -55,7 +57,11 @@
 
   async function restore(): Promise<void> {
     // a node that does not know `as` must not start the original
-    const query = new URLSearchParams({ node: host, ...{ start: { start: 'true' }, copy: { as: copy }, data: { folders: 'true' } }[mode] });
+    const query = new URLSearchParams({ node: host, ...{ start: { start: 'true' }, replace: { replace: 'true' }, copy: { as: copy }, data: { folders: 'true' } }[mode] });
+    // the cluster knows the home of the project, also after the loss of a host
+    if (mode === 'replace') {
+      query.delete('node');
+    }
     sent = 0;
     try {
       restored = await upload<Restored>(`/cluster/backups/restore?${query}`, chosen!.file, (size) => (sent = size), leaving.signal);
@@ -75,7 +81,7 @@
 
 <FormDialog title="Restore a backup" action={restored ? '' : 'Restore'} disabled={!chosen} onsubmit={restore} {onclose}>
   {#if restored}
-    {@const { dockerInstance, volumes, folders, warnings = [], complete, started, loaded = [] } = restored}
+    {@const { dockerInstance, volumes, folders, warnings = [], complete, started, loaded = [], former } = restored}
     <div role="status">
       {#if mode !== 'data' && !started}
         <Warning tone="bad" text="{name} has not started on {dockerInstance}. Only what is listed here is restored." />
@@ -88,6 +94,7 @@
     {@render contents(volumes, folders)}
     {#if loaded.length > 0}<p><span class="soft">Dumps loaded into:</span> {loaded.join(', ')}</p>{/if}
     {#each warnings as text, i (i)}<Warning tone={complete === false ? 'warn' : 'info'} {text} />{/each}
+    {#if former}<p>The former data stays in the volume {former} until you remove it. To return to it, run <code>dockermod restore --undo {former}</code>.</p>{/if}
     {#if started}<p><a href={addressOf({ name, host: dockerInstance })} onclick={onclose}>Open {name}</a></p>{/if}
   {:else}
     <Field title="Archive">
@@ -101,6 +108,7 @@
       {#if manifest.complete === false}<Warning text="This backup is incomplete." open>{#each manifest.errors ?? [] as line, i (i)}<p>{line}</p>{/each}</Warning>{/if}
       {#if original}
         <label class="choice"><input type="radio" name="mode" value="start" bind:group={mode} /> Restore {original}, and start it</label>
+        <label class="choice"><input type="radio" name="mode" value="replace" bind:group={mode} /> Replace the containers and the data of {original}</label>
         <label class="choice"><input type="radio" name="mode" value="copy" bind:group={mode} /> Start an isolated copy under another name</label>
         <label class="choice"><input type="radio" name="mode" value="data" bind:group={mode} /> Restore only the volumes and folders</label>
       {/if}
@@ -111,10 +119,16 @@
             {#snippet children(control)}<input {...control} required bind:value={copy} spellcheck="false" autocapitalize="off" />{/snippet}
           </Field>
         {/if}
-        <NodeField bind:value={host} />
+        {#if mode !== 'replace'}<NodeField bind:value={host} />{/if}
       </div>
       <p class="soft">
-        {mode === 'copy' ? 'The copy has no published port, no domain, no failover, and no way out of its networks.' : 'A restore replaces nothing, so remove volumes with these names first.'}
+        {#if mode === 'copy'}
+          The copy has no published port, no domain, no failover, and no way out of its networks.
+        {:else if mode === 'replace'}
+          {original} is down meanwhile. Its data is set aside, and comes back if the restore fails.
+        {:else}
+          This replaces nothing, so it is refused if a volume with one of these names exists.
+        {/if}
       </p>
       {#if sent !== undefined}
         <p class="bar">

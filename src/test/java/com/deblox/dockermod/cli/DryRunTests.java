@@ -213,17 +213,18 @@ class DryRunTests {
 	}
 
 	@Test
-	void restoreReadsTheArchiveAndLooksForItsVolumes() throws IOException {
+	void restoreAsksOnlyANodeThatKnowsItsDryRun() throws IOException {
 		String manifest = "{\"format\": 1, \"volumes\": [{\"Name\": \"a\"}, {\"Name\": \"b\"}], \"folders\": [\"/srv\"]}";
 		Path archive = Files.writeString(this.folder.resolve("backup.tar"),
 				block("manifest.json") + block(manifest) + block("") + block(""));
-		this.node.json("/volumes", "{\"Volumes\": [{\"Name\": \"b\"}]}");
-		assertThat(run("restore --dry-run " + archive).err()).startsWith("The volume b exists");
-		assertThat(run("restore --dry-run --leave b " + archive).lines()).containsExactly(
-				"node1 would get these volumes: a", "Without --folders, these folders would not be restored: /srv");
-		Files.writeString(archive, "no archive");
-		assertThat(run("restore --dry-run " + archive).err()).contains("does not end with the manifest");
+		this.node.json("/openapi", "{}");
+		assertThat(run("restore --dry-run " + archive).err()).contains("older version");
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
+		this.node.json("/openapi", Files.readString(Path.of("src/main/resources/openapi.json")));
+		this.node.json("/cluster/backups/restore", "{\"dockerInstance\": \"node1\", \"volumes\": [\"a\"]}");
+		assertThat(run("restore --dry-run --leave b " + archive).lines())
+			.containsExactly("node1 would get these volumes: a");
+		assertThat(this.node.requests).endsWith("POST /cluster/backups/restore?dryRun=true&leave=b");
 	}
 
 	private static String block(String text) {

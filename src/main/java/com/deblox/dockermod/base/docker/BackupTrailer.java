@@ -41,6 +41,12 @@ public final class BackupTrailer {
 	 */
 	public static final int WITH_DUMPS = 3;
 
+	/**
+	 * The format of an archive with a database's settings, which an older node would
+	 * drop, or with files over which it would load a dump without a word.
+	 */
+	public static final int WITH_FILES_BESIDE_DUMPS = 4;
+
 	/** The field of a manifest that describes the dumps. */
 	public static final String DUMPS = "dumps";
 
@@ -200,7 +206,8 @@ public final class BackupTrailer {
 	}
 
 	public static boolean hasKnownFormat(JsonNode manifest) {
-		return List.of(1, WITH_SNAPSHOTS, WITH_DUMPS).contains(manifest.path("format").asInt(0));
+		return List.of(1, WITH_SNAPSHOTS, WITH_DUMPS, WITH_FILES_BESIDE_DUMPS)
+			.contains(manifest.path("format").asInt(0));
 	}
 
 	/**

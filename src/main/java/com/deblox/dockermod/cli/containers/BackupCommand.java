@@ -66,6 +66,9 @@ public final class BackupCommand implements Callable<Integer> {
 			description = "Stop the containers that write to the data, and start them again afterwards")
 	private boolean stop;
 
+	@Option(names = "--no-images", description = "Leave out the images of a project that came from no registry")
+	private boolean withoutImages;
+
 	@Option(names = { "-o", "--output" }, paramLabel = "FILE", completionCandidates = FileWords.class,
 			description = "A new file, or a folder for the file NAME-TIME.tar (default: standard output)")
 	private String output = "-";
@@ -188,7 +191,9 @@ public final class BackupCommand implements Callable<Integer> {
 	}
 
 	private DockerPath withMode(DockerPath path) {
-		return path.with("live", this.live ? true : null).with("stop", this.stop ? true : null);
+		return path.with("live", this.live ? true : null)
+			.with("stop", this.stop ? true : null)
+			.with("images", (this.withoutImages && !this.dryRun) ? false : null);
 	}
 
 	private void write() {

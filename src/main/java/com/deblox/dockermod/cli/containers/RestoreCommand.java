@@ -11,7 +11,6 @@ import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
 import com.deblox.dockermod.cli.DryRun;
 import com.deblox.dockermod.cli.ExitStatus;
-import com.deblox.dockermod.cli.output.CliJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +22,10 @@ import tools.jackson.databind.JsonNode;
  * {@code dockermod restore}: creates the volumes and folders of a backup on a node.
  */
 @Command(name = "restore",
-		description = "Creates the volumes of a backup on a node, and with --folders its folders. It replaces no file and no volume. With --start, it brings the whole compose project back.")
+		description = "Creates the volumes of a backup on a node, and with --folders its folders. With --start, it deploys the compose project of the backup with its data. Only --replace changes existing data, which it sets aside.",
+		exitCodeList = { "0:success", "1:the restore was refused, or has failed", "2:wrong usage",
+				"3:no node answered, or its response broke off",
+				"4:some data is missing, or the project does not run as before: standard error names it" })
 public final class RestoreCommand implements Callable<Integer> {
 
 	@ParentCommand
@@ -35,7 +37,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private Path file = Path.of("-");
 
 	@Parameters(index = "1", arity = "0..1", paramLabel = "NODE",
-			description = "The node for the volumes (default: the node that you are connected to)")
+			description = "The node for the volumes (default: the node that you are connected to, or the home of a project that starts)")
 	private @Nullable String node;
 
 	@Option(names = "--folders",
@@ -45,6 +47,22 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Option(names = "--start",
 			description = "Also write the folders, start the project with the compose files and the images of the backup, and wait until it runs")
 	private boolean start;
+
+	@Option(names = "--replace",
+			description = "Like --start, in the place of the project's containers and data. That data is set aside, and comes back after a failure")
+	private boolean replace;
+
+	@Option(names = "--service", paramLabel = "SERVICE",
+			description = "With --replace: replace only the data of this service. Can be repeated")
+	private List<String> services = new ArrayList<>();
+
+	@Option(names = "--undo",
+			description = "FILE is the volume that --replace has printed: return to the version and the data from before that restore")
+	private boolean undo;
+
+	@Option(names = "--load", paramLabel = "SERVICE=COMMAND",
+			description = "Load the dump of this service with this command, in place of its label. Can be repeated")
+	private List<String> loads = new ArrayList<>();
 
 	@Option(names = "--as", paramLabel = "NAME",
 			description = "Start a copy of the project under this name, with its own volumes, and without ports, domains or a way out of its networks")
@@ -67,33 +85,24 @@ public final class RestoreCommand implements Callable<Integer> {
 			checkKnowsCopies();
 			this.start = true;
 		}
-		if (this.dryRun) {
-			new RestorePreview(this.parent, this.folders || this.start, this.start, this.copy, this.leave)
-				.print(BackupInput.read(this.file, this.parent.environment(), BackupInput::manifestOf), this.node);
-			return ExitStatus.SUCCESS;
-		}
-		JsonNode result = BackupInput.read(this.file, this.parent.environment(), this::send);
-		CliJson.texts(result, "warnings").forEach((warning) -> this.parent.err().printNow("Warning: " + warning));
-		List<String> volumes = CliJson.texts(result, "volumes");
-		this.parent.out()
-			.printNow(volumes.isEmpty() ? "The backup contains no volume."
-					: CliJson.text(result, "dockerInstance") + " has these volumes now: " + String.join(", ", volumes));
+		this.start |= this.replace || this.undo;
+		JsonNode result = this.undo ? send(InputStream.nullInputStream())
+				: BackupInput.read(this.file, this.parent.environment(), this::send);
+		new RestoreOutput(this.parent, result, this.dryRun, this.copy).print(this.start);
+		return statusOf(result);
+	}
+
+	private int statusOf(JsonNode result) {
 		if (this.folders && !result.has("folders")) {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"The folders are not restored, because the node has an older version of DockerMod: unpack them with tar");
-		}
-		if (!result.path("folders").isEmpty()) {
-			this.parent.out()
-				.printNow(CliJson.text(result, "dockerInstance") + " has these folders now: "
-						+ String.join(", ", CliJson.texts(result, "folders")));
 		}
 		if (this.start && !result.has("started")) {
 			throw new CommandException(ExitStatus.PARTIAL,
 					"The project is not started, because the node has an older version of DockerMod: run 'docker compose up -d'");
 		}
-		printStart(result);
 		boolean isComplete = result.path("complete").asBoolean(true)
-				&& this.start == result.path("started").asBoolean(false);
+				&& (this.dryRun || this.start == result.path("started").asBoolean(false));
 		return isComplete ? ExitStatus.SUCCESS : ExitStatus.PARTIAL;
 	}
 
@@ -107,26 +116,35 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 	}
 
-	private void printStart(JsonNode result) {
-		CliJson.texts(result, "loaded").forEach((name) -> this.parent.out().printNow(name + " has loaded its dump."));
-		if (result.path("started").asBoolean(false)) {
-			this.parent.out()
-				.printNow("The " + ((this.copy != null) ? "copy" : "project") + " runs on "
-						+ CliJson.text(result, "dockerInstance") + ".");
-		}
-		if (this.copy != null) {
-			this.parent.out()
-				.printNow(
-						"To remove the copy with its data, run 'docker compose -p " + this.copy + " down --volumes'.");
+	/** An older node must not get a request that it could take for another one. */
+	private void checkKnowsDeploys() {
+		if ((this.dryRun || this.replace || this.undo || !this.loads.isEmpty()) && !this.parent.node()
+			.get(DockerPath.of("openapi"))
+			.path("paths")
+			.path("/cluster/backups/restore")
+			.findValuesAsString("name")
+			.contains("dryRun")) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The node that you are connected to has an older version of DockerMod, which lacks --dry-run, --replace, --undo and --load: upgrade it first");
 		}
 	}
 
 	private JsonNode send(InputStream archive) {
+		checkKnowsDeploys();
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
 			.with("folders", (this.folders || this.start) ? true : null)
 			.with("start", this.start ? true : null)
-			.with("as", this.copy);
+			.with("as", this.copy)
+			.with("replace", this.replace ? true : null)
+			.with("dryRun", this.dryRun ? true : null)
+			.with("undo", this.undo ? this.file.toString() : null);
+		for (String service : this.services) {
+			path = path.with("service", service);
+		}
+		for (String load : this.loads) {
+			path = path.with("load", load);
+		}
 		for (String service : this.skipped) {
 			path = path.with("skip", service);
 		}

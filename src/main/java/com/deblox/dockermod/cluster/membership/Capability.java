@@ -47,7 +47,10 @@ public enum Capability {
 	 * It knows named routes, schemes and sticky sessions, and orders a certificate beside
 	 * an added one.
 	 */
-	SITE_OPTIONS;
+	SITE_OPTIONS,
+
+	/** It restores a project as a deploy, and rolls the data of such a deploy back. */
+	RESTORE_DEPLOYS;
 
 	static final Set<Capability> ALL = Set.of(values());
 

@@ -69,7 +69,8 @@ final class ComposeProjects {
 				this.containers.all()
 					.stream()
 					.filter((container) -> container.project().equals(project) && container.home().equals(home))
-					.forEach((container) -> homes.add(container.node()));
+					.forEach((container) -> homes
+						.add(this.containers.successorOfHome(container, this.resources.nodesOfVolumes(project))));
 			}
 		}
 		this.resources.nodesOfVolumes(project)

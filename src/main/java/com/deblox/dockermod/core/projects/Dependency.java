@@ -1,6 +1,11 @@
 package com.deblox.dockermod.core.projects;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +41,19 @@ public record Dependency(String service, String condition, boolean restarts) {
 		return dependencies.stream()
 			.map((one) -> one.service + ":" + one.condition + ":" + one.restarts)
 			.collect(Collectors.joining(","));
+	}
+
+	/** Returns some services, and all that must start before them. */
+	public static Set<String> closure(Set<String> services, Function<String, List<Dependency>> dependencies) {
+		Set<String> all = new HashSet<>();
+		Deque<String> open = new ArrayDeque<>(services);
+		while (!open.isEmpty()) {
+			String service = open.remove();
+			if (all.add(service)) {
+				dependencies.apply(service).forEach((needed) -> open.add(needed.service()));
+			}
+		}
+		return all;
 	}
 
 }

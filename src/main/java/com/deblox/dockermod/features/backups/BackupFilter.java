@@ -24,6 +24,7 @@ import com.deblox.dockermod.core.holds.Holds;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.PlacementProperties;
+import com.deblox.dockermod.features.compose.FileHosts;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.Projects;
 import com.deblox.dockermod.features.helpers.DataHost;
@@ -96,6 +97,10 @@ public final class BackupFilter implements EngineFilter {
 	}
 
 	private EngineResponse backup(EngineRequest request) {
+		String unpacked = request.path().parameter(UnpackedBackups.VOLUME);
+		if (unpacked != null) {
+			return this.services.get().unpacked().send(unpacked);
+		}
 		BackupPlan plan = this.services.get().plan(request);
 		// a node that asks for dumps has checked this itself
 		if (plan.mounts().isEmpty() && !request.flag(BackupTrailer.DUMPS)) {
@@ -110,9 +115,7 @@ public final class BackupFilter implements EngineFilter {
 	private JsonNode restore(EngineRequest request) {
 		return new HostRestore(this.services.get()).run(
 				Objects.requireNonNull(Objects.requireNonNull(request.streaming()).upload()),
-				new RestoreSelection(request.flag("folders"), request.path().values("leave"), request.flag("start"),
-						request.path().parameter("as"), request.path().values("skip")),
-				request.context());
+				RestoreSelection.of(request), request.flag(Restores.ANY_NODE), request.context());
 	}
 
 	private static MoveOrder orderOf(EngineRequest request) {
@@ -128,7 +131,8 @@ public final class BackupFilter implements EngineFilter {
 	record Services(DataHosts hosts, PlacementProperties placement, ResourceIndex resources,
 			ToolContainers toolContainers, Projects projects, ProjectCatalog catalog, ProjectBackups projectBackups,
 			BackupImages images, Holds holds, HoldScopes scopes, BackupJournals journals, Snapshots snapshots,
-			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck) {
+			SecretStore secrets, BackupProperties properties, RestoreCheck restoreCheck, UnpackedBackups unpacked,
+			FileHosts fileHosts) {
 
 		/** An older node asks for no dumps, because it would not list them all. */
 		BackupPlan plan(EngineRequest request) {

@@ -1,30 +1,47 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.InputStream;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.NodeResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.core.provisioning.ImageSupply;
 import com.deblox.dockermod.core.provisioning.PullResponse;
 import com.deblox.dockermod.core.provisioning.RegistryLogins;
+import com.deblox.dockermod.core.rights.ImageResolver;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.ProjectStarts;
 import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.updates.Registries;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Records the images of a backup's containers, and fetches the same images for a restore,
  * because a newer version may not read the data. It never moves an existing tag, because
  * other projects may use it.
  */
-record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
+record BackupImages(ImageSupply.Sources sources, RegistryLogins logins, Registries registries, ImageResolver names,
+		DataHosts hosts) {
 
 	/**
 	 * Describes containers for the manifest. It asks all hosts for the digests, because
@@ -40,48 +57,136 @@ record BackupImages(ImageSupply.Sources sources, RegistryLogins logins) {
 	}
 
 	/**
-	 * Provides the image of a container for this host.
-	 * @param fail gets a message if no registry has the saved image
-	 * @return its name, or its digest if the name means another image now
+	 * Returns the files of the images that came from no registry, and lists them in a
+	 * manifest.
 	 */
-	String provide(SavedContainer container, DataHost self, Consumer<String> fail) {
+	InputStream save(List<SavedContainer> containers, ObjectNode manifest, Consumer<String> errors) {
+		Map<String, DataHost> images = new TreeMap<>();
+		Set<String> seen = new HashSet<>();
+		for (SavedContainer container : containers) {
+			if (!container.service().isEmpty() && !container.imageId().isEmpty() && seen.add(container.imageId())
+					&& isLocal(container)) {
+				findHolder(container.imageId()).ifPresentOrElse((host) -> images.put(container.imageId(), host),
+						() -> errors.accept("The backup lacks the image of " + container.name()
+								+ ", because no host has all of it any more: deploy the project again, or leave the images out (--no-images)."));
+			}
+		}
+		images.keySet().forEach(manifest.putArray(ImageFiles.FIELD)::add);
+		return new ImageFiles(images);
+	}
+
+	/**
+	 * The containerd store also gives a built image a digest. In doubt, the image is
+	 * saved.
+	 */
+	private boolean isLocal(SavedContainer container) {
+		String tag = ImageReference.toTag(container.image());
+		try {
+			return container.digests().isEmpty() || ((tag != null)
+					? this.registries.isLocal(tag, RequestContext.ofNode()) : !container.image().contains("@"));
+		}
+		catch (EngineException ex) {
+			return true;
+		}
+	}
+
+	private Optional<DataHost> findHolder(String id) {
+		return inspect(id).stream()
+			.filter((response) -> Stream.ofNullable(response.json())
+				.anyMatch((json) -> !new ImageDetails(json).isPartial()))
+			.flatMap((response) -> Stream.ofNullable(response.node()))
+			.max(Comparator.comparing(this.sources.nodes().self()::equals))
+			.map((node) -> this.hosts.open(node, RequestContext.ofNode()));
+	}
+
+	/** Reports the images that a restore could get nowhere, without a pull. */
+	void preview(RestoreOrder order) {
+		order.saved()
+			.containers()
+			.stream()
+			.filter((one) -> !one.imageId().isEmpty() && one.digests().isEmpty() && !isSaved(one, order)
+					&& find(one.imageId()).isEmpty())
+			.forEach((one) -> order.report().fail(lost(one)));
+	}
+
+	private static boolean isSaved(SavedContainer container, RestoreOrder order) {
+		return DockerFormat.texts(order.manifest().path(ImageFiles.FIELD)).contains(container.imageId());
+	}
+
+	private static String lost(SavedContainer container) {
+		return "Neither the archive, a host nor a registry has the image " + container.image() + " that "
+				+ container.name() + " had at the time of the backup ("
+				+ container.digests().stream().findFirst().orElse(container.imageId())
+				+ "), so it can have another version now: check that it reads its data.";
+	}
+
+	/**
+	 * Provides the images of a backup, and returns a name for that of each service,
+	 * unless it is lost.
+	 */
+	Map<String, String> provide(RestoreOrder order, ComposeModel model, Caller owner) {
+		Map<String, String> images = new HashMap<>();
+		Set<String> services = new HashSet<>(model.services().keySet());
+		for (SavedContainer container : order.saved().containers()) {
+			if (container.imageId().isEmpty() || !services.remove(container.service())) {
+				continue;
+			}
+			String image = provide(container, order);
+			String inFile = model.imageOf(container.service());
+			if (image == null) {
+				order.report().fail(lost(container));
+				continue;
+			}
+			images.put(container.service(), image.equals(this.names.find(inFile, owner)) ? inFile : image);
+			if (!image.equals(container.image())) {
+				order.report()
+					.warn(container.image() + " is another image now than in the backup, so the service "
+							+ container.service() + " gets " + image + ", until you apply the project again.");
+			}
+		}
+		return images;
+	}
+
+	private @Nullable String provide(SavedContainer container, RestoreOrder order) {
 		List<ImageDetails> named = find(container.image());
 		if (!named.isEmpty() && named.stream().allMatch(container::hadImage)) {
 			return container.image();
 		}
-		String digest = container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
-		Optional<String> kept = (digest != null) ? Optional.empty()
-				: find(container.imageId()).stream().flatMap((image) -> image.tags().stream()).findFirst();
-		if (kept.isPresent()) {
+		DataHost self = order.unpacked().host();
+		boolean isSaved = isSaved(container, order);
+		String image = isSaved ? ImageFiles.load(container.imageId(), order.unpacked())
+				: container.digests().stream().filter((each) -> pull(each, self.name())).findFirst().orElse(null);
+		if (image == null) {
 			// as for an image that an earlier deploy has built
-			return kept.get();
+			return find(container.imageId()).stream()
+				.map((kept) -> kept.tags().stream().findFirst().orElse(kept.id()))
+				.findFirst()
+				.orElse(null);
 		}
-		if (digest == null) {
-			fail.accept("No registry has given the image " + container.image() + " that " + container.name()
-					+ " had at the time of the backup ("
-					+ container.digests().stream().findFirst().orElse(container.imageId())
-					+ "), so it can have another version now: check that it reads its data.");
+		if (ImageReference.toTag(container.image()) == null || (!named.isEmpty() && !isSaved)) {
+			return image;
+		}
+		if (!named.isEmpty() && named.stream().allMatch((one) -> one.id().equals(image))) {
 			return container.image();
 		}
-		if (!named.isEmpty() || ImageReference.toTag(container.image()) == null) {
-			return digest;
-		}
 		ImageReference name = ImageReference.parse(container.image());
-		self.client()
-			.post(DockerPath.of("images", digest, "tag").with("repo", name.name()).with("tag", name.tag()), null);
-		return container.image();
+		String tag = named.isEmpty() ? name.tag() : ProjectStarts.keptTag(self.client().image(image).id());
+		self.client().post(DockerPath.of("images", image, "tag").with("repo", name.name()).with("tag", tag), null);
+		return named.isEmpty() ? container.image() : name.name() + ":" + tag;
 	}
 
 	/** Asks all hosts for an image. */
 	List<ImageDetails> find(String name) {
-		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", name, "json"), RequestContext.ofNode(),
-				this.sources.deadlines().quick());
-		return this.sources.fanOut()
-			.askNames(this.sources.nodes().up(), inspect)
-			.stream()
+		return inspect(name).stream()
 			.flatMap((response) -> Stream.ofNullable(response.json()))
 			.map(ImageDetails::new)
 			.toList();
+	}
+
+	private List<NodeResponse> inspect(String name) {
+		EngineRequest inspect = EngineRequest.of("GET", DockerPath.of("images", name, "json"), RequestContext.ofNode(),
+				this.sources.deadlines().quick());
+		return this.sources.fanOut().askNames(this.sources.nodes().up(), inspect);
 	}
 
 	private boolean pull(String digest, NodeName node) {

@@ -1,5 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,10 +70,13 @@ public final class Backups {
 
 	private final ExpectedData expected;
 
+	private final BackupImages images;
+
 	private final BackupRecords records;
 
 	Backups(Cluster cluster, RoleRights rights, SourceFinder sources, Holds holds, Snapshots snapshots,
-			BackupSubjects subjects, ExpectedData expected, BackupRecords records) {
+			BackupSubjects subjects, ExpectedData expected, BackupRecords records, BackupImages images) {
+		this.images = images;
 		this.records = records;
 		this.expected = expected;
 		this.subjects = subjects;
@@ -102,14 +107,20 @@ public final class Backups {
 	 * @return a tar archive. The caller closes it
 	 */
 	EngineResponse backup(MoveOrder order, BackupMode mode, @Nullable String output, boolean mayBeEmpty,
-			RequestContext context, MergedBackup.Listener listener) {
+			boolean withImages, RequestContext context, MergedBackup.Listener listener) {
 		List<SourceFinder.Found> found = find(order, context);
 		MoveOrder subject = found.getFirst().order();
 		List<String> errors = new ArrayList<>();
 		Map<NodeName, BackupPlan.Summary> summaries = plan(found, mode, context, errors);
 		Map<NodeName, MoveOrder> orders = divide(subject, summaries, mayBeEmpty, errors);
 		ObjectNode fields = accounts(found, summaries).setAll(definition(summaries));
-		TarStream blobs = openSnapshots(summaries, fields, errors);
+		InputStream blobs = new SequenceInputStream(
+				Objects.requireNonNullElse(openSnapshots(summaries, fields, errors), InputStream.nullInputStream()),
+				(withImages && fields.has(ProjectRestore.PROJECT)) ? this.images.save(summaries.values()
+					.stream()
+					.flatMap((plan) -> Stream.ofNullable(plan.containers()))
+					.flatMap(List::stream)
+					.toList(), fields, errors::add) : InputStream.nullInputStream());
 		MergedBackup archive = new MergedBackup(
 				orders.entrySet()
 					.stream()

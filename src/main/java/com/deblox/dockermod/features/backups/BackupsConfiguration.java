@@ -18,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 @EnableConfigurationProperties(BackupProperties.class)
 @Import({ BackupSubjects.class, BackupsController.class, BackupFilter.Services.class, BackupImages.class,
 		BackupJournals.class, Backups.class, ExpectedData.class, RestoreCheck.class, Restores.class,
-		ProjectBackups.class })
+		UnpackedBackups.class, DataSwap.Settlement.class, ProjectBackups.class })
 class BackupsConfiguration {
 
 	@Bean

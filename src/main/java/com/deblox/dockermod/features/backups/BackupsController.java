@@ -3,7 +3,6 @@ package com.deblox.dockermod.features.backups;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.docker.BackupTrailer;
@@ -28,7 +27,11 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.propertyeditors.StringArrayPropertyEditor;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.JsonNode;
@@ -64,8 +67,8 @@ class BackupsController {
 	@PostMapping("/cluster/backups")
 	void backup(@RequestParam(defaultValue = "false") boolean live, @RequestParam(defaultValue = "false") boolean stop,
 			@RequestParam(required = false) @Nullable String output,
-			@RequestParam(defaultValue = "false") boolean empty, HttpServletRequest request,
-			HttpServletResponse response) throws IOException, ServletException {
+			@RequestParam(defaultValue = "false") boolean empty, @RequestParam(defaultValue = "true") boolean images,
+			HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
 		MoveOrder order = MovesController.order(request, (live ? " live=true" : "") + (stop ? " stop=true" : ""),
 				MoveOrder::readBackup);
 		RequestContext context = ObservedRequests.context(request);
@@ -75,7 +78,7 @@ class BackupsController {
 		this.backups.checkRights(context);
 		EngineResponse archive;
 		try {
-			archive = this.backups.backup(order, mode, file, empty, context,
+			archive = this.backups.backup(order, mode, file, empty, images, context,
 					listener(order, request.getHeader(BackupTrailer.CONFIRMS) != null, context, from));
 		}
 		catch (EngineException ex) {
@@ -154,26 +157,22 @@ class BackupsController {
 
 	/** Restores an upload of any size. The web server limits only its pauses. */
 	@PostMapping("/cluster/backups/restore")
-	void restore(@RequestParam(required = false) @Nullable String node,
-			@RequestParam(defaultValue = "false") boolean folders, @RequestParam(defaultValue = "false") boolean start,
-			@RequestParam(required = false) @Nullable List<String> leave,
-			@RequestParam(required = false) @Nullable String as,
-			@RequestParam(required = false) @Nullable List<String> skip, HttpServletRequest request,
-			HttpServletResponse response) throws IOException {
-		if (node != null) {
-			ObservedRequests.describe(request, "node=" + node);
-		}
+	void restore(@RequestParam(required = false) @Nullable String node, @ModelAttribute RestoreSelection.Query query,
+			HttpServletRequest request, HttpServletResponse response) throws IOException {
+		// without the other parameters, because a load command can have a password
+		ObservedRequests.describe(request, (node != null) ? "node=" + node : "");
 		// Do not reuse the connection: after a refusal, a thread may still read from it.
 		response.setHeader("Connection", "close");
 		try {
-			JsonNode result = this.restores.restore(node, request.getInputStream(),
-					new RestoreSelection(folders, Objects.requireNonNullElse(leave, List.of()), start, as,
-							Objects.requireNonNullElse(skip, List.of())),
+			RestoreSelection choice = query.toSelection();
+			if (choice.dryRun()) {
+				ObservedRequests.onlyReads(request);
+			}
+			JsonNode result = this.restores.restore(node, request.getInputStream(), choice,
 					ObservedRequests.context(request));
 			ObservedRequests.describe(request,
 					"node=" + result.path("dockerInstance").asString("") + " volumes=" + join(result.path("volumes"))
-							+ ((folders || start) ? " folders=" + join(result.path("folders")) : "")
-							+ (start ? " start=true" : "") + ((as != null) ? " as=" + as : ""));
+							+ (choice.folders() ? " folders=" + join(result.path("folders")) : "") + choice.describe());
 			result.path("volumes")
 				.forEach((volume) -> ObservedRequests.about(request, Subject.Kind.VOLUME, volume.asString("")));
 			JsonResponses.write(HttpServletResponse.SC_OK, result, response);
@@ -186,6 +185,12 @@ class BackupsController {
 			// Only audit the failure: the client aborted, and Tomcat closed the response.
 			ObservedRequests.failed(request, ex);
 		}
+	}
+
+	/** Keeps Spring from splitting a command at its commas. */
+	@InitBinder
+	void keepCommas(WebDataBinder binder) {
+		binder.registerCustomEditor(String[].class, new StringArrayPropertyEditor("\0"));
 	}
 
 	private static String reason(EngineException failure) {

@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.backups;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -47,7 +48,7 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 		if (paths.isEmpty()) {
 			return plan;
 		}
-		paths.forEach((path) -> check(path, paths));
+		paths.forEach((path) -> checkPath(path, paths));
 		DataHost host = unpacked.host();
 		RemapCheck.of(host).checkRestore(paths);
 		DiskSurvey present = DiskSurvey.take(host, work, new DiskSurvey.Question(paths, 0));
@@ -76,7 +77,7 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 	 * Refuses unsafe paths. These include nested folders, because in a forged archive the
 	 * outer one could be a link that leads the inner one anywhere.
 	 */
-	private static void check(String path, List<String> all) {
+	static void checkPath(String path, List<String> all) {
 		if (!path.startsWith("/") || !UnixPaths.clean(path).equals(path) || HostPaths.isOfHost(path)
 				|| all.stream().filter((other) -> UnixPaths.isIn(path, List.of(other))).count() > 1) {
 			throw BadRequests.badRequest("The manifest.json names the folder \"" + BadRequests.shown(path)
@@ -146,10 +147,32 @@ record FolderRestore(HelperContainer unpacked, VolumeDetails volume, String work
 		String different = helper.open(MovedFolder.without(trees(folders), leave), "lacking").text();
 		if (!different.isEmpty()) {
 			throw DataHost.refusal("Nothing was restored, because these files on " + host.name()
-					+ " differ from the backup, and a restore never writes over files: " + different
+					+ " differ from the backup, and only --replace writes over files: " + different
 					+ ". Move them away, or keep them (--leave PATH)");
 		}
 		return helper;
+	}
+
+	/**
+	 * Refuses to mix the copy of a database with files that are there, such as an old
+	 * journal.
+	 */
+	static void checkDatabases(RestoreOrder order) {
+		order.manifest()
+			.path("mounts")
+			.valueStream()
+			.filter((mount) -> mount.has("database") && order.choice().folders() && !order.choice().replaces())
+			.flatMap((mount) -> Stream.ofNullable(MovedFolder.pathOfTree(mount.path("copy").asString(""))))
+			.filter((path) -> !UnixPaths.isIn(path, order.choice().leave())
+					&& order.services().restoreCheck().hasContent(path, order.home()))
+			.findFirst()
+			.ifPresent((path) -> {
+				throw FolderTargets.occupied(path, order.home());
+			});
+	}
+
+	static List<String> treesOf(Collection<String> paths) {
+		return paths.stream().map((path) -> new MovedFolder(path, false).tree()).toList();
 	}
 
 	private static List<String> trees(List<MovedFolder> folders) {

@@ -109,9 +109,8 @@ final class HostBackup extends ProducedStream {
 				.containers()
 				.stream()
 				.flatMap(services.secrets()::of)
-				.map((secret) -> secret.name().name())
 				.distinct()
-				.forEach((name) -> manifest.withArrayProperty(BackupPlan.SECRETS).add(name));
+				.forEach((secret) -> ProjectRestore.note(secret, manifest));
 			return new HostBackup(subject, new DumpFiles(plan, helper, work, services), () -> {
 				StoppedContainers.stop(self, running);
 				List<ContainerDetails> before = writers.find();

@@ -2,10 +2,10 @@ package com.deblox.dockermod.features.backups;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +16,12 @@ import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.FileVolume;
 import com.deblox.dockermod.base.labels.Labels;
-import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.base.storage.FullDisk;
-import com.deblox.dockermod.cluster.membership.Node;
 import com.deblox.dockermod.core.holds.Hold;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -41,88 +40,159 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Creates the volumes and folders of a backup on this host. Its last file,
+ * Unpacks a backup, and leaves a project that must start to {@link RestoreDeploy}.
+ * Otherwise, it creates the volumes and folders on this host. Its last file,
  * {@code manifest.json}, describes them.
  */
 record HostRestore(BackupFilter.Services services) {
 
 	private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{1,254}");
 
-	/** Unpacks into a volume of the helper, so a broken archive creates nothing. */
-	JsonNode run(InputStream tar, RestoreSelection asked, RequestContext context) {
+	/**
+	 * Unpacks into a volume of the helper, so a broken archive creates nothing.
+	 * @param mayPassOn whether the client has left the choice of the node to the cluster
+	 */
+	JsonNode run(InputStream tar, RestoreSelection asked, boolean mayPassOn, RequestContext context) {
 		DataHost self = this.services.self();
-		String work = this.services.toolContainers().begin();
-		try {
+		return this.services.toolContainers().use((work) -> {
 			HelperContainer helper = HelperContainer.start(self, work, "restore",
 					List.of(HelperContainer.Mount.writableRoot("")));
-			JsonNode saved = unpack(helper, tar, asked.folders());
-			ProjectCopy copy = (asked.copy() != null)
-					? ProjectCopy.of(saved, ProjectRestore.of(saved, self, this.services), asked, context) : null;
+			JsonNode saved = (asked.unpacked() != null)
+					? this.services.unpacked().gather(asked.unpacked(), helper, context)
+					: unpack(helper, tar, asked.folders());
+			ProjectRestore original = ProjectRestore.of(saved, self, this.services);
+			Optional<NodeName> home = Optional.ofNullable(original.project())
+				.filter((project) -> mayPassOn && asked.starts() && asked.copy() == null)
+				.flatMap((project) -> this.services.projectBackups().findHome(project, asked.replaces()))
+				.filter((node) -> !node.equals(self.name()) && this.services.hosts().nodes().up().contains(node));
+			if (home.isPresent()) {
+				return this.services.unpacked().passOn(helper, home.get(), asked, context);
+			}
+			ProjectCopy copy = (asked.copy() != null) ? ProjectCopy.of(saved, original, asked, context) : null;
 			JsonNode manifest = (copy != null) ? copy.manifest() : saved;
-			RestoreSelection choice = (copy != null) ? new RestoreSelection(true, List.of(), true, null, List.of())
-					: asked;
-			ProjectRestore project = ProjectRestore.of(manifest, self, this.services);
-			ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, context,
-					project.scopes(manifest, volumes(manifest, choice)));
-			List<String> warnings = new ArrayList<>();
-			List<String> errors = new ArrayList<>();
-			manifest.path("errors").forEach((error) -> errors.add("The backup had this error: " + error.asString("")));
-			try (Hold _ = this.services.holds().take(change.asReservation())) {
-				Data data = plan(helper, work, manifest, choice, project, warnings, errors);
-				checkHosts(manifest, choice, project.project(), data, context);
-				project.storeSnapshots(manifest, helper);
-				if (copy != null) {
-					copy.prepare(helper, context.caller(), warnings::add);
-				}
-				RestoreJournal journal = new RestoreJournal(change, self.client().context().id().value(),
-						data.volumes().stream().map(DockerObject::name).toList(),
-						data.folders().folders().stream().map(MovedFolder::path).toList());
-				boolean isStarted = write(journal, new HostVolumes(self, work), data, () -> project
-					.prepare(choice.starts(), journal, data.dumps(), context, warnings::add, errors::add))
-					.getAsBoolean();
-				// Repeat the errors as warnings, because released clients read only
-				// those.
-				warnings.addAll(0, errors);
-				return JsonMapper.shared()
-					.valueToTree(new Result(self.name().value(), journal.volumes(), journal.folders(), warnings,
-							errors.isEmpty(), isStarted, data.dumps().dumps().stream().map(Dump::container).toList()));
+			RestoreReport report = new RestoreReport(self.name(), manifest);
+			restore(new RestoreOrder(helper, work, manifest, ProjectRestore.of(manifest, self, this.services),
+					(copy != null) ? asked.ofCopy() : asked, report, context), copy);
+			return report.toJson();
+		});
+	}
+
+	private void restore(RestoreOrder order, @Nullable ProjectCopy copy) {
+		RestoreSelection choice = order.choice();
+		SavedProject project = order.saved().project();
+		MoveOrder.checkMatched(
+				choice.leave().stream().filter((left) -> !BackupTrailer.matches(order.manifest(), left)).toList(),
+				"the archive");
+		ProjectChange change = ProjectChange.of(ProjectChange.Kind.RESTORE, order.context(),
+				order.saved().scopes(order.manifest(), volumes(order.manifest(), choice)));
+		if (choice.dryRun()) {
+			this.services.holds().checkFree(change);
+		}
+		try (Hold _ = choice.dryRun() ? null : this.services.holds().take(change.asReservation())) {
+			FolderRestore.checkDatabases(order);
+			if (!choice.starts()) {
+				restoreData(order, change);
+			}
+			else if (project != null) {
+				new RestoreDeploy(order, project).run(copy);
+			}
+			else {
+				throw RestoreCheck
+					.refusal("the archive names no compose files. It is not of a project, an older version "
+							+ "made it, or they were not all in the project's folder on its host: restore it with --folders in "
+							+ "place of --start, and run 'docker compose up -d'");
 			}
 		}
-		finally {
-			this.services.toolContainers().end(work);
+	}
+
+	private void restoreData(RestoreOrder order, ProjectChange change) {
+		List<VolumeDetails> volumes = volumes(order.manifest(), order.choice());
+		for (VolumeDetails volume : volumes) {
+			checkName("volume", volume.exactName());
+			checkHolders(volume.name(), this.services.resources().nodes(ResourceEntry.Kind.VOLUME, volume.name()),
+					order);
+		}
+		FolderRestore folders = plan(order, volumes);
+		if (volumes.stream().anyMatch((volume) -> volume.hasLabel(Labels.PROJECT))) {
+			this.services.restoreCheck().checkKeptVolumes(order.manifest(), volumes, order.choice().leave());
+		}
+		RestoreJournal journal = new RestoreJournal(change, order.unpacked().host().client().context().id().value(),
+				volumes.stream().map(DockerObject::name).toList(),
+				folders.folders().stream().map(MovedFolder::path).toList());
+		order.report().add(order.home().value(), journal.volumes(), journal.folders(), List.of());
+		if (order.choice().dryRun()) {
+			return;
+		}
+		order.saved().storeSnapshots(order.manifest(), order.unpacked());
+		write(order, journal, volumes, folders);
+		try {
+			Optional.ofNullable(order.saved().project())
+				.ifPresent((project) -> this.services.projectBackups().adopt(project, order.report()::warn));
+		}
+		catch (EngineException ex) {
+			order.report().fail("The data is restored, but the cluster lacks the compose files: " + ex.getMessage());
 		}
 	}
 
-	private void checkHosts(JsonNode manifest, RestoreSelection choice, @Nullable SavedProject project, Data data,
-			RequestContext context) {
-		if (choice.starts() && project != null) {
-			this.services.restoreCheck()
-				.checkStart(manifest, project, data.trees(), choice.leave(), data.dumps().dumps(), context);
+	/** Refuses what a restore without a start could not do, and changes nothing. */
+	private static FolderRestore plan(RestoreOrder order, List<VolumeDetails> volumes) {
+		RestoreSelection choice = order.choice();
+		RestoreReport report = order.report();
+		List<String> paths = choice.folders() ? order.folders() : List.of();
+		order.saved().checkSecrets(order.manifest(), false, report::warn);
+		List<String> unloaded = Stream.concat(
+				DumpRestore.of(order.manifest())
+					.stream()
+					.map((dump) -> DumpRestore.unloaded(dump,
+							(order.saved().containerOf(dump) == null || order.saved().project() == null)
+									? "the archive cannot start its container" : "only --start loads it")),
+				skipped(order.manifest(), choice).stream())
+			.toList();
+		unloaded.forEach(report::fail);
+		if (volumes.isEmpty() && !unloaded.isEmpty() && paths.isEmpty()) {
+			throw DataHost.refusal("Nothing was restored. " + String.join(". ", unloaded));
 		}
-		else if (data.volumes().stream().anyMatch((volume) -> volume.hasLabel(Labels.PROJECT))) {
-			this.services.restoreCheck().checkKeptVolumes(manifest, data.volumes(), choice.leave());
+		if (volumes.isEmpty()) {
+			checkFoldersLeft(order.folders(), choice, order.saved());
 		}
+		volumes.stream()
+			.filter((volume) -> DockerFormat.isId(volume.name()))
+			.forEach((volume) -> report.warn("The volume " + volume.name() + " was anonymous"
+					+ usersOf(volume, order.manifest()) + ": mount it by this name."));
+		reportCopies(volumes, report::warn);
+		order.folders()
+			.stream()
+			.filter((path) -> !choice.folders())
+			.forEach((path) -> report.warn("The folder " + path + " is not restored: add --folders, or unpack folders"
+					+ path + " from the archive with tar."));
+		FolderRestore folders = FolderRestore.plan(order.unpacked(), UnpackedBackups.volumeOf(order.unpacked()),
+				order.work(), paths, order.saved()::liesIn,
+				(path, isFolder) -> report.keepsOwn(order.home(), path, isFolder && order.wasWritten(path)));
+		folders.check(choice.leave());
+		return folders;
 	}
 
-	/** Writes the data and prepares the project under a journal, or rolls back. */
-	private BooleanSupplier write(RestoreJournal journal, HostVolumes volumes, Data data,
-			Supplier<BooleanSupplier> prepare) {
+	/** Writes the data under a journal, or rolls back. */
+	private void write(RestoreOrder order, RestoreJournal journal, List<VolumeDetails> volumes, FolderRestore folders) {
+		HostVolumes target = new HostVolumes(order.unpacked().host(), order.work());
 		Hold hold = this.services.holds().take(journal.change());
 		boolean isWritten = false;
 		try {
-			HelperContainer helper = journal.write(volumes.host(), volumes.work());
-			data.write(volumes);
+			HelperContainer helper = journal.write(target.host(), order.work());
+			folders.write(order.choice().leave());
+			target.openFolders(folders.volume());
+			volumes.forEach((volume) -> target.createLike(plain(volume.name(), volume.labels()), ""));
+			target.moveDataInto(journal.volumes(),
+					(name) -> HostVolumes.folder(folders.volume().name()) + "/" + HostVolumes.tree(name));
 			isWritten = true;
-			BooleanSupplier start = prepare.get();
 			helper.close();
-			this.services.toolContainers().end(volumes.work());
-			return start;
 		}
 		catch (RuntimeException ex) {
-			List<String> notes = this.services.journals().end(volumes.work(), hold, isWritten);
-			throw notes.isEmpty() ? ex : new EngineException(
-					(ex instanceof EngineException known) ? known.errorCode() : ErrorCode.CONFLICT,
-					volumes.host().name(), ex.getMessage() + ". The rollback reports: " + String.join(" ", notes), ex);
+			List<String> notes = this.services.journals().end(order.work(), hold, isWritten);
+			throw notes.isEmpty() ? ex
+					: new EngineException(
+							(ex instanceof EngineException known) ? known.errorCode() : ErrorCode.CONFLICT,
+							order.home(), ex.getMessage() + ". The rollback reports: " + String.join(" ", notes), ex);
 		}
 		finally {
 			hold.close();
@@ -178,57 +248,6 @@ record HostRestore(BackupFilter.Services services) {
 			.toList();
 	}
 
-	/** Refuses what the restore could not do, and changes nothing. */
-	private Data plan(HelperContainer helper, String work, JsonNode manifest, RestoreSelection choice,
-			ProjectRestore project, List<String> warnings, List<String> errors) {
-		DataHost self = helper.host();
-		MoveOrder.checkMatched(
-				choice.leave().stream().filter((left) -> !BackupTrailer.matches(manifest, left)).toList(),
-				"the archive");
-		List<VolumeDetails> volumes = volumes(manifest, choice);
-		List<VolumeDetails> specs = volumes.stream().map(this::check).toList();
-		if (choice.starts()) {
-			project.checkStart();
-		}
-		project.checkSecrets(manifest, choice.starts(), warnings::add);
-		List<String> paths = manifest.path("folders")
-			.valueStream()
-			.map((folder) -> folder.asString(""))
-			.filter((path) -> !UnixPaths.isIn(path, choice.leave()))
-			.toList();
-		List<String> unloaded = new ArrayList<>();
-		DumpRestore dumps = DumpRestore.plan(helper, manifest, project, choice,
-				Stream
-					.concat(volumes.stream()
-						.filter((volume) -> volume.copyOf().isEmpty())
-						.map((volume) -> HostVolumes.tree(volume.name())),
-							paths.stream().map((path) -> new MovedFolder(path, false).tree()))
-					.toList(),
-				unloaded::add);
-		unloaded.addAll(skipped(manifest, choice));
-		errors.addAll(unloaded);
-		if (!choice.starts() && volumes.isEmpty() && !unloaded.isEmpty() && (paths.isEmpty() || !choice.folders())) {
-			throw DataHost.refusal("Nothing was restored. " + String.join(". ", unloaded));
-		}
-		if (!choice.starts() && volumes.isEmpty()) {
-			checkFoldersLeft(paths, choice, project);
-		}
-		warnings.addAll(warnings(manifest, volumes, choice.folders() ? List.of() : paths, choice.starts()));
-		VolumeDetails unpacked = self.client()
-			.volume(self.client().inspect(helper.name()).volumes().findFirst().orElseThrow());
-		FolderRestore folders = FolderRestore.plan(helper, unpacked, work, choice.folders() ? paths : List.of(),
-				project::liesIn, (path, isFolder) -> {
-					boolean isData = isFolder && manifest.path(BackupPlan.WRITTEN)
-						.valueStream()
-						.anyMatch((written) -> written.asString("").equals(path));
-					(isData ? errors : warnings)
-						.add(self.name() + " keeps its own " + path + ". To get that of the backup, unpack it with tar."
-								+ (isData ? " If you do not need it, add --leave " + path + "." : ""));
-				});
-		folders.check(choice.leave());
-		return new Data(specs, folders, dumps, choice.leave());
-	}
-
 	/** Refuses a restore without volumes that would write nothing. */
 	private static void checkFoldersLeft(List<String> paths, RestoreSelection choice, ProjectRestore project) {
 		if (paths.isEmpty() ? (project.project() == null || !choice.leave().isEmpty()) : !choice.folders()) {
@@ -244,9 +263,9 @@ record HostRestore(BackupFilter.Services services) {
 			JsonNode manifest = JsonMapper.shared()
 				.readTree(helper.feed(checked, withFolders ? List.of("folders") : List.of(), "restore"));
 			if (!BackupTrailer.hasKnownFormat(manifest) || !manifest.path("volumes").isArray()) {
-				throw BadRequests.badRequest(
-						"The manifest.json of the archive does not have the format " + BackupPlan.FORMAT + " to "
-								+ BackupTrailer.WITH_DUMPS + ": restore it with the version of DockerMod that made it");
+				throw BadRequests.badRequest("The manifest.json of the archive does not have the format "
+						+ BackupPlan.FORMAT + " to " + BackupTrailer.WITH_FILES_BESIDE_DUMPS
+						+ ": restore it with the version of DockerMod that made it");
 			}
 			return manifest;
 		}
@@ -266,22 +285,35 @@ record HostRestore(BackupFilter.Services services) {
 		}
 	}
 
+	/** Refuses a volume that some hosts have, unless the restore can replace it. */
+	static void checkHolders(String name, Collection<NodeName> holders, RestoreOrder order) {
+		for (NodeName node : holders) {
+			if (order.services().hosts().nodes().isLost(node)) {
+				throw RestoreCheck.refusal(node + " is lost, and can return with its volume " + name
+						+ ". If that host is gone for good, run 'dockermod unregister " + node + "'");
+			}
+			if (!order.choice().replaces()) {
+				throw DataHost.refusal(HostVolumes.exists(name, node).getMessage()
+						+ (order.choice().starts() ? ", or let the restore set its data aside (--replace)" : ""));
+			}
+		}
+	}
+
 	/**
-	 * Returns a volume's name and labels only, as forged options could mount anything.
+	 * Returns a volume with a name and labels only, as forged options could mount
+	 * anything.
 	 */
-	private VolumeDetails check(VolumeDetails volume) {
-		String name = volume.exactName();
-		checkName("volume", name);
-		this.services.resources().nodes(ResourceEntry.Kind.VOLUME, name).forEach((node) -> {
-			Node host = this.services.hosts().nodes().find(node);
-			throw (host == null || !host.isLost()) ? HostVolumes.exists(name, node)
-					: DataHost
-						.refusal("Nothing was restored, because " + node + " is lost, and can return with its volume "
-								+ name + ". If that host is gone for good, run 'dockermod unregister " + node + "'");
-		});
+	static VolumeDetails plain(String name, JsonNode labels) {
 		ObjectNode plain = JsonNodeFactory.instance.objectNode().put("Name", name).put("Driver", "local");
 		plain.putObject("Options");
-		return new VolumeDetails(plain.set("Labels", volume.labels()));
+		return new VolumeDetails(plain.set("Labels", labels));
+	}
+
+	static void reportCopies(List<VolumeDetails> volumes, Consumer<String> report) {
+		volumes.stream()
+			.filter((volume) -> !volume.copyOf().isEmpty())
+			.forEach((volume) -> report.accept("The volume " + volume.name() + " has the files of " + volume.copyOf()
+					+ ", which lay on other storage: copy them there if that has lost them."));
 	}
 
 	static void checkName(String kind, String name) {
@@ -289,25 +321,6 @@ record HostRestore(BackupFilter.Services services) {
 			throw BadRequests.badRequest("The manifest.json names the " + kind + " \"" + BadRequests.shown(name)
 					+ "\": use letters, digits, '_', '.' and '-'");
 		}
-	}
-
-	private static List<String> warnings(JsonNode manifest, List<VolumeDetails> volumes, List<String> unwritten,
-			boolean starts) {
-		List<String> warnings = new ArrayList<>();
-
-		for (VolumeDetails volume : volumes) {
-			if (DockerFormat.isId(volume.name()) && !starts) {
-				warnings.add("The volume " + volume.name() + " was anonymous" + usersOf(volume, manifest)
-						+ ": mount it by this name.");
-			}
-			if (volume.json().has("CopyOf")) {
-				warnings.add("The volume " + volume.name() + " has the files of " + volume.copyOf()
-						+ ", which lay on other storage: copy them there if that has lost them.");
-			}
-		}
-		unwritten.forEach((path) -> warnings.add("The folder " + path
-				+ " is not restored: add --folders, or unpack folders" + path + " from the archive with tar."));
-		return warnings;
 	}
 
 	/** Names the containers that mounted a volume. An older archive lists none. */
@@ -319,37 +332,6 @@ record HostRestore(BackupFilter.Services services) {
 					+ (mount.path("service").asString("").isEmpty() ? ""
 							: " of the service " + mount.path("service").asString("")))
 			.collect(Collectors.joining());
-	}
-
-	/** What a restore writes. */
-	private record Data(List<VolumeDetails> volumes, FolderRestore folders, DumpRestore dumps, List<String> leave) {
-
-		List<String> trees() {
-			return Stream
-				.concat(this.volumes.stream().map((volume) -> HostVolumes.tree(volume.name())),
-						this.folders.folders().stream().map(MovedFolder::tree))
-				.toList();
-		}
-
-		void write(HostVolumes target) {
-			VolumeDetails unpacked = this.folders.volume();
-			this.folders.write(this.leave);
-			target.openFolders(unpacked);
-			this.volumes.forEach((spec) -> target.createLike(spec, ""));
-			target.moveDataInto(this.volumes.stream().map(DockerObject::name).toList(),
-					(name) -> HostVolumes.folder(unpacked.name()) + "/" + HostVolumes.tree(name));
-		}
-
-	}
-
-	/**
-	 * The response to a restore.
-	 *
-	 * @param complete whether no data is missing, and no start has failed
-	 * @param loaded the containers whose dumps are loaded
-	 */
-	private record Result(String dockerInstance, List<String> volumes, List<String> folders, List<String> warnings,
-			boolean complete, boolean started, List<String> loaded) {
 	}
 
 }

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.backups;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -13,7 +14,6 @@ import com.deblox.dockermod.base.bytes.ProducedStream;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.docker.BackupChecksums;
 import com.deblox.dockermod.base.docker.BackupTrailer;
-import com.deblox.dockermod.base.docker.TarStream;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.ErrorCode;
@@ -35,11 +35,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class MergedBackup extends ProducedStream {
 
+	private static final int PIECE = 64 * 1024;
+
 	private final BackupChecksums checksums = new BackupChecksums();
 
 	private final Iterator<Supplier<EngineResponse>> hosts;
 
-	private final @Nullable TarStream blobs;
+	private final @Nullable InputStream blobs;
 
 	private final ObjectNode accounts;
 
@@ -77,7 +79,7 @@ final class MergedBackup extends ProducedStream {
 	 * @param listener learns how the stream ends
 	 * @param reservation is closed before the last bytes, or after a failure
 	 */
-	MergedBackup(List<Supplier<EngineResponse>> hosts, @Nullable TarStream blobs, ObjectNode accounts,
+	MergedBackup(List<Supplier<EngineResponse>> hosts, @Nullable InputStream blobs, ObjectNode accounts,
 			List<String> errors, Listener listener, @Nullable Hold reservation) {
 		this.hosts = hosts.iterator();
 		this.accounts = accounts;
@@ -182,9 +184,9 @@ final class MergedBackup extends ProducedStream {
 
 	private byte[] nextOfEnd() {
 		try {
-			byte[] piece = (this.blobs != null) ? this.blobs.next() : null;
-			this.isOver = piece == null;
-			return (piece != null) ? pass(piece) : end(Objects.requireNonNull(this.manifest));
+			byte[] piece = (this.blobs != null) ? this.blobs.readNBytes(PIECE) : new byte[0];
+			this.isOver = piece.length == 0;
+			return !this.isOver ? pass(piece) : end(Objects.requireNonNull(this.manifest));
 		}
 		catch (IOException ex) {
 			throw DataHost.refusal(String.valueOf(ex.getMessage()));
@@ -202,7 +204,8 @@ final class MergedBackup extends ProducedStream {
 			this.manifest = own;
 			return;
 		}
-		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS, BackupTrailer.DUMPS)
+		List.of("volumes", "folders", BackupPlan.WRITTEN, BackupPlan.SECRETS, ProjectRestore.SECRET_VERSIONS,
+				BackupTrailer.DUMPS)
 			.forEach((list) -> own.path(list).forEach(merged.withArrayProperty(list)::add));
 
 	}
@@ -210,7 +213,10 @@ final class MergedBackup extends ProducedStream {
 	private byte[] end(ObjectNode manifest) {
 		manifest.setAll(this.accounts);
 		if (!manifest.path(BackupTrailer.DUMPS).isEmpty()) {
-			manifest.put("format", BackupTrailer.WITH_DUMPS);
+			boolean hasFiles = manifest.path(BackupTrailer.DUMPS)
+				.valueStream()
+				.anyMatch((dump) -> !dump.path("copied").isEmpty() || !dump.path("settings").asString("").isEmpty());
+			manifest.put("format", hasFiles ? BackupTrailer.WITH_FILES_BESIDE_DUMPS : BackupTrailer.WITH_DUMPS);
 		}
 		checkMounts(manifest);
 		this.errors.forEach(manifest.put("complete", this.errors.isEmpty()).putArray("errors")::add);
@@ -244,6 +250,14 @@ final class MergedBackup extends ProducedStream {
 					"The connection to the client ended before the archive did"));
 		}
 		this.part.close();
+		try {
+			if (this.blobs != null) {
+				this.blobs.close();
+			}
+		}
+		catch (IOException ex) {
+			// nobody reads the rest
+		}
 	}
 
 	private void report(EngineException failure) {

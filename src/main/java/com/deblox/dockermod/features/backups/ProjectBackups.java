@@ -1,10 +1,11 @@
 package com.deblox.dockermod.features.backups;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -15,11 +16,13 @@ import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.deploys.ProjectStarts;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
+import com.deblox.dockermod.features.projectfiles.ProjectTree;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.features.projectfiles.StoredProject;
 import com.deblox.dockermod.features.secrets.Secret;
@@ -52,71 +55,130 @@ final class ProjectBackups {
 		this.store = store;
 	}
 
-	/** Refuses a project that this host could not start after its restore. */
-	void checkStart(SavedProject saved) {
-		ProjectId project = here(saved);
-		if (!saved.owner().isEmpty()) {
-			throw refusal(
-					saved.name() + " belongs to " + saved.owner() + ", and must start with the rights of its owner: "
-							+ "restore it without --start, and ask the owner to run 'dockermod projects apply "
-							+ saved.name() + "'");
+	/**
+	 * Finds the home that a project has now.
+	 * @param replaces whether its stored files count, too, beside which its folders can
+	 * be
+	 */
+	Optional<NodeName> findHome(SavedProject saved, boolean replaces) {
+		List<String> homes = this.catalog.homesOf(saved.name(), saved.owner());
+		return homes.isEmpty() ? this.store.of(saved.owner())
+			.stream()
+			.map(StoredProject::project)
+			.filter((project) -> replaces && project.name().equals(saved.name()))
+			.map((project) -> new NodeName(project.node()))
+			.findFirst() : Optional.of(new NodeName(homes.getFirst())).filter((home) -> homes.size() == 1);
+	}
+
+	/** Refuses to give a project a second home, or to replace its containers unasked. */
+	void checkHome(SavedProject saved, boolean replaces) {
+		List<String> homes = this.catalog.homesOf(here(saved).name(), saved.owner());
+		if (!homes.isEmpty() && !homes.contains(this.self.value())) {
+			throw refusal(saved.name() + " still has containers, volumes or networks on " + String.join(", ", homes)
+					+ ": name that node after the file. If its host is gone for good, run 'dockermod unregister "
+					+ homes.getFirst() + "'");
 		}
-		List<String> hosts = this.catalog.hostsOf(saved.name());
-		if (!hosts.isEmpty()) {
-			throw refusal("a project " + saved.name() + " has containers on " + String.join(", ", hosts)
-					+ ": remove them, unregister a host that is gone for good, or restore without --start");
+		if (!replaces && !containersOf(saved).isEmpty()) {
+			throw refusal("the project " + saved.name()
+					+ " has containers: add --replace, which sets their data aside, or try the backup beside them with --as NAME");
 		}
-		Set<String> others = this.catalog.otherHomes(project);
-		if (!others.isEmpty()) {
-			throw refusal(saved.name() + " still has volumes on " + String.join(", ", new TreeSet<>(others))
-					+ ", and would start without them on " + this.self
-					+ ": to restore it beside them, name that node after the file");
+	}
+
+	/**
+	 * Returns the files to deploy. Where the restore does not write the project's folder,
+	 * the host's texts count.
+	 */
+	SavedProject toDeploy(SavedProject saved, RestoreOrder order) {
+		ProjectLayout layout = saved.layout();
+		Map<String, String> texts = order.choice().replaces() ? new LinkedHashMap<>(saved.files())
+				: merge(saved, findStored(saved), order.report()::warn);
+		if (!layout.hasFilesOnHost() || !saved.owner().isEmpty()) {
+			return new SavedProject(saved.name(), saved.owner(), layout.withoutFiles(), texts);
 		}
-		Map<String, String> files = merge(saved, this.catalog.find(project, others));
-		ProjectDraft.check(files);
-		this.store.checkRoom(project, saved.layout(), files, List.of());
-		this.starter.checkInstalled();
+		this.files
+			.readOnHost(layout.folder(),
+					saved.files()
+						.keySet()
+						.stream()
+						.filter((name) -> UnixPaths.isIn(saved.pathOf(name), order.choice().leave()))
+						.toList(),
+					order.context())
+			.forEach((name, text) -> texts.compute(name,
+					(same, old) -> text.equals(ProjectTree.UNREADABLE) ? null : text));
+		boolean hasFolder = this.files.findMissing(layout.folder(), layout.composeFiles(), order.context())
+			.stream()
+			.allMatch((name) -> UnixPaths.isIn(saved.pathOf(name), order.folders()));
+		return new SavedProject(saved.name(), "", hasFolder ? layout : layout.withoutFiles(), texts);
+	}
+
+	ProjectStarts.Preview preview(SavedProject saved, RequestContext context) {
+		this.store.checkRoom(here(saved), saved.layout(), saved.files(), List.of());
+		return this.starter.preview(here(saved), saved, context);
+	}
+
+	ProjectStarts.Outcome restore(SavedProject saved, Map<String, String> images, DeployData data,
+			RequestContext context) {
+		return this.starter.restore(here(saved), saved, images, data, context);
+	}
+
+	private @Nullable StoredProject findStored(SavedProject saved) {
+		Set<String> others = new HashSet<>(this.catalog.homesOf(saved.name(), saved.owner()));
+		others.remove(this.self.value());
+		return this.catalog.find(here(saved), others);
+	}
+
+	/**
+	 * Takes over the stored files and the history of a former home, and returns whether
+	 * there was one.
+	 */
+	boolean moveHere(SavedProject saved) {
+		StoredProject stored = findStored(saved);
+		if (stored == null || stored.project().equals(here(saved))) {
+			return false;
+		}
+		this.catalog.moveHere(stored.project());
+		return true;
+	}
+
+	/**
+	 * Makes this host the home of the files of a project that does not start, unless it
+	 * has one elsewhere. The files of the backup replace those of the cluster only if the
+	 * project has them in its folder.
+	 */
+	void adopt(SavedProject saved, Consumer<String> warn) {
+		if (!this.catalog.otherHomes(here(saved)).isEmpty() || (!moveHere(saved) && saved.layout().hasFilesOnHost())) {
+			return;
+		}
+		StoredProject stored = findStored(saved);
+		if (stored != null && !saved.layout().hasFilesOnHost()) {
+			reportChanges(saved, stored, "It keeps them. Those of the backup are in its manifest.json.", warn);
+		}
+		else if (!this.store.put(here(saved), saved.layout(), merge(saved, stored, warn),
+				RequestContext.ofNode().caller())) {
+			warn.accept("The compose files can be lost when all nodes stop, so keep the backup. " + this.self + " "
+					+ this.store.failure());
+		}
+	}
+
+	private static void reportChanges(SavedProject saved, StoredProject stored, String result, Consumer<String> warn) {
+		List<String> changed = changed(saved, stored);
+		if (!changed.isEmpty()) {
+			warn.accept("The last applied files of the project differ from the backup in " + String.join(", ", changed)
+					+ ". " + result);
+		}
 	}
 
 	private static EngineException refusal(String reason) {
 		return new EngineException(ErrorCode.CONFLICT, null, "Nothing was restored, because " + reason);
 	}
 
-	/**
-	 * Makes this host the home of a restored project's files, unless the project still
-	 * has a home elsewhere. The files of the backup replace those of the cluster if the
-	 * restore starts the project, or if the project has them in its folder.
-	 */
-	void adopt(SavedProject saved, boolean starts, Consumer<String> warn) {
-		ProjectId project = here(saved);
-		Set<String> others = this.catalog.otherHomes(project);
-		StoredProject stored = this.catalog.find(project, others);
-		boolean moves = stored != null && !stored.project().equals(project);
-		if (!starts && (!others.isEmpty() || (!moves && saved.layout().hasFilesOnHost()))) {
-			return;
-		}
-		boolean prefersSaved = starts || stored == null || saved.layout().hasFilesOnHost();
-		List<String> changed = changed(saved, stored);
-		if (!changed.isEmpty()) {
-			warn.accept("The last applied files of the project differ from the backup in " + String.join(", ", changed)
-					+ (prefersSaved
-							? ". It gets those of the backup, and keeps the others as *" + ProjectFiles.REPLACED + "."
-							: ". It keeps them. Those of the backup are in its manifest.json."));
-		}
-		if (stored != null && moves) {
-			this.catalog.moveHere(stored.project());
-		}
-		if (prefersSaved
-				&& !this.store.put(project, saved.layout(), merge(saved, stored), RequestContext.ofNode().caller())) {
-			warn.accept("The compose files can be lost when all nodes stop, so keep the backup. " + this.self + " "
-					+ this.store.failure());
-		}
-	}
-
 	/** Returns the saved files, and beside them those of the cluster that differ. */
-	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored) {
+	private static Map<String, String> merge(SavedProject saved, @Nullable StoredProject stored,
+			Consumer<String> warn) {
 		Map<String, String> files = new LinkedHashMap<>(saved.files());
 		if (stored != null) {
+			reportChanges(saved, stored,
+					"It gets those of the backup, and keeps the others as *" + ProjectFiles.REPLACED + ".", warn);
 			changed(saved, stored)
 				.forEach((name) -> files.put(name.endsWith(ProjectFiles.REPLACED) ? name : name + ProjectFiles.REPLACED,
 						stored.files().get(name)));
@@ -133,25 +195,6 @@ final class ProjectBackups {
 					.map(Map.Entry::getKey)
 					.sorted()
 					.toList();
-	}
-
-	/**
-	 * Runs {@code compose up} for an adopted project, and waits until its services run.
-	 * @param images the images of the services in this run, whatever the files say
-	 * @param warn gets the warnings of the check, such as of a variable without a value
-	 * @throws EngineException if they do not
-	 */
-	void start(SavedProject saved, Map<String, String> images, RequestContext context, Consumer<String> warn) {
-		this.starter.start(here(saved), images, context, warn);
-	}
-
-	/**
-	 * Starts only some services of an adopted project, and lets the caller work on their
-	 * containers. After a failure, the project has no containers.
-	 */
-	void startOnly(SavedProject saved, Set<String> services, Map<String, String> images, RequestContext context,
-			Consumer<List<ContainerSummary>> work) {
-		this.starter.startOnly(here(saved), services, images, context, work);
 	}
 
 	/** Lets compose read a saved project, with placeholders for some secrets. */

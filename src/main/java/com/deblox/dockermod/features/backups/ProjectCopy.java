@@ -80,7 +80,7 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		this.services = services;
 		this.name = Objects.requireNonNull(choice.copy());
 		this.layout = services.projectBackups().layoutOfCopy(this.name, FILE);
-		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors");
+		this.manifest = ((ObjectNode) saved).deepCopy().retain("format", "kind", "errors", ImageFiles.FIELD);
 	}
 
 	/** Plans the copy, and changes nothing. */

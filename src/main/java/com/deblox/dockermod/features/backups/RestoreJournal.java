@@ -22,8 +22,9 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a restore is going to write. Its JSON is the label {@link Labels#RESTORE} of a
- * helper, which other versions read. The restore counts once that helper is removed.
+ * What a restore without a start is going to write. Its JSON is the label
+ * {@link Labels#RESTORE} of a helper, which other versions read. The restore counts once
+ * that helper is removed.
  *
  * @param request the label {@link RequestId#LABEL} of its volumes and placeholders
  * @param folders their paths. The helper that fills them has the list of the files
@@ -85,6 +86,7 @@ record RestoreJournal(ProjectChange change, String request, List<String> volumes
 		return object.label(RequestId.LABEL).equals(this.request);
 	}
 
+	/** Older versions have created containers that kept the anonymous volumes. */
 	private boolean isPlaceholder(ContainerSummary row) {
 		return isOwn(row) && row.imageId().isEmpty();
 	}

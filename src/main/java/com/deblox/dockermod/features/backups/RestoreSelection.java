@@ -1,8 +1,12 @@
 package com.deblox.dockermod.features.backups;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.server.web.BadRequests;
@@ -16,9 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param starts whether it starts the compose project, which needs the folders
  * @param copy the name under which it starts the project, or {@code null} for its own
  * @param skipped the services that a copy lacks
+ * @param replaces whether the project's containers are replaced, and its data is set
+ * aside
+ * @param services the services whose data is replaced, or none for all
+ * @param loads the commands that load the dumps in place of the labels, by service
+ * @param unpacked the volume that has the backup in place of an upload, or {@code null}
  */
 record RestoreSelection(boolean folders, List<String> leave, boolean starts, @Nullable String copy,
-		List<String> skipped) {
+		List<String> skipped, boolean replaces, List<String> services, Map<String, String> loads, boolean dryRun,
+		@Nullable String unpacked) {
 
 	RestoreSelection {
 		if (copy != null ? !ProjectId.isName(copy) : !skipped.isEmpty()) {
@@ -27,9 +37,60 @@ record RestoreSelection(boolean folders, List<String> leave, boolean starts, @Nu
 						: "The name of the copy is \"" + BadRequests.shown(copy)
 								+ "\": use lower-case letters, digits, '-' and '_'");
 		}
-		starts = starts || copy != null;
+		checkReplacement(replaces, copy, services);
+		starts = starts || replaces || copy != null;
+		if (!starts && !loads.isEmpty()) {
+			throw BadRequests
+				.badRequest("Only a restore that starts the project loads a dump: add --start, or leave out --load");
+		}
 		folders = folders || starts;
 		leave = leave.stream().map(UnixPaths::clean).toList();
+	}
+
+	RestoreSelection(boolean folders, List<String> leave, boolean starts, @Nullable String copy, List<String> skipped) {
+		this(folders, leave, starts, copy, skipped, false, List.of(), Map.of(), false, null);
+	}
+
+	private static void checkReplacement(boolean replaces, @Nullable String copy, List<String> services) {
+		if (replaces ? (copy != null) : !services.isEmpty()) {
+			throw BadRequests.badRequest(replaces ? "A copy replaces nothing: use either --as or --replace"
+					: "--service chooses the data to replace: add --replace");
+		}
+	}
+
+	/** Reads what {@link #addTo} has written. */
+	static RestoreSelection of(EngineRequest request) {
+		DockerPath path = request.path();
+		return new RestoreSelection(request.flag("folders"), path.values("leave"), request.flag("start"),
+				path.parameter("as"), path.values("skip"), request.flag("replace"), path.values("service"),
+				parseLoads(path.values("load")), request.flag("dryRun"), path.parameter(UnpackedBackups.VOLUME));
+	}
+
+	static Map<String, String> parseLoads(List<String> values) {
+		Map<String, String> loads = new TreeMap<>();
+		for (String value : values) {
+			String[] parts = value.split("=", 2);
+			if (parts.length < 2 || parts[1].isBlank() || loads.put(parts[0], parts[1].strip()) != null) {
+				throw BadRequests.badRequest("--load needs one command for a service: write SERVICE=COMMAND");
+			}
+		}
+		return loads;
+	}
+
+	/** Whether the restore replaces existing data that some services mount. */
+	boolean replacesDataOf(List<String> users) {
+		return this.replaces && (this.services.isEmpty() || users.stream().anyMatch(this.services::contains));
+	}
+
+	/** Returns what is left to choose once the archive is that of the copy. */
+	RestoreSelection ofCopy() {
+		return new RestoreSelection(true, List.of(), true, null, List.of(), false, List.of(), this.loads, this.dryRun,
+				null);
+	}
+
+	RestoreSelection from(String volume) {
+		return new RestoreSelection(this.folders, this.leave, this.starts, this.copy, this.skipped, this.replaces,
+				this.services, this.loads, this.dryRun, volume);
 	}
 
 	DockerPath addTo(DockerPath path) {
@@ -40,7 +101,41 @@ record RestoreSelection(boolean folders, List<String> leave, boolean starts, @Nu
 		for (String service : this.skipped) {
 			result = result.with("skip", service);
 		}
-		return result.with("as", this.copy);
+		for (String service : this.services) {
+			result = result.with("service", service);
+		}
+		for (Map.Entry<String, String> load : this.loads.entrySet()) {
+			result = result.with("load", load.getKey() + "=" + load.getValue());
+		}
+		return result.with("as", this.copy)
+			.with("replace", this.replaces ? true : null)
+			.with("dryRun", this.dryRun ? true : null)
+			.with(UnpackedBackups.VOLUME, this.unpacked);
+	}
+
+	/** Returns the words for the audit. */
+	String describe() {
+		return (this.starts ? " start=true" : "") + ((this.copy != null) ? " as=" + this.copy : "")
+				+ (this.replaces ? " replace=true" : "") + ((this.unpacked != null) ? " undo=" + this.unpacked : "")
+				+ (this.loads.isEmpty() ? "" : " load=" + String.join(",", this.loads.keySet()));
+	}
+
+	/** The parameters of a client. */
+	@SuppressWarnings("ArrayRecordComponent")
+	record Query(@Nullable Boolean folders, @Nullable Boolean start, @Nullable List<String> leave, @Nullable String as,
+			@Nullable List<String> skip, @Nullable Boolean replace, @Nullable List<String> service,
+			String @Nullable [] load, @Nullable Boolean dryRun, @Nullable String undo) {
+
+		RestoreSelection toSelection() {
+			return new RestoreSelection(Boolean.TRUE.equals(this.folders),
+					Objects.requireNonNullElse(this.leave, List.of()), Boolean.TRUE.equals(this.start), this.as,
+					Objects.requireNonNullElse(this.skip, List.of()),
+					Boolean.TRUE.equals(this.replace) || this.undo != null,
+					Objects.requireNonNullElse(this.service, List.of()),
+					parseLoads((this.load != null) ? List.of(this.load) : List.of()), Boolean.TRUE.equals(this.dryRun),
+					this.undo);
+		}
+
 	}
 
 }

@@ -21,6 +21,11 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Restores(Cluster cluster, RoleRights rights) {
 
+	static final DockerPath PATH = DockerPath.of("host", "restore");
+
+	/** The parameter that lets a node pass a restore on to the project's home. */
+	static final String ANY_NODE = "anyNode";
+
 	/**
 	 * Creates the volumes of a backup.
 	 * @param node their node, or {@code null} for this one
@@ -33,15 +38,27 @@ public record Restores(Cluster cluster, RoleRights rights) {
 			this.cluster.node(target.value())
 				.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
 		}
+		if (choice.dryRun() || !choice.loads().isEmpty()) {
+			this.cluster.node(target.value()).require(Capability.RESTORE_DEPLOYS, "would ignore --dry-run and --load");
+		}
+		if (choice.replaces()) {
+			// any node can have to roll it back
+			this.cluster.nodes()
+				.stream()
+				.filter((one) -> !one.isLost())
+				.forEach((one) -> one.require(Capability.RESTORE_DEPLOYS, "cannot replace the data of a project"));
+		}
+		return send(this.cluster, target,
+				choice.addTo(PATH).with(ANY_NODE, (node == null && choice.starts()) ? true : null), tar, context);
+	}
+
+	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar, RequestContext context) {
 		return JsonMapper.shared()
-			.readTree(
-					Moves
-						.execute(this.cluster, target,
-								EngineRequest
-									.of("POST", choice.addTo(DockerPath.of("host", "restore")), context,
-											Deadline.untilCallerLeaves())
-									.withStreaming(StreamOptions.of(tar)))
-						.takeBody());
+			.readTree(Moves
+				.execute(cluster, target,
+						EngineRequest.of("POST", path, context, Deadline.untilCallerLeaves())
+							.withStreaming(StreamOptions.of(tar)))
+				.takeBody());
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
+import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.ImageDetails;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.formats.DockerFormat;
@@ -36,6 +37,18 @@ record SavedContainer(String name, String service, String number, boolean runnin
 	/** Whether it ran an image. Digests count too, as ids differ between image stores. */
 	boolean hadImage(ImageDetails other) {
 		return other.id().equals(this.imageId) || other.digests().anyMatch(this.digests::contains);
+	}
+
+	boolean hasPlaceOf(ContainerView other) {
+		return other.label(Labels.SERVICE).equals(this.service) && other.label(Labels.NUMBER).equals(this.number);
+	}
+
+	/**
+	 * Returns only its place and its volumes, for a project that does not have it now.
+	 */
+	SavedContainer absent() {
+		return new SavedContainer(this.name, this.service, this.number, false, "", "", List.of(),
+				this.anonymousVolumes);
 	}
 
 }

@@ -10,6 +10,10 @@
  * keeps each service with its data. {@code ProjectCopy} turns a backup into that of
  * another project, and {@code BackupRecords} remembers how each backup has ended.
  * <p>
+ * A restore that starts a project is a deploy: {@code RestoreDeploy} asks for its plan,
+ * {@code RestorePlan} divides the data among the hosts, and {@code HostSwap} writes it
+ * under the deploy's journal.
+ * <p>
  * The archive with its {@code manifest.json} and the labels
  * {@code dockermod.helper.stopped} and {@code dockermod.helper.restore} are stored
  * formats, which every later version must read.
@@ -19,7 +23,7 @@
 				"membership", "observability", "rest", "security", "web", "bytes", "client", "docker", "engine",
 				"formats", "labels", "linux", "storage", "tasks", "deploys", "deploys :: extensions", "helpers",
 				"projectfiles", "recreation", "holds", "snapshots", "secrets", "compose", "replication", "settings",
-				"problems" })
+				"problems", "updates", "rights" })
 @NullMarked
 package com.deblox.dockermod.features.backups;
 

@@ -27,7 +27,7 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
  */
 record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, JournalEntries entries,
 		DeployedFiles files, DeployPulls pulls, DeployPlanner planner, Rollouts rollouts, WholeDeploys whole,
-		DeployEndings endings) {
+		DeployEndings endings, ServicePlacement placement) {
 
 	/** Returns once the files are saved. The rest goes on without the client. */
 	RunOutput start(DeployCall call) throws IOException, InterruptedException {
@@ -66,6 +66,7 @@ record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, 
 			boolean hasPulled = this.pulls.pull(run);
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
+			this.placement.createVolumes(plan, run.context());
 			if (plan.startsWholeProject()) {
 				journal.recordWholeStart(plan);
 			}

@@ -41,9 +41,9 @@ import org.springframework.context.annotation.Import;
 		ProjectHooks.class, LocalProjects.class, DraftChecker.class, DeployRequests.class, DeployImages.class,
 		DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class,
 		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
-		DeployDispatch.class, DeploySequence.class, DeploySettlement.class, DeployedFiles.class, DeployRecovery.class,
-		LastDeploys.class, FailedDeploys.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class,
-		NetworkChanges.class, ComposeFilter.Services.class })
+		DeployDispatch.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
+		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, FailedDeploys.class, UnspreadServices.class,
+		DeployPulls.class, DeployAdmission.class, NetworkChanges.class, ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -69,14 +70,12 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 		this.places.checkAlone(project, context.caller(), Set.of());
 		RunOutput removal = this.runs.start(project, context,
 				this.holds.take(project, ProjectChange.Kind.REMOVAL, null, context), (progress) -> () -> {
-					this.compose.call(new ComposeProgram.Command(
-							List.of("--project-name=" + project.name(), "down", "--remove-orphans"), Map.of(), ""),
-							context.caller(), UnaryOperator.identity(), progress::print);
-					this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
-					this.files.unmount(project);
+					remove(project, context, progress);
 					// no rollback may bring back the containers of a host that returns
-					// later
+					// later, but a restore still owes the former data
 					this.history.unfinished(project)
+						.stream()
+						.filter((left) -> Objects.requireNonNull(left.journal()).data() == null)
 						.forEach((left) -> this.history
 							.put((left.state() == Deploy.State.DONE) ? left.with(null) : left.forgotten()));
 				});
@@ -103,6 +102,18 @@ record LocalProjects(DraftChecker checks, ComposeRuns runs, ComposeCalls compose
 					+ project.name() + ". If the node has restarted during a run, apply the files again");
 		}
 		return last;
+	}
+
+	/**
+	 * Removes the containers, the networks and the mounted files, under the caller's
+	 * hold.
+	 */
+	void remove(ProjectId project, RequestContext context, RunOutput progress) {
+		this.compose
+			.call(new ComposeProgram.Command(List.of("--project-name=" + project.name(), "down", "--remove-orphans"),
+					Map.of(), ""), context.caller(), UnaryOperator.identity(), progress::print);
+		this.volumes.remove(project, this.files.mounted(project), context).forEach(progress::print);
+		this.files.unmount(project);
 	}
 
 	/**

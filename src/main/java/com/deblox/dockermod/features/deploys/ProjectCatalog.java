@@ -8,12 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.ErrorCode;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
+import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.projectfiles.OpenedProject;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
@@ -64,12 +67,54 @@ public final class ProjectCatalog {
 	public @Nullable SavedProject filesOf(String name, String owner) {
 		ProjectId project = new ProjectId(name, owner, this.places.homeOfPart(name, this.self));
 		if (!owner.isEmpty()) {
-			return saved(find(project, Set.of()));
+			StoredProject stored = find(project, Set.of());
+			return (stored != null) ? asDeployed(saved(stored), stored.project()) : null;
 		}
 		this.projects.followFailover(project, RequestContext.ofNode());
 		SavedProject onHost = project.node().equals(this.self.value()) ? readFolder(project, RequestContext.ofNode())
 				: null;
-		return (onHost != null) ? onHost : saved(this.store.find(project));
+		return asDeployed((onHost != null) ? onHost : saved(this.store.find(project)), project);
+	}
+
+	/**
+	 * Takes back the edits that no deploy has brought to the containers, if those are
+	 * still of the last one. A mounted file of the host counts as it is, because they see
+	 * it so.
+	 */
+	private @Nullable SavedProject asDeployed(@Nullable SavedProject now, ProjectId project) {
+		Deploy last = this.history.of(project).stream().findFirst().orElse(null);
+		if (now == null || last == null || !last.layout().folder().equals(now.layout().folder())
+				|| last.layout().hasFilesOnHost() != now.layout().hasFilesOnHost()) {
+			return now;
+		}
+		List<ContainerSummary> rows = containersOf(project);
+		if (rows.isEmpty() || !rows.stream()
+			.allMatch((row) -> Stream.ofNullable(last.described().services().get(row.label(Labels.SERVICE)))
+				.anyMatch((had) -> had.hash().equals(row.label(Labels.CONFIG_HASH))))) {
+			return now;
+		}
+		Map<String, String> texts = new TreeMap<>(last.files());
+		if (now.layout().hasFilesOnHost()) {
+			last.versions()
+				.values()
+				.stream()
+				.flatMap((mounted) -> mounted.keySet().stream())
+				.filter((name) -> !name.equals(".env") && !last.layout().composeFiles().contains(name))
+				.forEach((name) -> texts.compute(name, (same, deployed) -> now.files().get(name)));
+			// the history lacks the files to which a service can write
+			List<String> sources = rows.stream().flatMap(ContainerSummary::mounts).map(MountPoint::source).toList();
+			now.files().forEach((name, text) -> {
+				if (sources.contains(now.pathOf(name))) {
+					texts.putIfAbsent(name, text);
+				}
+			});
+		}
+		return new SavedProject(now.name(), now.owner(), last.layout(), texts);
+	}
+
+	/** Returns the homes of an owner's project with containers, volumes or networks. */
+	public List<String> homesOf(String name, String owner) {
+		return this.places.homes(name, ProjectStarts.asOwner(owner, RequestContext.ofNode()).caller());
 	}
 
 	/** Returns the cluster's copy of the files at a home, which can be gone. */
@@ -141,12 +186,8 @@ public final class ProjectCatalog {
 
 	/** Asks the daemons for the containers of a project. */
 	public List<ContainerSummary> containersOf(ProjectId project) {
-		return ProjectContainers.rowsOf(this.containers.list(project, RequestContext.ofNode()));
-	}
-
-	/** Returns the hosts that have containers of any project with a name, sorted. */
-	public List<String> hostsOf(String name) {
-		return this.places.hosts(name, RequestContext.ofNode().caller());
+		return ProjectContainers
+			.rowsOf(this.containers.list(project, ProjectStarts.asOwner(project.owner(), RequestContext.ofNode())));
 	}
 
 	/** Returns the other homes at which a project's name has containers or volumes. */

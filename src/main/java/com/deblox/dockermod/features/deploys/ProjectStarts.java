@@ -1,76 +1,50 @@
 package com.deblox.dockermod.features.deploys;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.Caller;
 import com.deblox.dockermod.base.engine.EngineException;
-import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.core.routing.PlaceClaims;
-import com.deblox.dockermod.features.compose.ComposeCalls;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
-import com.deblox.dockermod.features.deploys.files.DeployedFiles;
-import com.deblox.dockermod.features.deploys.plan.DeployRun;
+import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
-import com.deblox.dockermod.features.deploys.request.DeployRequests;
-import com.deblox.dockermod.features.deploys.rollout.DeployPulls;
-import com.deblox.dockermod.features.deploys.rollout.Rollouts;
 import com.deblox.dockermod.features.deploys.runs.ComposeRuns;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
-import com.deblox.dockermod.features.projectfiles.OpenedProject;
-import com.deblox.dockermod.features.projectfiles.ProjectDraft;
+import com.deblox.dockermod.features.projectfiles.Findings;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.features.secrets.Secret;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Lets another feature start a project of this host from the files that it has now. It
+ * Lets a restore deploy a saved project on this host, with the rights of its owner. It
  * checks no role, so only administrators may reach it.
  */
 public final class ProjectStarts {
-
-	private final LocalProjects projects;
-
-	private final DeployRequests requests;
 
 	private final DraftChecker checker;
 
 	private final DeployChecks checks;
 
-	private final DeploySequence sequence;
+	private final RestoreSequence sequence;
 
-	private final DeployedFiles files;
-
-	private final DeployPulls pulls;
-
-	private final Rollouts rollouts;
-
-	private final PlaceClaims claims;
-
-	ProjectStarts(LocalProjects projects, DeployRequests requests, DraftChecker checker, DeployChecks checks,
-			DeploySequence sequence, DeployedFiles files, DeployPulls pulls, Rollouts rollouts, PlaceClaims claims) {
-		this.projects = projects;
-		this.requests = requests;
+	ProjectStarts(DraftChecker checker, DeployChecks checks, RestoreSequence sequence) {
 		this.checker = checker;
 		this.checks = checks;
 		this.sequence = sequence;
-		this.files = files;
-		this.pulls = pulls;
-		this.rollouts = rollouts;
-		this.claims = claims;
-	}
-
-	/** Refuses if this host has no compose. */
-	public void checkInstalled() {
-		this.projects.checkInstalled();
 	}
 
 	/** Lets compose read some files, with placeholders for some secrets. */
@@ -80,63 +54,88 @@ public final class ProjectStarts {
 			.unchecked(() -> this.checker.parse(project, saved.layout(), saved.files(), secrets, context));
 	}
 
+	/** Runs the checks of the deploy, and changes nothing. */
+	public Preview preview(ProjectId project, SavedProject saved, RequestContext context) {
+		RunOutput unread = new RunOutput(() -> {
+		});
+		DeployPlan plan = ComposeRuns
+			.unchecked(() -> this.checks.admit(callOf(project, saved, Map.of(), context), unread))
+			.plan();
+		plan.goal().waiting().lost().stream().findFirst().ifPresent((replica) -> {
+			throw new DeployFailure("Nothing was restored, because the host of " + replica.name()
+					+ " is unavailable: bring it back, or give it up with 'dockermod unregister'");
+		});
+		if (!plan.rows().isEmpty() && (plan.goal().changesNetwork() || !plan.findings().objections().isEmpty())) {
+			throw new DeployFailure("Nothing was restored. "
+					+ (plan.goal().changesNetwork()
+							? "The backup has other settings for a network, so no rollback would be possible."
+							: String.join(" ", plan.findings().objections()))
+					+ " To restore it all the same, first run 'dockermod projects remove " + project.name()
+					+ "', which keeps the data");
+		}
+		Map<String, String> actions = new TreeMap<>();
+		plan.steps().forEach((step) -> actions.put(step.service(), step.action().name().toLowerCase(Locale.ROOT)));
+		return new Preview(plan.model(), plan.rows(), actions, plan.findings());
+	}
+
 	/**
-	 * Deploys a project, and waits until its services run.
-	 * @param images the images of the services in this run, whatever the files say
-	 * @param warn gets the warnings of the check, such as of a variable without a value
-	 * @throws EngineException if they do not
+	 * Deploys a project with its data, and waits for the end.
+	 * @param images the image of each service
 	 */
-	public void start(ProjectId project, Map<String, String> images, RequestContext context, Consumer<String> warn) {
-		DeployCall call = new DeployCall(project, new DeployCall.Given(read(project, images, context)), null, null,
-				context);
-		ComposeRuns.unchecked(() -> {
-			this.checks.preview(call).warnings().forEach(warn);
-			RunOutput output = this.sequence.start(call);
-			output.await(ComposeRuns.LONGEST_WAIT);
-			return output;
+	public Outcome restore(ProjectId project, SavedProject saved, Map<String, String> images, DeployData data,
+			RequestContext context) {
+		AtomicBoolean keepsData = new AtomicBoolean();
+		return ComposeRuns.unchecked(() -> {
+			RunOutput output = this.sequence.start(callOf(project, saved, images, context), data, keepsData);
+			String error = null;
+			try {
+				output.await(ComposeRuns.LONGEST_WAIT);
+			}
+			catch (DaemonError | EngineException ex) {
+				error = String.valueOf(ex.getMessage());
+			}
+			return new Outcome(keepsData.get(), error, output.tail().lines().toList());
 		});
 	}
 
 	/**
-	 * Starts only some services of a project without containers, and lets the caller work
-	 * on theirs. After a failure, the project has none again.
+	 * Returns the tag under which the history keeps a built image, and later removes it.
 	 */
-	public void startOnly(ProjectId project, Set<String> services, Map<String, String> images, RequestContext context,
-			Consumer<List<ContainerSummary>> work) {
-		RunOutput progress = new RunOutput(() -> {
-		});
-		progress.concealWith(this.checks.concealer(project));
-		DeployRun run = ComposeRuns
-			.unchecked(() -> this.checks.prepare(project, read(project, images, context), context, progress));
-		// as in a deploy, or a setting that places projects by load would choose another
-		// home
-		this.claims.claim(PlaceClaims.Kind.PROJECT, project.name(), new NodeName(project.node()), context);
-		try {
-			this.claims.extend(PlaceClaims.Kind.PROJECT, project.name(), ComposeCalls.LIMIT);
-			startOnly(run, services, work);
-		}
-		finally {
-			this.claims.release(PlaceClaims.Kind.PROJECT, project.name());
-		}
+	public static String keptTag(String id) {
+		return DeployImages.keptTag(id);
 	}
 
-	private void startOnly(DeployRun run, Set<String> services, Consumer<List<ContainerSummary>> work) {
-		Set<String> unknown = new TreeSet<>(services);
-		unknown.removeAll(run.model().services().keySet());
-		if (!unknown.isEmpty()) {
-			throw new DeployFailure("The compose files do not start the service " + String.join(", ", unknown));
-		}
-		if (!run.plan().findings().objections().isEmpty()) {
-			throw new DeployFailure(String.join(" ", run.plan().findings().objections()));
-		}
-		this.files.save(run.plan(), run.context(), run.progress()::print);
-		this.pulls.pull(run);
-		this.rollouts.partialStart(run).run(services, work);
+	private static DeployCall callOf(ProjectId project, SavedProject saved, Map<String, String> images,
+			RequestContext context) {
+		return new DeployCall(project, new DeployCall.Given(DeployRequest.restore(saved, images)), null, null,
+				asOwner(project.owner(), context));
 	}
 
-	private DeployRequest read(ProjectId project, Map<String, String> images, RequestContext context) {
-		OpenedProject opened = this.projects.open(project, List.of(), context);
-		return this.requests.apply(project, ProjectDraft.unchanged(opened), images, context);
+	/**
+	 * The files of a user must not run with the rights of the administrator who restores
+	 * them.
+	 */
+	public static RequestContext asOwner(String owner, RequestContext context) {
+		return owner.isEmpty() ? context : new RequestContext(Caller.ofOwner(owner).creatingFor(owner), context.id());
+	}
+
+	/**
+	 * What the deploy would do.
+	 *
+	 * @param containers those that the project has now
+	 * @param actions what happens to each service
+	 */
+	public record Preview(ComposeModel model, List<ContainerSummary> containers, Map<String, String> actions,
+			Findings findings) {
+	}
+
+	/**
+	 * How the deploy has ended.
+	 *
+	 * @param hasData whether the restored data stays, also after an error
+	 * @param output its last lines
+	 */
+	public record Outcome(boolean hasData, @Nullable String error, List<String> output) {
 	}
 
 }

@@ -115,7 +115,7 @@ public final class HelperCommand extends ProducedStream {
 		arguments.forEach(words::add);
 		this.host = host;
 		this.title = title;
-		this.writesFolders = List.of("receive", "unpack", "fill").contains(arguments.getFirst());
+		this.writesFolders = List.of("receive", "unpack", "fill", "deliver").contains(arguments.getFirst());
 		this.id = host.client().post(DockerPath.of("containers", container, "exec"), spec).path("Id").asString("");
 		this.response = host.stream(DockerPath.of("exec", this.id, "start"), JsonNodeFactory.instance.objectNode(),
 				StreamOptions.upgradeTo("tcp"));

@@ -75,7 +75,7 @@ public record HostVolumes(DataHost host, String work) {
 		return volume + NEW + this.work;
 	}
 
-	String oldName(String volume) {
+	public String oldName(String volume) {
 		return volume + OLD + this.work;
 	}
 
@@ -188,13 +188,18 @@ public record HostVolumes(DataHost host, String work) {
 		// Prefer the owner in the project's name, because anonymous volumes have none.
 		String owner = project.endsWith("/" + subject) ? project.split("/", 2)[0]
 				: volumes.stream().map(DataHost::owner).max(Comparator.naturalOrder()).orElse("");
-		names.forEach((name) -> create(oldName(name), Labels.MOVED, subject, Map.of(Labels.MOVED_OWNER, owner)));
+		names.forEach((name) -> createOld(name, subject, owner));
 		try (HelperContainer helper = openFolders(volumes.getFirst())) {
 			helper
 				.open(names.stream().flatMap((name) -> Stream.of(folder(name), folder(oldName(name)))).toList(),
 						"retire")
 				.text();
 		}
+	}
+
+	/** Creates the volume with an {@link #oldName}, unless this work has done so. */
+	public VolumeDetails createOld(String name, String subject, String owner) {
+		return create(oldName(name), Labels.MOVED, subject, Map.of(Labels.MOVED_OWNER, owner));
 	}
 
 	/** Returns the names of the old volumes that {@link #retire} has created. */

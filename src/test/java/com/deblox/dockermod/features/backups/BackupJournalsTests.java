@@ -50,7 +50,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -260,17 +259,10 @@ class BackupJournalsTests {
 					new EngineClient(this::call, call.getArgument(0), (time) -> {
 					}), () -> {
 					}));
-			BackupImages images = mock(BackupImages.class, (call) -> "db");
-			ProjectBackups projects = mock();
-			willAnswer((call) -> {
-				assertHeld("restore");
-				this.node.holds.take(ProjectChange.of(DEPLOY.kind(), call.getArgument(2), DEPLOY.scopes())).close();
-				return null;
-			}).given(projects).start(any(), any(), any(), any());
 			ToolContainers tools = new ToolContainers(() -> this.services.self());
-			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), mock(), projects, images,
+			return new BackupFilter.Services(hosts, mock(), mock(), tools, mock(), mock(), mock(), mock(),
 					this.node.holds, this.node.scopes, new BackupJournals(hosts, tools, this.node.scopes), mock(),
-					mock(), new BackupProperties(null, Duration.ofHours(1)), mock());
+					mock(), new BackupProperties(null, Duration.ofHours(1)), mock(), mock(), mock());
 		}
 
 		private synchronized EngineResponse call(EngineRequest request) {
@@ -316,12 +308,12 @@ class BackupJournalsTests {
 						new ByteArrayInputStream(manifest))::readAllBytes)
 				.get());
 			JsonNode result = new HostRestore(this.services).run(tar,
-					new RestoreSelection(true, List.of(), true, null, List.of()), RequestContext.ofNode());
-			assertThat(this.hasFailed || result.path("started").asBoolean()).as(result.toString()).isTrue();
+					new RestoreSelection(true, List.of(), false, null, List.of()), false, RequestContext.ofNode());
+			assertThat(this.hasFailed || result.path("complete").asBoolean()).as(result.toString()).isTrue();
 		}
 
 		void crashRestoreAtItsEnd() {
-			this.fails = (request) -> this.daemon.containers.containsKey("shop-db-1");
+			this.fails = (request) -> this.daemon.data.containsKey("own");
 			assertThat(attempt(this::restore)).isFalse();
 			repair();
 			assertHeld("restore");

@@ -47,7 +47,7 @@ class BackupsApiTests extends AuditedApi {
 
 	@Test
 	void backupStreamsTheArchive() {
-		given(this.backups.backup(any(), eq(BackupMode.LIVE), any(), eq(false), any(), any()))
+		given(this.backups.backup(any(), eq(BackupMode.LIVE), any(), eq(false), eq(true), any(), any()))
 			.willReturn(archive(new ByteArrayInputStream("a tar".getBytes(StandardCharsets.UTF_8))));
 		HttpResponse<String> response = postAsForm("/cluster/backups?live=true", SHOP);
 		assertThat(response.body()).isEqualTo("a tar");
@@ -59,7 +59,7 @@ class BackupsApiTests extends AuditedApi {
 	void backupWhenTheSourceFailsBreaksOff() throws IOException {
 		InputStream failing = InputStream.nullInputStream();
 		failing.close();
-		given(this.backups.backup(any(), eq(BackupMode.IDLE), any(), eq(false), any(), any()))
+		given(this.backups.backup(any(), eq(BackupMode.IDLE), any(), eq(false), eq(true), any(), any()))
 			.willReturn(archive(failing));
 		assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> post("/cluster/backups", SHOP));
 	}

@@ -14,6 +14,7 @@ import com.deblox.dockermod.core.index.ResourceEntry;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Assignments;
 import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
@@ -57,8 +58,7 @@ class DataChecksTests {
 
 	private final ProjectBackups projects = mock();
 
-	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources, this.placement, mock(),
-			this.projects, mock());
+	private final RestoreCheck check = new RestoreCheck(this.hosts, this.resources, this.placement, mock());
 
 	@BeforeEach
 	void servicesStartOnThisHost() {
@@ -126,14 +126,13 @@ class DataChecksTests {
 	}
 
 	private void startKeeping(String service, String path, String type) {
-		services("'web': {MOUNT}, 'db': {MOUNT}, 'dumper': {MOUNT, 'depends_on': {'db': {}}}".replace("MOUNT",
-				"'volumes': [{'target': '/d'}]"));
+		ComposeModel model = new ComposeModel("p", "/srv/p",
+				json("{'services': {'web': {MOUNT}, 'db': {MOUNT}, 'dumper': {MOUNT, 'depends_on': {'db': {}}}}}"
+					.replace("MOUNT", "'volumes': [{'target': '/d'}]")));
 		hostHas(path, type);
-		ObjectNode manifest = json("""
-				{'containers': [{'name': 'p-dumper-1', 'service': 'dumper'}], 'dumps': [{'container': 'p-dumper-1'}],
-				'mounts': [{'service': '%s', 'type': 'bind', 'source': '%s', 'path': '/d'}]}""".formatted(service,
-				path));
-		this.check.checkStart(manifest, FILES, List.of(), List.of(), DumpRestore.of(manifest), RequestContext.ofNode());
+		Dump dump = DumpRestore.of(json("{'dumps': [{'container': 'p-dumper-1'}]}")).getFirst();
+		this.check.checkKept(path, new SavedMount("", "", service, "/d", path, ""), SELF, model,
+				Map.of(dump, "dumper"));
 	}
 
 	/** Returns the errors of a backup that has the project's folder, and only web. */

@@ -187,8 +187,10 @@ class DumpLabTests extends LabTests {
 		dockermod(0, "deploy", "--pull", "never", "--project-directory", this.folder.resolve("books").toString());
 		done(lab.docker("node1", "compose", "-p", "books", "down", "--volumes"));
 		Files.writeString(compose, saved);
-		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1",
-				"differ from the backup in compose.yaml", ".before-restore");
+		assertThat(dockermod(1, "restore", tar(), "node1", "--start").err()).contains("is not restored", "exit code 1");
+		assertThat(dockermod(0, "restore", tar(), "node1", "--start", "--load", "db=gunzip >/data/rows").err())
+			.contains("differ from the backup in compose.yaml", ".before-restore");
+		assertThat(sh("books-db-1", "cat /data/rows")).isEqualTo("damaged");
 	}
 
 	@Test

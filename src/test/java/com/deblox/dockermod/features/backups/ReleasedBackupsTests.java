@@ -70,6 +70,7 @@ class ReleasedBackupsTests {
 	@Test
 	void journalOfARestoreKeepsItsFormat() throws IOException {
 		Released.assertRecord("restore-journal", RestoreJournal.class);
+		Released.assertRecord("restore-swap", DataSwap.class);
 	}
 
 	@Test

@@ -70,11 +70,11 @@ class RestoreHostsLabTests extends LabTests {
 		dockermod(0, "backup", "wiki", "--live", "-o", tar());
 		sh("web", "touch /uploads/new /photos/new");
 		remove("wiki_data");
-		assertThat(dockermod(1, "restore", tar(), "--start", "--leave", "wiki_uploads").err())
-			.contains("still has volumes on node3");
+		assertThat(dockermod(1, "restore", tar(), "node1", "--start", "--leave", "wiki_uploads").err())
+			.contains("volumes or networks on node3");
 		assertThat(dockermod(1, "restore", tar(), "--leave", "wiki_uploads").err())
 			.contains("wiki_uploads is on node3");
-		dockermod(0, "restore", tar(), "node3", "--start", "--leave", "wiki_uploads", "--leave", photos);
+		dockermod(0, "restore", tar(), "--start", "--leave", "wiki_uploads", "--leave", photos);
 		assertThat(sh("web", "echo /data/* /uploads/* /photos/*")).isEqualTo("/data/rows /uploads/new /photos/new");
 		remove("wiki_data wiki_uploads");
 		assertThat(dockermod(1, "restore", tar(), "--start", "--leave", photos).err())
@@ -88,22 +88,30 @@ class RestoreHostsLabTests extends LabTests {
 				"""
 						services:
 						  web: {image: busybox, IDLE}
-						  db: {image: busybox, IDLE, environment: ['constraint:node==node3'], volumes: ['%s/db:/d'],
+						  db: {image: busybox, IDLE, environment: ['constraint:node==node3'], volumes: ['%s/db:/d', 'logs:/logs'],
 						    labels: {dockermod.backup.dump: cat /d/rows, dockermod.backup.load: 'cat >/d/rows', dockermod.backup.replaces: /d}}
+						volumes: {logs: {}}
 						networks: {default: {labels: {dockermod.placement: spread}}}
 						"""
 					.formatted(OWN));
-		sh("db", "echo old >/d/rows");
+		sh("db", "echo old >/d/rows; touch /logs/first");
 		dockermod(0, "backup", "wiki", "-o", tar());
 		sh("db", "echo newer >/d/rows");
-		dockermod(0, "projects", "remove", "wiki");
-		assertThat(dockermod(1, "restore", tar(), "--start").err()).contains("service db would start it on node3");
+		remove("wiki_logs");
+		assertThat(dockermod(1, "restore", tar(), "--start", "--dry-run").err()).contains("on node3 has files");
 		assertThat(dockermod(1, "restore", tar(), "node3", "--start").err()).contains("on node3 has files");
 		assertThat(THIRD.resolve("db/rows")).hasContent("newer");
 		assertThat(OWN).isEmptyDirectory();
 		Files.delete(THIRD.resolve("db/rows"));
-		dockermod(0, "restore", tar(), "node3", "--start");
+		dockermod(0, "restore", tar(), "--start");
+		assertThat(THIRD.resolve("db/rows")).hasContent("old");
+		assertThat(sh("db", "ls /logs")).isEqualTo("first");
+		sh("db", "echo newer >/d/rows");
+		String former = AbstractRestoreLabTests.formerOf(dockermod(0, "restore", tar(), "--replace"));
 		assertThat(sh("db", "cat /d/rows")).isEqualTo("old");
+		dockermod(0, "restore", "--undo", former);
+		assertThat(sh("db", "cat /d/rows")).isEqualTo("newer");
+		assertThat(OWN).isEmptyDirectory();
 	}
 
 	@Test

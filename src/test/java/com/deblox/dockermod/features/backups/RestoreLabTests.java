@@ -59,7 +59,8 @@ class RestoreLabTests extends LabTests {
 	@Test
 	void projectOfTheWebUiComesBackWithItsFilesItsImageAndItsAnonymousVolumes() throws IOException {
 		String tar = backUpBlog();
-		assertThat(dockermod(1, "restore", tar, "node2", "--start").err()).contains("node3 already has a volume");
+		assertThat(dockermod(1, "restore", tar, "node2", "--start").err())
+			.contains("still has containers, volumes or networks on node3");
 		apply(Map.of("site.conf", "newer"));
 		removeBlog();
 		release("2");
@@ -114,10 +115,11 @@ class RestoreLabTests extends LabTests {
 		breaks("kill", "node2");
 		MoveLab.onDaemon("node2", "unpause " + filler);
 		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() != 0);
-		assertThat(MoveLab.containers("node2")).anyMatch((name) -> name.endsWith("-journal"));
+		assertThat(MoveLab.containers("node2")).anyMatch((name) -> name.endsWith("-folders"));
 
 		repair();
-		await(120).until(() -> MoveLab.containers("node2").isEmpty());
+		await(120).until(() -> MoveLab.containers("node2").isEmpty()
+				&& MoveLab.volumes("node2").stream().noneMatch((name) -> name.startsWith("blog.dockermod-old")));
 		assertThat(MoveLab.volumes("node2")).doesNotContain("blog_data");
 		assertThat(blog).doesNotExist();
 		dockermod(0, "restore", tar, "node2", "--start");
@@ -127,7 +129,7 @@ class RestoreLabTests extends LabTests {
 
 	@Test
 	@Tag("release-variants")
-	void filesOfAUserFollowARestoreAndOnlyTheUserStartsThem() {
+	void filesOfAUserFollowARestoreWithoutAStart() {
 		Person ann = Person.of(node1, this.folder, "ann", "user");
 		ObjectNode draft = Http.JSON.createObjectNode();
 		draft.putObject("files")
@@ -141,7 +143,7 @@ class RestoreLabTests extends LabTests {
 		dockermod(0, "backup", "blog", "--stop", "-o", tar);
 		ann.send(node1, "POST", path + "down", null);
 		docker("volume rm blog_data");
-		assertThat(dockermod(1, "restore", tar, "node2", "--start").err()).contains("belongs to ann");
+
 		dockermod(0, "restore", tar, "node2");
 		ObjectNode opened = ((ObjectNode) ann.send(node1, "GET", path + "files", null).json()).retain("files",
 				"versions");
@@ -185,7 +187,8 @@ class RestoreLabTests extends LabTests {
 		String tar = this.folder.resolve("blog.tar").toString();
 		dockermod(0, "backup", "blog", "--stop", "-o", tar);
 		assertThat(node1
-			.send("POST", "/cluster/backups?live=true", "{\"project\": \"blog\", \"leave\": [\"" + blog + "/.env\"]}")
+			.send("POST", "/cluster/backups?live=true&images=false",
+					"{\"project\": \"blog\", \"leave\": [\"" + blog + "/.env\"]}")
 			.text()).contains("compose.yaml").doesNotContain("second");
 		apply(Map.of(".env", "WORD=third"));
 		done(lab.compose("node3", blog, "up", "-d", "debug"));

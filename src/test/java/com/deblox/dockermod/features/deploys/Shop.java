@@ -50,9 +50,8 @@ import com.deblox.dockermod.features.secrets.Secret;
 import com.deblox.dockermod.features.secrets.SecretStore;
 import com.deblox.dockermod.features.snapshots.SnapshotProperties;
 import com.deblox.dockermod.features.snapshots.Snapshots;
-import tools.jackson.databind.json.JsonMapper;
-
 import org.springframework.util.unit.DataSize;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -114,7 +113,8 @@ final class Shop {
 				(project, home, context) -> List.of(), snapshots,
 				new SecretStore(new MemoryMap<Secret>().map, DeployHost.NAME, Clock.systemUTC()));
 		DeployedFiles deployed = new DeployedFiles(files, this.store, mock(), containers, this.history, blobs, folders);
-		DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE);
+		DeploySettlement settlement = new DeploySettlement(containers, this.history, deployed, NoTraffic.LIFECYCLE,
+				mock());
 		DeployHolds holds = new DeployHolds(node.holds, cluster, places, this.history, claims);
 		ComposeRuns runs = new ComposeRuns();
 		this.requests = new DeployRequests(containers, files, this.history, images, blobs);
@@ -125,7 +125,7 @@ final class Shop {
 		DeployEndings endings = new DeployEndings(settlement, this.history, deployed, images, containers);
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
 		this.sequence = new DeploySequence(holds, runs, this.checks, entries, deployed, mock(), planner, rollouts,
-				whole, endings);
+				whole, endings, mock());
 		this.recovery = new DeployRecovery(this.history, holds, runs, settlement, whole, this.checks, this.store,
 				containers);
 	}

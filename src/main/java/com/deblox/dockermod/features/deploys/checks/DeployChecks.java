@@ -69,7 +69,7 @@ public record DeployChecks(CallReader reader, DraftChecker checker, ProjectFiles
 	public DeployRun prepare(ProjectId project, DeployRequest request, RequestContext context, RunOutput progress)
 			throws IOException, InterruptedException {
 		DeployPlan plan = this.checker.load(project, request, context);
-		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context));
+		return new DeployRun(plan, context, progress, findFormerVolumes(plan, context), null);
 	}
 
 	/**

@@ -114,7 +114,8 @@ public final class DraftChecker {
 			Goal goal = this.planner.goal(project, request, model, preferExisting(hashes, asNamed, existing), existing,
 					waiting, context);
 			Findings findings = new Findings();
-			Set<String> rewritten = this.snapshots.check(project, request, model, findings);
+			Set<String> rewritten = request.extras().restores() ? Set.of()
+					: this.snapshots.check(project, request, model, findings);
 			goal.outdated().addAll(rewritten);
 			// the settings that only the host has explain a difference
 			if (request.options().ofHost().isEmpty()) {
@@ -139,6 +140,10 @@ public final class DraftChecker {
 		conflicts.checkPorts(this.ports.ofNode(), existing);
 		if (!plan.model().volumes().isEmpty()) {
 			conflicts.checkVolumes(this.containers.volumes(project, context));
+		}
+		if (request.extras().restores()) {
+			// the rest compares with the files and the data that a restore replaces
+			return;
 		}
 		new MissingFiles(plan.model(), layout, draft.files(), existing).report(
 				(names) -> this.files.isHome(project) ? this.files.findOnHost(layout, names, context) : names,

@@ -70,6 +70,10 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 		return tag != null && this.registries.isLocal(tag, context);
 	}
 
+	public static String keptTag(String id) {
+		return KEPT + id.substring(id.indexOf(':') + 1).substring(0, DockerFormat.SHORT_ID);
+	}
+
 	public static boolean allowsPull(JsonNode service) {
 		return service.has("image") && !List.of("never", "build").contains(service.path("pull_policy").asString(""));
 	}
@@ -97,7 +101,7 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 		try {
 			if (keeps && isLocal(name, context)) {
 				String repository = ImageReference.parse(this.names.resolve(name, context.caller())).name();
-				String tag = KEPT + id.substring(id.indexOf(':') + 1).substring(0, DockerFormat.SHORT_ID);
+				String tag = keptTag(id);
 				send("POST", DockerPath.of("images", id, "tag").with("repo", repository).with("tag", tag),
 						context.privileged());
 				return List.of(repository + ":" + tag);

@@ -45,11 +45,6 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 			.toList();
 	}
 
-	/** Returns the hosts that have containers of the projects with a name, sorted. */
-	public List<String> hosts(String name, Caller caller) {
-		return indexed(name, caller).map((entry) -> entry.node().value()).distinct().sorted().toList();
-	}
-
 	/**
 	 * Returns the home of the containers that a project has on a host, or else that host.
 	 */
@@ -108,11 +103,13 @@ public record ProjectPlaces(Cluster cluster, ContainerIndex index, ResourceIndex
 	}
 
 	/**
-	 * Returns the home of a container, or its own node if the label names a node that was
-	 * renamed or is gone for good.
+	 * Returns the home of a container, or its successor if the label names a node that
+	 * was renamed or is gone for good.
 	 */
 	private String homeOf(ContainerEntry entry) {
-		return (isKnown(entry.home()) ? entry.home() : entry.node()).value();
+		return (isKnown(entry.home()) ? entry.home()
+				: this.index.successorOfHome(entry, this.resources.nodesOfVolumes(entry.project())))
+			.value();
 	}
 
 	boolean isKnown(NodeName name) {

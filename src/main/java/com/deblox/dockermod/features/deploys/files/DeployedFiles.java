@@ -19,7 +19,6 @@ import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.client.MountPoint;
 import com.deblox.dockermod.base.engine.RequestContext;
-import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.linux.UnixPaths;
 import com.deblox.dockermod.features.compose.ComposeModel;
@@ -35,6 +34,7 @@ import com.deblox.dockermod.features.projectfiles.FolderChange;
 import com.deblox.dockermod.features.projectfiles.FolderUse;
 import com.deblox.dockermod.features.projectfiles.MountedFile;
 import com.deblox.dockermod.features.projectfiles.Origin;
+import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectFiles;
 import com.deblox.dockermod.features.projectfiles.ProjectFolders;
 import com.deblox.dockermod.features.projectfiles.ProjectStore;
@@ -55,6 +55,9 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 
 	/** Reads what {@link #save} would replace, for the journal. */
 	public Deploy.FormerFiles describe(DeployPlan plan, RequestContext context) {
+		if (plan.request().extras().restores()) {
+			return new Deploy.FormerFiles(false, this.store.find(plan.project()), Map.of());
+		}
 		FolderChange change = plan.request().change(plan.model());
 		boolean writes = plan.request().savesInFolder() && this.files.isHome(plan.project());
 		boolean isApply = change.origin().isApply();
@@ -78,16 +81,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 	}
 
 	public void save(DeployPlan plan, Deploy deploy, RequestContext context, Consumer<String> output) {
-		save(plan, nameOf(deploy), context, output);
-	}
-
-	/** Saves the files of a run that has no journal. */
-	public void save(DeployPlan plan, RequestContext context, Consumer<String> output) {
-		save(plan, TIME.format(Instant.ofEpochMilli(this.history.now())) + "-" + RequestId.random().spanId(), context,
-				output);
-	}
-
-	private void save(DeployPlan plan, String copies, RequestContext context, Consumer<String> output) {
+		String copies = nameOf(deploy);
 		ComposeModel model = plan.model();
 		FolderChange change = plan.request().change(plan.model());
 		secure(plan, output);
@@ -101,7 +95,7 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 					.toList(),
 				context);
 		this.files
-			.save(plan.project(), plan.layout(), plan.request().draft(), mounted(plan, context), change, copies,
+			.save(plan.project(), plan.layout(), draftOf(plan, context), mounted(plan, context), change, copies,
 					context)
 			.forEach(output);
 	}
@@ -155,8 +149,9 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		if (!former.applied() && this.history.lastNumber(deploy.project()) == deploy.number()) {
 			this.store.revert(deploy.project(), deploy.files(), former.stored());
 		}
-		if (!deploy.layout().hasFilesOnHost() || !deploy.runner().equals(deploy.project().node())
-				|| isOverwritten(deploy)) {
+		// the folder of a restore comes back with its data
+		if (journal.data() != null || !deploy.layout().hasFilesOnHost()
+				|| !deploy.runner().equals(deploy.project().node()) || isOverwritten(deploy)) {
 			return true;
 		}
 		if (!this.files.isHome(deploy.project())) {
@@ -239,6 +234,21 @@ public record DeployedFiles(ProjectFiles files, ProjectStore store, FileVolumes 
 		return containers.stream()
 			.filter((one) -> !journal.hasCreated(one) && services.contains(one.label(Labels.SERVICE)))
 			.toList();
+	}
+
+	/** A restore replaces any text, except one that is the data of a service. */
+	private ProjectDraft draftOf(DeployPlan plan, RequestContext context) {
+		ProjectDraft draft = plan.request().draft();
+		if (!plan.request().extras().restores()) {
+			return draft;
+		}
+		StoredProject stored = this.store.find(plan.project());
+		Map<String, String> texts = draft.onHost() ? plan.goal().files() : draft.files();
+		Map<String, String> current = draft.onHost()
+				? this.files.readOnHost(plan.layout().folder(), draft.files().keySet(), context)
+				: (stored != null) ? stored.files() : Map.of();
+		return new ProjectDraft(texts, ProjectDraft.versionsOf(current), draft.onHost(), draft.recreate(),
+				draft.accept());
 	}
 
 }

@@ -199,27 +199,36 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 * @param whole set once a deploy without a rollback has begun to change containers
 	 */
 	public record Journal(String id, String caller, List<Replica> replicas, @Nullable String node, List<String> absent,
-			@Nullable FormerFiles files, @Nullable Whole whole) {
+			@Nullable FormerFiles files, @Nullable Whole whole,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable JsonNode data) {
 
 		public Journal {
 			absent = Objects.requireNonNullElse(absent, List.of());
+			data = (data != null && data.isObject()) ? data : null;
 		}
 
 		public static Journal open(Caller caller, NodeName runner, FormerFiles files) {
 			return new Journal(RequestId.random().value(), caller.toText(), List.of(), runner.value(), List.of(), files,
-					null);
+					null, null);
 		}
 
 		public Journal with(List<Replica> replicas, List<String> absent) {
-			return new Journal(this.id, this.caller, replicas, this.node, absent, this.files, this.whole);
+			return new Journal(this.id, this.caller, replicas, this.node, absent, this.files, this.whole, this.data);
 		}
 
 		public Journal with(Whole whole) {
-			return new Journal(this.id, this.caller, this.replicas, this.node, this.absent, this.files, whole);
+			return new Journal(this.id, this.caller, this.replicas, this.node, this.absent, this.files, whole,
+					this.data);
+		}
+
+		/** Adds what a restore needs to bring the former data back. */
+		public Journal withData(JsonNode data) {
+			return new Journal(this.id, this.caller, this.replicas, this.node, this.absent, this.files, this.whole,
+					data);
 		}
 
 		public Journal withoutFiles(String runner) {
-			return new Journal(this.id, this.caller, this.replicas, runner, this.absent, null, this.whole);
+			return new Journal(this.id, this.caller, this.replicas, runner, this.absent, null, this.whole, this.data);
 		}
 
 		public boolean hasCreated(ContainerView container) {

@@ -71,7 +71,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.stream()
 			.filter((name) -> now.containsKey(name) && !run.skips(name))
 			.collect(Collectors.toMap(Function.identity(), changes::describe));
-		boolean keepsImages = !run.request().origin().isApply();
+		boolean keepsImages = !run.request().origin().isApply() || run.request().extras().restores();
 		return running.withReport(running.described().ended(services, logs))
 			.succeeded(this.images.describe(run.plan().images(), now, keepsImages, run.context()),
 					findOverlapping(run, now), waiting, versions);

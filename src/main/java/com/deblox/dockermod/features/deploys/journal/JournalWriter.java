@@ -18,6 +18,7 @@ import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
+import tools.jackson.databind.JsonNode;
 
 /** Writes how far one deploy has come, unless another node has taken it over. */
 public final class JournalWriter {
@@ -93,6 +94,10 @@ public final class JournalWriter {
 		}
 		this.before = inspected;
 		record(this.deploy.with(journal().with(replicas, this.places.unavailableHosts())));
+	}
+
+	public void recordData(JsonNode data) {
+		record(this.deploy.with(journal().withData(data)));
 	}
 
 	public void record(Deploy next) {

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -91,6 +92,21 @@ public record DeployPlan(Goal goal, Map<String, List<ContainerSummary>> containe
 
 	public static List<String> replaced(List<DeployStep> steps) {
 		return steps.stream().filter((step) -> step.is(DeployStep.Action.RECREATE)).map(DeployStep::service).toList();
+	}
+
+	/** Returns the plan of a restore, which has stopped all old containers first. */
+	public DeployPlan withoutOverlap() {
+		return with(this.steps.stream().map((step) -> step.with(step.action(), null, null)).toList());
+	}
+
+	/** Returns the part for some services, and for those that they depend on. */
+	public DeployPlan upTo(Set<String> services) {
+		Set<String> needed = Dependency.closure(services, model()::dependencies);
+		return with(this.steps.stream().filter((step) -> needed.contains(step.service())).toList());
+	}
+
+	private DeployPlan with(List<DeployStep> steps) {
+		return new DeployPlan(this.goal, this.containers, this.images, steps, this.findings);
 	}
 
 }

@@ -7,10 +7,12 @@ import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.request.DeployRequest;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a plan on this node, with its client and its output.
@@ -20,7 +22,12 @@ import com.deblox.dockermod.features.projectfiles.ProjectId;
  * @param formerVolumes the {@link AnonymousVolumes} that a rollback mounts again
  */
 public record DeployRun(DeployPlan plan, RequestContext context, RunOutput progress,
-		Map<String, Map<String, String>> formerVolumes) {
+		Map<String, Map<String, String>> formerVolumes, @Nullable DeployData data) {
+
+	/** Returns the run of a restore. */
+	public DeployRun with(DeployPlan plan, DeployData data) {
+		return new DeployRun(plan, this.context, this.progress, data.anonymousVolumes(), data);
+	}
 
 	public ProjectId project() {
 		return this.plan.project();

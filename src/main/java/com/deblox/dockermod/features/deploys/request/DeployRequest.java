@@ -15,6 +15,7 @@ import com.deblox.dockermod.features.projectfiles.Origin;
 import com.deblox.dockermod.features.projectfiles.ProjectDraft;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.ProjectTree;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -71,6 +72,16 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	}
 
 	/**
+	 * Returns the request that creates all containers anew, from the files of a backup.
+	 */
+	public static DeployRequest restore(SavedProject saved, Map<String, String> pinned) {
+		DeployRequest apply = apply(ProjectDraft.forced(saved.files(), saved.layout()), saved.layout(), pinned);
+		JsonNode none = MissingNode.getInstance();
+		return new DeployRequest(apply.origin, apply.draft, apply.layout, apply.images, apply.files, null,
+				new Extras("", false, List.of(), none, none, true));
+	}
+
+	/**
 	 * The sides of a {@link FolderChange}. An apply has only the first, because its
 	 * client has seen the others.
 	 *
@@ -95,13 +106,14 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * @param model the digests of the settings, as the client's compose has read them
 	 * @param data the folders that the client takes for data, and does not send
 	 */
-	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data) {
+	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data,
+			boolean restores) {
 
 		static Extras of(JsonNode json) {
 			String commit = json.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
 					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
-					json.at("/options/model"), json.at("/options/data"));
+					json.at("/options/model"), json.at("/options/data"), false);
 		}
 
 	}

@@ -13,9 +13,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Dependency;
 import com.deblox.dockermod.core.projects.Lifecycle;
+import com.deblox.dockermod.core.projects.Project;
+import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployPlanner;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
@@ -72,7 +77,38 @@ final class Rollout {
 			.forEach((step) -> this.fresh.plannedImage(step.service()));
 		this.sites.prepare(plan);
 		makeRoom(plan);
-		changeAll(plan.stream().collect(Collectors.toMap(DeployStep::service, Function.identity())));
+		finish(plan);
+	}
+
+	/**
+	 * Executes the plan of a restore.
+	 * @param whenStopped runs when no container of the plan's services does
+	 * @param whenLoaded runs before the first service that no dump needs
+	 */
+	void restore(DeployData data, Runnable whenStopped, Runnable whenLoaded) {
+		List<DeployStep> plan = this.run.plan().steps();
+		new Project(plan.stream().flatMap((step) -> this.state.replicas(step.service()).stream()).toList()).levels()
+			.reversed()
+			.forEach((level) -> this.old.retire(level, List.of()));
+		this.state.checkWanted();
+		whenStopped.run();
+		List<DeployStep> first = this.run.plan().upTo(data.loaders()).steps();
+		changeAll(first);
+		for (ContainerSummary row : this.state.list(this.state.started())) {
+			if (data.loaders().contains(row.label(Labels.SERVICE))) {
+				this.state.await(List.of(row.id()));
+				if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
+					this.clients.restart(this.state.client().inspect(row.id()));
+					this.state.health(List.of()).await(List.of(row), this.run.progress());
+				}
+			}
+		}
+		whenLoaded.run();
+		finish(plan.stream().filter((step) -> !first.contains(step)).toList());
+	}
+
+	private void finish(List<DeployStep> plan) {
+		changeAll(plan);
 		this.clients.restartStale();
 		this.state.awaitAll(this.sites.outgoing());
 		Concurrently.forEach(this.changed, ServiceRollout::checkAgain);
@@ -98,9 +134,16 @@ final class Rollout {
 	 * As in compose, a service waits only for its own dependencies, because one without
 	 * {@code depends_on} may not run until a later one does.
 	 */
-	private void changeAll(Map<String, DeployStep> steps) {
+	private void changeAll(List<DeployStep> plan) {
+		Map<String, DeployStep> steps = plan.stream()
+			.collect(Collectors.toMap(DeployStep::service, Function.identity()));
 		Map<String, CompletableFuture<?>> done = new HashMap<>();
-		for (String service : this.run.model().levels().stream().flatMap(List::stream).toList()) {
+		for (String service : this.run.model()
+			.levels()
+			.stream()
+			.flatMap(List::stream)
+			.filter(steps::containsKey)
+			.toList()) {
 			DeployStep step = Objects.requireNonNull(steps.get(service));
 			CompletableFuture<?>[] needed = this.run.model()
 				.dependencies(service)

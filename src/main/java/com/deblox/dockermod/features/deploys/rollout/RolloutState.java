@@ -155,6 +155,15 @@ final class RolloutState {
 	/** Waits until containers are healthy, have run for a while, or have ended well. */
 	void await(Collection<String> ids) {
 
+		List<ContainerSummary> rows = list(ids);
+		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
+			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)))
+			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
+			.toList(), this.run.progress());
+		this.proved.addAll(ids);
+	}
+
+	List<ContainerSummary> list(Collection<String> ids) {
 		List<ContainerSummary> rows = this.containers
 			.listAlsoOn(this.hosts.stream(), this.run.project(), this.run.context(), (host) -> {
 			})
@@ -164,11 +173,7 @@ final class RolloutState {
 		if (rows.size() < ids.size()) {
 			throw new DeployFailure("A container of the project is gone, or its host does not answer: deploy it again");
 		}
-		health(rows.stream().filter((row) -> this.proved.contains(row.id())).toList()).await(rows.stream()
-			.filter((row) -> !this.run.isOptionalJob(row.label(Labels.SERVICE)))
-			.filter((row) -> !this.proved.contains(row.id()) || !isWell(row))
-			.toList(), this.run.progress());
-		this.proved.addAll(ids);
+		return rows;
 	}
 
 	private boolean isWell(ContainerSummary row) {

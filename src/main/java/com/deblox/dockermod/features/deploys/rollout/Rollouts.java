@@ -3,6 +3,7 @@ package com.deblox.dockermod.features.deploys.rollout;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.core.projects.Lifecycle;
@@ -23,21 +24,27 @@ public record Rollouts(ComposeCalls compose, ProjectContainers containers, Deplo
 	 * @return the last lines of the replaced containers, by their names
 	 */
 	public Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer) {
+		return rollOut(run, plan, writer, (rollout) -> rollout.run(plan.steps()));
+	}
+
+	/** As {@link #rollOut}, in the order of {@link Rollout#restore}. */
+	public Map<String, String> restore(DeployRun run, JournalWriter writer, Runnable whenStopped, Runnable whenLoaded) {
+		return rollOut(run, run.plan(), writer,
+				(rollout) -> rollout.restore(Objects.requireNonNull(run.data()), whenStopped, whenLoaded));
+	}
+
+	private Map<String, String> rollOut(DeployRun run, DeployPlan plan, JournalWriter writer, Consumer<Rollout> work) {
 		EngineClient client = this.containers.client(run.context());
 		writer.recordReplicas(plan, client);
 		RolloutState state = new RolloutState(run, new Project(writer.before()), this.containers, writer::checkOwn);
 		NewReplicas fresh = new NewReplicas(run, writer.journal(), state, this.compose, this.containers, this.images);
-		new Rollout(run, writer.journal(), state, fresh, this.lifecycle).run(plan.steps());
+		work.accept(new Rollout(run, writer.journal(), state, fresh, this.lifecycle));
 		Set<String> retired = state.retired();
 		return ReplacedLogs.read(run, writer.before().stream().filter((one) -> retired.contains(one.id())), client);
 	}
 
 	public WholeStart wholeStart(DeployRun run, Deploy deploy) {
 		return new WholeStart(run, Objects.requireNonNull(deploy.journal()), this.compose, this.containers);
-	}
-
-	public PartialStart partialStart(DeployRun run) {
-		return new PartialStart(run, this.compose, this.containers);
 	}
 
 }

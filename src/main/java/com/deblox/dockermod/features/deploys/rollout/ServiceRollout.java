@@ -21,6 +21,7 @@ import com.deblox.dockermod.core.projects.Lifecycle;
 import com.deblox.dockermod.core.traffic.SiteRoutes;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.ServiceHealth;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
 import com.deblox.dockermod.features.deploys.plan.DeployStep.Action;
@@ -223,7 +224,7 @@ final class ServiceRollout {
 
 	private List<ReplicaGate.Created> create(List<ReplicaGate.Slot> slots,
 			Consumer<List<ReplicaGate.Created>> beforeStart) {
-		ReplicaGate gate = gate(this.known, slots, beforeStart);
+		ReplicaGate gate = gate(this.known, slots, beforeStart.andThen(this::checkHosts));
 		this.fresh.up(this.name, slots.size(), gate, !this.hasStarted);
 		this.hasStarted = true;
 		for (ReplicaGate.Created created : gate.created()) {
@@ -235,6 +236,13 @@ final class ServiceRollout {
 					"Somebody else changes the containers of " + this.name + " at the same time: deploy it again");
 		}
 		return gate.created();
+	}
+
+	private void checkHosts(List<ReplicaGate.Created> created) {
+		DeployData data = this.run.data();
+		if (data != null) {
+			created.forEach((one) -> data.checkHost(this.name, one.host()));
+		}
 	}
 
 	private ReplicaGate gate(Set<String> hidden, List<ReplicaGate.Slot> slots,

@@ -36,6 +36,21 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 	/** Tries to end the interrupted deploys of a project before its next one. */
 	public void settleEarlier(DeployCall call, RunOutput progress) {
 		this.settlement.settleEarlier(call.project(), call.context(), progress);
+		if (this.history.unfinished(call.project())
+			.stream()
+			.anyMatch((one) -> one.state() != Deploy.State.DONE
+					&& Objects.requireNonNull(one.journal()).data() != null)) {
+			throw new DeployFailure("A restore of " + call.project().name()
+					+ " is not rolled back yet, so its data can be incomplete: 'dockermod problems' says what it needs");
+		}
+	}
+
+	/** Ends a restore whose data is whole, and stays although a service does not run. */
+	public DeployFailure keepData(JournalWriter journal, RuntimeException cause) {
+		journal.checkOwn();
+		this.history.put(journal.deploy().failed());
+		this.settlement.data().confirm(Objects.requireNonNull(journal.journal().data()));
+		return DeployFailure.partial(String.valueOf(cause.getMessage()), List.of());
 	}
 
 	/** Ends a deploy that could not write its journal or its files. */

@@ -131,7 +131,7 @@ final class DeployRollback {
 	 * @param files gives the files back to the retired containers, before they start
 	 * @param mustRestart selects the other containers that must restart
 	 */
-	void run(List<ContainerDetails> all, Runnable files, Predicate<ContainerDetails> mustRestart) {
+	void run(List<ContainerDetails> all, Runnable data, Runnable files, Predicate<ContainerDetails> mustRestart) {
 		List<ContainerDetails> retired = all.stream().filter(this::isRetired).toList();
 		// keep a new container if the old one is out of reach, because its service would
 		// have none otherwise
@@ -154,6 +154,9 @@ final class DeployRollback {
 		created.stream()
 			.filter((one) -> !overlapping.contains(serviceOf(one)) && !this.removed.contains(one.id()))
 			.forEach((one) -> dataOf(one).forEach((source) -> this.writers.put(source, one.name())));
+		if (!attempt("its data", data)) {
+			return;
+		}
 		// without their files, the old containers start all the same, and once more later
 		boolean hasFiles = attempt("its files", files);
 		List<ContainerDetails> back = new CopyOnWriteArrayList<>();

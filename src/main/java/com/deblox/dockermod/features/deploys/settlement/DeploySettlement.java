@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,12 +24,14 @@ import com.deblox.dockermod.core.projects.Project;
 import com.deblox.dockermod.core.projects.Retirement;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.StaticProxies;
+import com.deblox.dockermod.features.deploys.extensions.DeployData;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
 import com.deblox.dockermod.features.projectfiles.ProjectId;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Ends a deploy from its journal: discards the old containers if it has succeeded, and
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * all hosts. A service that a later deploy has changed is never rolled back.
  */
 public record DeploySettlement(ProjectContainers containers, DeployHistory history, DeployedFiles files,
-		Lifecycle lifecycle) {
+		Lifecycle lifecycle, DeployData.Settlement data) {
 
 	/** Makes one attempt to end each deploy of a project, and prints what is left. */
 	void settleEarlier(ProjectId project, RequestContext context, RunOutput progress) {
@@ -90,9 +93,16 @@ public record DeploySettlement(ProjectContainers containers, DeployHistory histo
 			.collect(Collectors.partitioningBy((one) -> isDone || isSuperseded(deploy, one.label(Labels.SERVICE))));
 		containers.discard(staysNew.getOrDefault(true, List.of()));
 		AtomicBoolean hasFiles = new AtomicBoolean(isDone);
-		if (!isDone) {
+		Optional<JsonNode> restored = Optional.ofNullable(journal.data());
+		if (isDone) {
+			restored.ifPresent(this.data::confirm);
+		}
+		else {
 			List<ContainerDetails> toRollBack = staysNew.getOrDefault(false, List.of());
-			containers.run(toRollBack, () -> hasFiles.set(this.files.rollBack(deploy, toRollBack, context, progress)),
+			containers.run(toRollBack,
+					() -> restored.ifPresent(
+							(entry) -> this.data.rollBack(entry, occasion == Occasion.RECOVERY, progress::print)),
+					() -> hasFiles.set(this.files.rollBack(deploy, toRollBack, context, progress)),
 					(one) -> (hasFiles.get() && this.files.hasReadNewFiles(deploy, one))
 							|| hasMissedRestart(deploy, one, toRollBack));
 		}

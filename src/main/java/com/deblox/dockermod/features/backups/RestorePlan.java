@@ -1,0 +1,276 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.bytes.Sha256;
+import com.deblox.dockermod.base.client.ContainerView;
+import com.deblox.dockermod.base.client.DockerObject;
+import com.deblox.dockermod.base.client.MountPoint;
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestId;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.ProjectStarts;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Decides which host gets which data of a project, what that replaces, and which dumps
+ * are loaded. It refuses what the restore could not do, and changes nothing.
+ */
+final class RestorePlan {
+
+	private final RestoreOrder order;
+
+	private final SavedProject project;
+
+	private final ProjectStarts.Preview deploy;
+
+	private final List<SavedMount> mounts;
+
+	private final ReplicaHosts hosts;
+
+	private final RestoreCheck check;
+
+	private final Map<NodeName, DataSwap.Part> parts = new TreeMap<>();
+
+	private final Map<String, VolumeDetails> specs = new HashMap<>();
+
+	private final Map<String, Map<String, String>> anonymous = new TreeMap<>();
+
+	private final Map<Dump, SavedContainer> dumps = new LinkedHashMap<>();
+
+	RestorePlan(RestoreOrder order, SavedProject project, ProjectStarts.Preview deploy) {
+		this.order = order;
+		this.project = project;
+		this.deploy = deploy;
+		this.check = order.services().restoreCheck();
+		this.mounts = SavedMount.allOf(order.manifest());
+		this.hosts = new ReplicaHosts(order.saved(), deploy, this.mounts, order.context());
+		List<VolumeDetails> volumes = HostRestore.volumes(order.manifest(), order.choice());
+		volumes.forEach(this::planVolume);
+		HostRestore.reportCopies(volumes, order.choice().replaces() ? order.report()::fail : order.report()::warn);
+		new FolderTargets(order, project, deploy.model(), this.mounts, this.hosts).addTo(this::partOn);
+		this.parts.values().removeIf((part) -> part.trees().isEmpty());
+		order.saved().containers().forEach(this::planReplica);
+		DumpRestore.of(order.manifest()).forEach(this::planDump);
+		this.mounts.stream()
+			.filter((mount) -> deploy.model().services().containsKey(mount.service()))
+			.forEach(this::checkKept);
+		this.parts.forEach(this::checkUsers);
+		this.hosts.homeless().forEach(this::reportHomeless);
+	}
+
+	List<DataSwap.Part> parts() {
+		return List.copyOf(this.parts.values());
+	}
+
+	/** Returns the volumes that get data, by their names. */
+	Map<String, VolumeDetails> specs() {
+		return this.specs;
+	}
+
+	Map<String, Map<String, String>> anonymousVolumes() {
+		return this.anonymous;
+	}
+
+	Map<Dump, SavedContainer> dumps() {
+		return this.dumps;
+	}
+
+	/**
+	 * Returns the hosts with the folders to which a service writes, or none if any host
+	 * will do.
+	 */
+	List<NodeName> hostsWithFolders(String service) {
+		return this.mounts.stream()
+			.filter((mount) -> mount.service().equals(service) && mount.isFolder() && !mount.tree().isEmpty()
+					&& !mount.isReadOnlyIn(this.deploy.model()) && !this.check.properties().isShared(mount.source()))
+			.map((mount) -> this.hosts.of(mount.container()))
+			.toList();
+	}
+
+	private DataSwap.Part partOn(NodeName node) {
+		return this.parts.computeIfAbsent(node, DataSwap.Part::on);
+	}
+
+	private void planVolume(VolumeDetails volume) {
+		HostRestore.checkName("volume", volume.exactName());
+		List<SavedContainer> users = this.order.saved()
+			.containers()
+			.stream()
+			.filter((one) -> one.anonymousVolumes().containsValue(volume.name()) || this.mounts.stream()
+				.anyMatch((mount) -> mount.container().equals(one.name()) && mount.source().equals(volume.name())))
+			.toList();
+		String name = DockerFormat.isId(volume.name()) ? nameOfAnonymous(volume.name(), users) : volume.name();
+		List<NodeName> holders = this.check.holders(name);
+		NodeName host = Stream.concat(users.stream().map((one) -> this.hosts.of(one.name())), holders.stream())
+			.findFirst()
+			.orElse(this.order.home());
+		HostRestore.checkHolders(name, holders, this.order);
+		if (!holders.isEmpty()) {
+			if (!holders.contains(host)) {
+				throw RestoreCheck.elsewhere("the volume " + name, holders.getFirst(), host);
+			}
+			if (!this.order.choice().replacesDataOf(users.stream().map(SavedContainer::service).toList())) {
+				return;
+			}
+			checkSame(this.order.open(host).client().volume(name), volume);
+			partOn(host).replaced().add(name);
+		}
+		ObjectNode labels = volume.labels().deepCopy().asObjectOpt().orElseGet(JsonNodeFactory.instance::objectNode);
+		if (DockerFormat.isId(name) && !this.project.owner().isEmpty()) {
+			labels.put(Caller.OWNER, this.project.owner());
+		}
+		this.specs.put(name, HostRestore.plain(name, labels));
+		if (partOn(host).volumes().put(name, volume.name()) != null) {
+			throw RestoreCheck.refusal("two volumes of the archive belong into " + name + ": leave one out (--leave "
+					+ volume.name() + ")");
+		}
+	}
+
+	/**
+	 * A new replica inherits the volume of the current one. No user may mount one that is
+	 * left over.
+	 */
+	private String nameOfAnonymous(String saved, List<SavedContainer> users) {
+		return users.stream()
+			.flatMap((one) -> currentVolumes(one)
+				.filter((mount) -> saved.equals(one.anonymousVolumes().get(mount.destination()))))
+			.map(MountPoint::name)
+			.findFirst()
+			.orElseGet(() -> this.project.owner().isEmpty() ? saved : Sha256.hex(RequestId.random().value()));
+	}
+
+	private Stream<MountPoint> currentVolumes(SavedContainer container) {
+		return this.hosts.current(container)
+			.stream()
+			.flatMap(ContainerView::mounts)
+			.filter((mount) -> mount.isVolume() && DockerFormat.isId(mount.name()));
+	}
+
+	private static void checkSame(VolumeDetails now, VolumeDetails saved) {
+		if (!HostVolumes.hasOwnData(now) || (!DockerFormat.isId(now.name()) && !(now.owner().equals(saved.owner())
+				&& now.label(Labels.PROJECT).equals(saved.label(Labels.PROJECT))))) {
+			throw RestoreCheck.refusal("the volume " + now.name()
+					+ " has another owner, project or storage than in the backup: remove it if nobody needs it, or keep it (--leave "
+					+ saved.name() + ")");
+		}
+	}
+
+	private boolean starts(SavedContainer container) {
+		JsonNode service = this.deploy.model().entry("services", container.service());
+		return service.isObject() && (this.hosts.current(container).isPresent()
+				|| LongStream.rangeClosed(1, ComposeModel.replicas(service))
+					.anyMatch((number) -> String.valueOf(number).equals(container.number())));
+	}
+
+	private void planReplica(SavedContainer container) {
+		if (container.running() && !starts(container)) {
+			this.order.report()
+				.fail(container.name() + " ran at the time of the backup, and the compose files do not start it: "
+						+ "set its profile in COMPOSE_PROFILES in .env, or its replicas in the file.");
+		}
+		container.anonymousVolumes()
+			.forEach((path, saved) -> parts().stream()
+				.flatMap((part) -> part.volumes().entrySet().stream())
+				.filter((volume) -> volume.getValue().equals(saved))
+				.map(Map.Entry::getKey)
+				.findFirst()
+				.or(() -> Optional.of(saved)
+					.filter((kept) -> this.hosts.current(container).isEmpty() && !this.check.holders(kept).isEmpty()))
+				.ifPresent((name) -> this.anonymous
+					.computeIfAbsent(container.service() + "/" + container.number(), (key) -> new TreeMap<>())
+					.put(path, name)));
+	}
+
+	/**
+	 * A dump is loaded only into storage that this restore has emptied, or found empty.
+	 */
+	private void planDump(Dump dump) {
+		RestoreSelection choice = this.order.choice();
+		SavedContainer container = this.order.saved().containerOf(dump);
+		if (container == null || !starts(container)) {
+			this.order.report().fail(DumpRestore.unloaded(dump, "the archive cannot start its container"));
+			return;
+		}
+		boolean isNew = dump.replaces().stream().allMatch(this::isWritten);
+		if (choice.replaces() && !choice.replacesDataOf(List.of(container.service()))
+				&& (!isNew || dump.replaces().isEmpty())) {
+			return;
+		}
+		if (!isNew) {
+			this.order.report()
+				.fail(DumpRestore.unloaded(dump, "its storage is left out or shared, and can have data"));
+			return;
+		}
+		NodeName host = this.hosts.of(container.name());
+		dump.replaces()
+			.stream()
+			.flatMap((tree) -> Stream.ofNullable(MovedFolder.pathOfTree(tree)))
+			.filter((path) -> parts().stream().noneMatch((part) -> UnixPaths.isIn(path, part.replacedPaths()))
+					&& this.check.hasContent(path, host))
+			.findFirst()
+			.ifPresent((path) -> {
+				throw FolderTargets.occupied(path, host);
+			});
+		Dump loaded = dump.leaving(choice.leave());
+		loaded.overlap().ifPresent(this.order.report()::fail);
+		this.dumps.put(loaded, container);
+	}
+
+	private boolean isWritten(String tree) {
+		return this.mounts.stream()
+			.noneMatch((mount) -> mount.isOnOtherStorage() && UnixPaths.isIn(tree, List.of(mount.tree())))
+				&& parts().stream()
+					.anyMatch((part) -> UnixPaths.isIn(tree, part.trees())
+							&& !UnixPaths.isIn(tree, FolderRestore.treesOf(part.left())));
+	}
+
+	private void checkKept(SavedMount mount) {
+		Map<Dump, String> loads = new HashMap<>();
+		this.dumps.forEach((dump, container) -> loads.put(dump, container.service()));
+		List<String> kept = isWritten(mount.tree())
+				? this.order.choice().leave().stream().filter((left) -> left.startsWith(mount.source() + "/")).toList()
+				: List.of(mount.source());
+		kept.forEach((source) -> this.check.checkKept(source, mount, this.hosts.of(mount.container()),
+				this.deploy.model(), loads));
+	}
+
+	private void checkUsers(NodeName node, DataSwap.Part part) {
+		List<String> stopped = this.deploy.containers()
+			.stream()
+			.filter((row) -> this.deploy.actions().containsKey(row.label(Labels.SERVICE)))
+			.map(DockerObject::id)
+			.toList();
+		part.users(this.order.open(node)).filter((row) -> !stopped.contains(row.id())).findFirst().ifPresent((row) -> {
+			throw RestoreCheck.refusal(row.name()
+					+ " uses the data, too, and is no service of this backup: stop it first, or keep its data (--leave)");
+		});
+	}
+
+	private void reportHomeless(String service) {
+		String reason = "no available host meets the constraints of the service " + service + ": add such a host";
+		if (!this.deploy.containers().isEmpty()
+				|| this.dumps.values().stream().anyMatch((one) -> one.service().equals(service))) {
+			throw RestoreCheck.refusal(reason + ", or restore only the data with --folders");
+		}
+		this.order.report().fail("The project cannot run, because " + reason + ", or change the compose file.");
+	}
+
+}

@@ -1,0 +1,62 @@
+package com.deblox.dockermod.features.backups;
+
+import java.util.List;
+import java.util.Objects;
+
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.linux.UnixPaths;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.helpers.HostPaths;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.MovedFolder;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A mount with data at the time of the backup.
+ *
+ * @param path the path in the container
+ * @param source the name of the volume, or the path on the host
+ * @param tree its place in the archive, or an empty string
+ */
+record SavedMount(String node, String container, String service, String path, String source, String tree) {
+
+	static List<SavedMount> allOf(JsonNode manifest) {
+		return manifest.path("mounts").valueStream().map(SavedMount::of).filter(SavedMount::hasData).toList();
+	}
+
+	private static SavedMount of(JsonNode report) {
+		String tree = report.path("copy").asString("");
+		String source = Objects.requireNonNullElse(MovedFolder.pathOfTree(tree),
+				List.of("bind", "volume").contains(report.path("type").asString(""))
+						? report.path("source").asString("") : "");
+		return new SavedMount(report.path("dockerInstance").asString(""), report.path("container").asString(""),
+				report.path("service").asString(""), report.path("path").asString(""),
+				source.startsWith("/") ? UnixPaths.clean(source) : source, tree);
+	}
+
+	boolean isFolder() {
+		return this.source.startsWith("/");
+	}
+
+	/** Whether the archive has only a copy of a volume whose data outlives the hosts. */
+	boolean isOnOtherStorage() {
+		return this.tree.equals(HostVolumes.tree(this.source + BackupPlan.COPY));
+	}
+
+	private boolean hasData() {
+		return !this.source.isEmpty()
+				&& !(isFolder() ? HostPaths.isOfHost(this.source) : FileVolume.isName(this.source));
+	}
+
+	/** A folder that is not among the service's volumes is a config or a secret. */
+	boolean isReadOnlyIn(ComposeModel model) {
+		return model.entry("services", this.service)
+			.path("volumes")
+			.valueStream()
+			.filter((mount) -> UnixPaths.clean(ComposeModel.text(mount.path("target"))).equals(this.path))
+			.findFirst()
+			.map((mount) -> mount.path("read_only").asBoolean(false))
+			.orElse(isFolder());
+	}
+
+}

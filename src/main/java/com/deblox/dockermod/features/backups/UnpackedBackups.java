@@ -1,0 +1,115 @@
+package com.deblox.dockermod.features.backups;
+
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.client.EngineClient;
+import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.engine.Deadline;
+import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineRequest;
+import com.deblox.dockermod.base.engine.EngineResponse;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.engine.StreamOptions;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.tasks.RunOnce;
+import com.deblox.dockermod.cluster.membership.Capability;
+import com.deblox.dockermod.core.routing.Cluster;
+import com.deblox.dockermod.features.helpers.DataHost;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import com.deblox.dockermod.features.helpers.HelperCommand;
+import com.deblox.dockermod.features.helpers.HelperContainer;
+import com.deblox.dockermod.features.helpers.HostVolumes;
+import com.deblox.dockermod.features.helpers.ToolContainers;
+import com.deblox.dockermod.features.moves.Moves;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Copies a backup that lies unpacked in volumes: the data that a restore has set aside,
+ * or an upload that has turned out to belong to another host.
+ */
+record UnpackedBackups(Cluster cluster, DataHosts hosts, ToolContainers tools) {
+
+	/** The parameter that names such a volume between nodes. */
+	static final String VOLUME = "unpacked";
+
+	static VolumeDetails volumeOf(HelperContainer helper) {
+		EngineClient client = helper.host().client();
+		return client.volume(client.inspect(helper.name()).volumes().findFirst().orElseThrow());
+	}
+
+	/** Answers with an archive of this host's volume. */
+	EngineResponse send(String volume) {
+		DataHost self = this.hosts.self(RequestContext.ofNode());
+		String work = this.tools.begin();
+		try {
+			// by its folder, so that Docker can still remove the volume with its own
+			// helper
+			HelperCommand tar = HelperContainer
+				.start(self, work, "backup",
+						List.of(new HelperContainer.Mount(self.client().volume(volume).mountpoint(), "", false)))
+				.open(List.of("."), "pick");
+			return new EngineResponse(self.name(), 200, Map.of("Content-Type", List.of("application/x-tar")), tar,
+					new RunOnce(() -> {
+						tar.close();
+						Thread.ofVirtual().name("backup-end").start(() -> this.tools.end(work));
+					}));
+		}
+		catch (RuntimeException ex) {
+			this.tools.end(work);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Gives a helper the content of all volumes with a name, and returns the manifest.
+	 */
+	JsonNode gather(String volume, HelperContainer target, RequestContext context) {
+		HostRestore.checkName("volume", volume);
+		JsonNode manifest = null;
+		for (NodeName node : this.hosts.nodes().up()) {
+			VolumeDetails found = this.hosts.open(node, RequestContext.ofNode()).client().findVolume(volume);
+			// a user could give any content this name
+			if (found != null && found.owner().isEmpty()) {
+				try (EngineResponse tar = Moves.execute(this.cluster, node,
+						EngineRequest
+							.of("POST", DockerPath.of("host", "backup").with(VOLUME, volume), context,
+									Deadline.whileActive(HelperCommand.SILENCE))
+							.withStreaming(StreamOptions.ANSWER))) {
+					manifest = JsonMapper.shared().readTree(target.feed(tar.body(), List.of("folders"), "restore"));
+				}
+			}
+		}
+		if (manifest == null) {
+			throw DataHost
+				.refusal("No available host has the volume " + volume + ": name one that a restore has printed");
+		}
+		if (manifest.has(RestoredData.FORMER)) {
+			checkWhole(manifest, volume, target);
+		}
+		return manifest;
+	}
+
+	private static void checkWhole(JsonNode manifest, String volume, HelperContainer target) {
+		String absent = target.open(Stream.concat(
+				manifest.path("volumes").valueStream().map((one) -> HostVolumes.tree(new VolumeDetails(one).name())),
+				FolderRestore.treesOf(DockerFormat.texts(manifest.path("folders"))).stream())
+			.toList(), "absent").text();
+		if (!absent.isEmpty()) {
+			throw DataHost.refusal("Nothing was restored, because the available volumes " + volume + " lack "
+					+ absent.replace('\0', ' ').strip() + ": bring their host back, or copy the rest by hand");
+		}
+	}
+
+	/** Lets another node restore what a helper of this one has unpacked. */
+	JsonNode passOn(HelperContainer helper, NodeName home, RestoreSelection choice, RequestContext context) {
+		this.cluster.node(home.value()).require(Capability.RESTORE_DEPLOYS, "cannot take over a restore");
+		return Restores.send(this.cluster, home, choice.from(volumeOf(helper).name()).addTo(Restores.PATH),
+				InputStream.nullInputStream(), context);
+	}
+
+}

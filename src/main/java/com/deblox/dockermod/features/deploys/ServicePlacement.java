@@ -1,0 +1,111 @@
+package com.deblox.dockermod.features.deploys;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.base.engine.Caller;
+import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.engine.RequestContext;
+import com.deblox.dockermod.base.formats.DockerFormat;
+import com.deblox.dockermod.base.labels.FileVolume;
+import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.index.ResourceEntry;
+import com.deblox.dockermod.core.index.ResourceIndex;
+import com.deblox.dockermod.core.placement.Assignments;
+import com.deblox.dockermod.core.placement.CreateOrder;
+import com.deblox.dockermod.core.placement.Placement;
+import com.deblox.dockermod.core.placement.PullPolicy;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.plan.DeployPlan;
+import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.helpers.DataHosts;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Asks the placement where the rules of a service send it, before it has a container. */
+public record ServicePlacement(Placement placement, ResourceIndex resources, DataHosts hosts) {
+
+	/**
+	 * Returns the host that the rules choose, which is the home if they allow it, or
+	 * none.
+	 */
+	public List<NodeName> hostsFor(JsonNode service, NodeName home, RequestContext context) {
+		ObjectNode spec = JsonNodeFactory.instance.objectNode();
+		service.path("environment")
+			.forEachEntry((key, value) -> spec.withArrayProperty("Env").add(key + "=" + ComposeModel.text(value)));
+		service.path("labels").forEachEntry((key, value) -> {
+			if (key.startsWith("com.docker.swarm.")) {
+				spec.withObjectProperty("Labels").put(key, ComposeModel.text(value));
+			}
+		});
+		// a folder ties it to that host unless a rule forbids that, as a home does
+		spec.putObject("HostConfig").putArray("Binds").add("/:/host");
+		try (Assignments found = this.placement
+			.preview(new CreateOrder(spec, null, null, PullPolicy.NEVER, null, home, null, null, null, context))) {
+			return List.copyOf(found.nodes());
+		}
+	}
+
+	/**
+	 * Creates the new volumes of the services that cannot run on the home, where compose
+	 * would create them.
+	 */
+	void createVolumes(DeployPlan plan, RequestContext context) {
+		NodeName home = new NodeName(plan.project().node());
+		for (String name : plan.services(DeployStep.Action.CREATE, DeployStep.Action.RECREATE)) {
+			JsonNode service = plan.model().entry("services", name);
+			List<String> keys = service.path("volumes").findValuesAsString("source");
+			List<String> missing = keys.stream()
+				.distinct()
+				.filter((key) -> isNewAndPlain(plan.model().entry("volumes", key)))
+				.toList();
+			if (!missing.isEmpty()) {
+				NodeName preferred = keys.stream()
+					.filter((key) -> !key.endsWith(FileVolume.KEY))
+					.flatMap((key) -> holders(plan.model().entry("volumes", key)).stream())
+					.findFirst()
+					.orElse(home);
+				hostsFor(service, home, context.privileged()).stream()
+					.filter((host) -> !host.equals(home))
+					.flatMap((any) -> hostsFor(service, preferred, context.privileged()).stream())
+					.forEach((host) -> missing.forEach((key) -> this.hosts.open(host, context.privileged())
+						.client()
+						.createVolume(specOf(key, plan))));
+			}
+		}
+	}
+
+	private Set<NodeName> holders(JsonNode volume) {
+		return this.resources.nodes(ResourceEntry.Kind.VOLUME, ComposeModel.text(volume.path("name")));
+	}
+
+	/**
+	 * Any other volume is left to compose, whose request the hosts check against the
+	 * client's rights.
+	 */
+	private boolean isNewAndPlain(JsonNode volume) {
+		String name = ComposeModel.text(volume.path("name"));
+		return volume.isObject() && !volume.path("external").asBoolean(false)
+				&& volume.path("driver").asString("local").equals("local") && volume.path("driver_opts").isEmpty()
+				&& Stream.concat(Stream.of(name), volume.path("labels").propertyNames().stream())
+					.noneMatch((word) -> word.contains("dockermod") || word.startsWith("com.docker."))
+				&& !DockerFormat.isId(name) && holders(volume).isEmpty();
+	}
+
+	private static ObjectNode specOf(String key, DeployPlan plan) {
+		JsonNode volume = plan.model().entry("volumes", key);
+		ObjectNode spec = JsonNodeFactory.instance.objectNode().put("Name", ComposeModel.text(volume.path("name")));
+		ObjectNode labels = spec.putObject("Labels");
+		volume.path("labels").forEachEntry((label, value) -> labels.put(label, ComposeModel.text(value)));
+		labels.put(Labels.PROJECT, plan.project().name())
+			.put("com.docker.compose.volume", key)
+			.put(Labels.HOME, plan.project().node());
+		if (!plan.project().owner().isEmpty()) {
+			labels.put(Caller.OWNER, plan.project().owner());
+		}
+		return spec;
+	}
+
+}

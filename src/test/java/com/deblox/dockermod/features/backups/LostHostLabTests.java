@@ -1,0 +1,137 @@
+package com.deblox.dockermod.features.backups;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import com.deblox.dockermod.lab.Http;
+import com.deblox.dockermod.lab.MoveLab;
+import com.deblox.dockermod.lab.Person;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.node.ObjectNode;
+
+import static com.deblox.dockermod.lab.OverlayLab.docker;
+import static com.deblox.dockermod.lab.OverlayLab.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An archive brings back what ran, with one command, after its host or its images are
+ * gone.
+ */
+class LostHostLabTests extends AbstractRestoreLabTests {
+
+	@Test
+	@Tag("release-outages")
+	void eachProjectOfAHostComesBackWithOneCommand() throws IOException {
+		String spread = backUpSpreadProject();
+		String built = backUpBuiltProjectAfterAnEdit();
+		Person ann = Person.of(node1, this.folder, "ann", "user");
+		String ofUser = backUpProjectOf(ann);
+		setSecret("shop", "changed");
+		breaks("kill-host", "node3");
+		await(60).until(() -> node1.stateOf("node3").equals("lost"));
+		for (String host : List.of("node1", "node2")) {
+			MoveLab.onDaemon(host, "images -q wiki-web")
+				.lines()
+				.distinct()
+				.forEach((id) -> MoveLab.onDaemon(host, "rmi -f " + id));
+		}
+		FileSystemUtils.deleteRecursively(this.folder.resolve("wiki"));
+		try {
+			dockermod(0, "unregister", "node3");
+
+			dockermod(0, "restore", built, "--start");
+			assertThat(sh("wiki-web-1", "echo $VERSION $WORD $(cat /d/rows)")).isEqualTo("1 ran pages");
+
+			dockermod(0, "restore", ofUser, "--start");
+			assertThat(done(ann.docker(node1, "exec", "notes-db-1", "cat", "/d/rows", "/own/file")).lines())
+				.containsExactly("notes", "own");
+
+			assertThat(dockermod(0, "restore", spread, "--replace").err())
+				.contains("The secret WORD was set after the backup");
+			assertThat(sh("shop-db-1", "cat /d/rows")).isEqualTo("rows");
+			assertReplicasHaveTheirFiles();
+			assertThat(dockermod(0, "projects", "apply", "shop", "--dry-run").out()).containsPattern("db +keep")
+				.containsPattern("web +keep");
+		}
+		finally {
+			ann.send(node1, "POST", "/cluster/projects/notes/down", null);
+			ann.send(node1, "DELETE", "/cluster/projects/notes/files", null);
+			lab.run("start-host", "node3");
+			await(60).until(() -> node1.send("POST", "/cluster/nodes/node3/register").status() < 300);
+		}
+	}
+
+	@Test
+	@Tag("release-variants")
+	void replicasWithAnonymousVolumesSpreadAgain() throws IOException {
+		String tar = backUpSpreadProject();
+		done(lab.docker("node1", "compose", "-p", "shop", "down", "--volumes"));
+		docker("secret rm shop/WORD");
+		assertThat(dockermod(1, "restore", tar, "--start", "--dry-run").err()).contains("no secret WORD");
+		setSecret("shop", "the-word");
+		dockermod(0, "restore", tar, "--start");
+		assertReplicasHaveTheirFiles();
+		assertThat(Stream.of(1, 2, 3).map((number) -> MoveLab.hostOf("shop-web-" + number))).doesNotHaveDuplicates();
+	}
+
+	@Test
+	@Tag("release-variants")
+	void dumpComesBackAlthoughTheImageOfAnotherServiceIsLost() throws IOException {
+		Path wiki = write("wiki", 7,
+				"services: {db: {image: busybox, IDLE, volumes: ['data:/d'], DUMPED}, web: {build: ., IDLE}}\nvolumes: {data: {}}");
+		deploy(0, "node1", wiki);
+		sh("wiki-db-1", "echo rows >/d/rows");
+		String tar = this.folder.resolve("wiki.tar").toString();
+		dockermod(0, "backup", "wiki", "--no-images", "-o", tar);
+		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
+		docker("rmi -f " + docker("images -q wiki-web:latest").strip());
+
+		assertThat(dockermod(4, "restore", tar, "--start").err()).contains("The data is restored",
+				"'dockermod deploy'");
+		deploy(0, "node1", wiki);
+		assertThat(sh("wiki-db-1", "cat /d/rows")).isEqualTo("rows");
+	}
+
+	private String backUpSpreadProject() throws IOException {
+		setSecret("shop", "the-word");
+		deploy(0, "node3", write("shop", 1, """
+				services:
+				  db: {image: busybox, IDLE, environment: ['WORD=${WORD:?}'], volumes: ['data:/d'], DUMPED}
+				  web: {image: busybox, IDLE, scale: 3, volumes: [/own]}
+				volumes: {data: {}}
+				networks: {default: {labels: {dockermod.placement: spread}}}
+				"""), "--from-checkout");
+		sh("shop-db-1", "echo rows >/d/rows");
+		List.of("1", "2", "3").forEach((number) -> sh("shop-web-" + number, "echo " + number + " >/own/file"));
+		return backUp("shop");
+	}
+
+	private static void assertReplicasHaveTheirFiles() {
+		List.of("1", "2", "3")
+			.forEach((number) -> assertThat(sh("shop-web-" + number, "cat /own/file")).isEqualTo(number));
+	}
+
+	private String backUpBuiltProjectAfterAnEdit() throws IOException {
+		String compose = "services: {web: {build: ., IDLE, environment: [WORD=%s], volumes: ['./pages:/d']}}";
+		deploy(0, "node3", write("wiki", 1, compose.formatted("ran")));
+		sh("wiki-web-1", "echo pages >/d/rows");
+		write("wiki", 2, compose.formatted("edited"));
+		return backUp("wiki");
+	}
+
+	private String backUpProjectOf(Person user) {
+		ObjectNode draft = Http.JSON.createObjectNode();
+		draft.putObject("files")
+			.put("compose.yaml", expand(
+					"services: {db: {image: busybox, IDLE, volumes: ['data:/d', /own], DUMPED}}\nvolumes: {data: {}}"));
+		assertThat(user.send(node1, "POST", "/cluster/projects/notes/up?node=node3", draft.toString()).text())
+			.contains("{\"done\":true}");
+		sh("notes-db-1", "echo notes >/d/rows; echo own >/own/file");
+		return backUp("notes");
+	}
+
+}

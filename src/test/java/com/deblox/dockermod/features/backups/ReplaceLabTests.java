@@ -1,0 +1,92 @@
+package com.deblox.dockermod.features.backups;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import com.deblox.dockermod.lab.Dockermod;
+import com.deblox.dockermod.lab.MoveLab;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static com.deblox.dockermod.lab.OverlayLab.docker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** One command puts yesterday's data back under a running project. */
+class ReplaceLabTests extends AbstractRestoreLabTests {
+
+	private static final String SHOP = """
+			services:
+			  db: {image: busybox, IDLE, volumes: ['data:/d'], DUMPED}
+			  web: {build: ., IDLE, environment: [DAY=%s], volumes: ['./uploads:/uploads', /own], depends_on: [db]}
+			volumes: {data: {}}
+			""";
+
+	private static final String TODAY = "migrated 2 today /uploads/new /own/new";
+
+	@Test
+	void yesterdayComesBackAndTodayStaysForAnUndo() throws IOException {
+		String tar = backUpAndMigrate();
+		assertThat(dockermod(1, "restore", tar, "--start", "--dry-run").err()).contains("add --replace");
+		assertThat(dockermod(0, "restore", tar, "--replace", "--dry-run").out()).contains("node2 would set aside its",
+				"shop-db-1 would load");
+		assertThat(dockermod(1, "restore", tar, "--replace", "--load", "db=echo one, two >&2; false").err())
+			.contains("one, two", "rolled back");
+		assertIsToday();
+		assertThat(MoveLab.volumes("node2")).noneMatch((name) -> name.contains(".dockermod-"));
+
+		String former = formerOf(dockermod(0, "restore", tar, "--replace"));
+		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/old /own/old");
+
+		dockermod(0, "restore", "--undo", former);
+		assertIsToday();
+		docker("volume rm node2/" + former);
+	}
+
+	@Test
+	@Tag("release-variants")
+	void otherServicesKeepTheirData() throws IOException {
+		String tar = backUpAndMigrate();
+		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "bd").err()).contains("name db or web");
+		docker("run -d --name other -v shop_data:/d busybox sleep 1000");
+		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "db").err()).contains("other uses the data");
+		docker("rm -f other");
+		dockermod(0, "restore", tar, "--replace", "--service", "db");
+		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/new /own/new");
+	}
+
+	@Test
+	@Tag("release-outages")
+	void todayRunsAgainAfterTheNodeHasDied() throws IOException {
+		String tar = backUpAndMigrate();
+		CompletableFuture<Dockermod> restore = CompletableFuture.supplyAsync(() -> Dockermod.run(node1, "restore", tar,
+				"node2", "--replace", "--load", "db=cat >/d/half; sleep 1000"), Thread::startVirtualThread);
+		await(120).until(() -> lab.docker("node1", "exec", "shop-db-1", "cat", "/d/half").exit() == 0);
+		breaks("kill", "node2");
+		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() != 0);
+		repair();
+		await(120).untilAsserted(this::assertIsToday);
+	}
+
+	private String backUpAndMigrate() throws IOException {
+		deploy(0, "node2", write("shop", 1, SHOP.formatted("yesterday")));
+		sh("shop-db-1", "echo rows >/d/rows");
+		sh("shop-web-1", "touch /uploads/old /own/old");
+		String tar = backUp("shop");
+		deploy(0, "node2", write("shop", 2, SHOP.formatted("today")));
+		sh("shop-db-1", "echo migrated >/d/rows");
+		sh("shop-web-1", "mv /uploads/old /uploads/new; mv /own/old /own/new");
+		return tar;
+	}
+
+	private void assertIsToday() {
+		assertThat(MoveLab.containers("node2")).containsExactlyInAnyOrder("shop-db-1", "shop-web-1");
+		assertThat(state()).isEqualTo(TODAY);
+		assertThat(this.folder.resolve("shop/compose.yaml")).content().contains("DAY=today");
+	}
+
+	private static String state() {
+		return sh("shop-db-1", "cat /d/*") + " " + sh("shop-web-1", "echo $VERSION $DAY /uploads/* /own/*");
+	}
+
+}
