@@ -41,6 +41,7 @@
           {#if deploy.error || deploy.failed}<Badge shape="failed" tone="bad" text={deploy.failed ? 'failed' : 'incomplete'} />{/if}
           {#if deploy === current}<span class="badge good">{i === 0 ? 'Latest' : 'Last success'}</span>{/if}
           {#if deploy.rollbackTo}<span class="badge soft">Rollback to {deploy.rollbackTo}</span>{/if}
+          {#if deploy.lostImages}<span class="badge soft">Image of {deploy.lostImages.join(', ')} is gone</span>{/if}
           <span class="push"></span>
           {#if deploy === current || deploy.error}
             <button aria-label="{deploy.error ? 'Output' : 'Logs of replaced replicas'} of deploy {deploy.number}" aria-expanded={logged[deploy.number] ?? false} onclick={() => (logged[deploy.number] = !logged[deploy.number])}>
@@ -53,7 +54,7 @@
             </button>
           {/if}
           {#if !deploy.failed}
-            <button disabled={isRunning} aria-label={deploy === current ? undefined : `Roll back to deploy ${deploy.number}`} onclick={() => (chosen = deploy)}>
+            <button disabled={isRunning || !!deploy.lostImages} aria-label={deploy === current ? undefined : `Roll back to deploy ${deploy.number}`} onclick={() => (chosen = deploy)}>
               {#if deploy === current}Deploy again{:else}<Undo2 /> Roll back{/if}
             </button>
           {/if}

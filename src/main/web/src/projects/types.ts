@@ -43,6 +43,7 @@ export interface Deployed {
   by: string;
   images: Record<string, string>;
   rollbackTo?: number;
+  lostImages?: string[];
   commit?: string;
   /** What has changed in each service. */
   changes?: Record<string, string>;

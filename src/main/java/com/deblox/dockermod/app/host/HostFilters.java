@@ -7,6 +7,7 @@ import com.deblox.dockermod.base.engine.EngineFilter;
 import com.deblox.dockermod.cluster.rejoin.MemberViews;
 import com.deblox.dockermod.core.images.ImageExportFilter;
 import com.deblox.dockermod.core.images.ImageIdFilter;
+import com.deblox.dockermod.core.images.ImagePruneFilter;
 import com.deblox.dockermod.core.images.ImageTagFilter;
 import com.deblox.dockermod.core.index.HomeFilter;
 import com.deblox.dockermod.core.index.IndexFilter;
@@ -82,6 +83,7 @@ import com.deblox.dockermod.features.updates.RecreationFilter;
  * @param overlays creates the networks that span hosts, and puts containers into them. It
  * hides their aliases from the daemon, and shows them again in an inspect
  * @param imageTags lets a tag mean the newest image of the cluster
+ * @param imagePrunes spares the images of rollbacks and failovers
  * @param imageIds gives an image the same id on all hosts
  * @param imageExports reads only the layers that the target of a copy lacks
  * @param networkIds gives a network the same id on all hosts
@@ -95,15 +97,15 @@ record HostFilters(LeaseFilter leases, MemberViews members, Departures departure
 		IngressFilter ingress, RightsFilter rights, LimitsFilter limits, HomeFilter homes,
 		FailoverFilter failoverFilter, FileSupplyFilter fileSupply, RecordFilter records, LogSearchFilter logSearch,
 		StatsFilter stats, FailedStarts starts, TakenPorts ports, OverlayFilter overlays, ImageTagFilter imageTags,
-		ImageIdFilter imageIds, ImageExportFilter imageExports, NetworkIdFilter networkIds, SubnetFilter subnets,
-		NetworkGuardFilter networkGuard) {
+		ImagePruneFilter imagePrunes, ImageIdFilter imageIds, ImageExportFilter imageExports,
+		NetworkIdFilter networkIds, SubnetFilter subnets, NetworkGuardFilter networkGuard) {
 
 	List<EngineFilter> inOrder() {
 		return List.of(this.leases, this.members, this.departures, this.audit, this.history, this.backups, this.moves,
 				this.compose, this.snapshots, this.recreation, this.files, this.builds, this.index, this.labels,
 				this.ingress, this.rights, this.limits, this.homes, this.failoverFilter, this.fileSupply, this.records,
-				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imageIds,
-				this.imageExports, this.networkIds, this.subnets, this.networkGuard);
+				this.logSearch, this.stats, this.starts, this.ports, this.overlays, this.imageTags, this.imagePrunes,
+				this.imageIds, this.imageExports, this.networkIds, this.subnets, this.networkGuard);
 	}
 
 	/** Puts the filters in front of a daemon. */

@@ -155,6 +155,7 @@ public final class RollbackCommand implements Callable<Integer> {
 
 	private static String note(JsonNode deploy) {
 		return ((deploy.path("failed").asBoolean(false) ? "failed " : deploy.has("error") ? "incomplete " : "")
+				+ (deploy.has("lostImages") ? "image gone " : "")
 				+ (deploy.hasNonNull("rollbackTo") ? "rollback to " + text(deploy, "rollbackTo") : ""))
 			.strip();
 	}

@@ -21,6 +21,7 @@ import com.deblox.dockermod.cluster.replication.ShardedMap;
 import com.deblox.dockermod.cluster.replication.ShardedMaps;
 import com.hazelcast.core.HazelcastInstance;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -83,6 +84,11 @@ class ImagesConfiguration {
 	private static boolean hasClassicStore(@Nullable Node node) {
 		DaemonInfo engine = (node != null) ? node.engine() : null;
 		return engine != null && engine.storageDriver().equals(DaemonImages.LAYERED_STORE);
+	}
+
+	@Bean
+	ImagePruneFilter imagePrunes(NodeName self, ObjectProvider<NeededImages> features) {
+		return new ImagePruneFilter(self, () -> features.stream().flatMap(NeededImages::references));
 	}
 
 	@Bean

@@ -21,6 +21,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.formats.ImageReference;
 import com.deblox.dockermod.base.formats.PruneFilter;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.core.images.ImagePruneFilter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -113,7 +114,7 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		Set<String> used = usedBy(
 				list("containers", request).filter((row) -> !this.objects.ownsContainer(row, request.caller())));
 		if (list("images", request).map(ImageSummary::new)
-			.anyMatch((image) -> image.tags().contains(tag) && isAmong(image, used))) {
+			.anyMatch((image) -> image.tags().contains(tag) && image.isAmong(used))) {
 			response.close();
 			throw new EngineException(ErrorCode.CONFLICT, null,
 					"A container of somebody else uses the image " + tag + ": ask an administrator to remove it");
@@ -147,7 +148,7 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		ArrayNode removed = report.putArray("ImagesDeleted");
 		long space = 0;
 		for (ImageSummary image : list("images", request).map(ImageSummary::new)
-			.filter((row) -> !isAmong(row, used))
+			.filter((row) -> !row.isAmong(used))
 			// a label that is not shown could protect the image
 			.filter((row) -> !row.hasLabel(Labels.OMITTED))
 			.filter((row) -> filter.accepts(row.labels(), Instant.ofEpochSecond(row.created())))
@@ -163,7 +164,10 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 
 	/** Returns whether the image was deleted together with the name. */
 	private boolean prune(String tag, ArrayNode removed, EngineRequest request) {
-		try (EngineResponse response = delete(tag, false, request)) {
+		EngineRequest removal = EngineRequest.of("DELETE",
+				DockerPath.of("images", tag).withVersion(request.path().version()), request.context(),
+				request.deadline());
+		try (EngineResponse response = this.objects.engine().execute(removal.withHeader(ImagePruneFilter.PART, "1"))) {
 			if (response.isError()) {
 				return false;
 			}
@@ -180,12 +184,6 @@ record UserImageChanges(UserObjects objects, VisibleImages images, UserImageName
 		return containers.map(ContainerSummary::new)
 			.flatMap((row) -> Stream.of(row.imageId(), ImageReference.asListed(row.imageName())))
 			.collect(Collectors.toSet());
-	}
-
-	private static boolean isAmong(ImageSummary image, Set<String> used) {
-		return Stream.of(List.of(image.id()), image.tags(), image.digests())
-			.flatMap(List::stream)
-			.anyMatch(used::contains);
 	}
 
 	/** Lists the containers or the images of all owners. */

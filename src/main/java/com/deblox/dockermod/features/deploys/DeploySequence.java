@@ -63,7 +63,7 @@ record DeploySequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, 
 	private void changeContainers(DeployRun run, JournalWriter journal) {
 		DeployPlan plan;
 		try {
-			boolean hasPulled = this.pulls.pull(run);
+			boolean hasPulled = this.pulls.pull(run, journal::notePulled);
 			plan = hasPulled ? this.planner.planAgain(run.plan(), run.context()) : run.plan();
 			journal.announce(plan, this.planner.findNewImages(plan, run.context()));
 			this.placement.createVolumes(plan, run.context());

@@ -8,6 +8,7 @@ import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.LastDeploys;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
@@ -42,8 +43,9 @@ import org.springframework.context.annotation.Import;
 		DeployPlanner.class, CallReader.class, DeployChecks.class, JournalEntries.class, Rollouts.class,
 		WholeDeploys.class, DeployEndings.class, ProjectStarts.class, DeployHolds.class, DeployTurns.class,
 		DeployDispatch.class, DeploySequence.class, RestoreSequence.class, ServicePlacement.class,
-		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, FailedDeploys.class, UnspreadServices.class,
-		DeployPulls.class, DeployAdmission.class, NetworkChanges.class, ComposeFilter.Services.class })
+		DeploySettlement.class, DeployedFiles.class, DeployRecovery.class, LastDeploys.class, FailedDeploys.class,
+		HistoryImages.class, UnspreadServices.class, DeployPulls.class, DeployAdmission.class, NetworkChanges.class,
+		ComposeFilter.Services.class })
 class DeploysConfiguration {
 
 	@Bean

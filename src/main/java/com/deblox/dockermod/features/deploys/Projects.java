@@ -22,7 +22,7 @@ import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.cluster.membership.NodeState;
 import com.deblox.dockermod.core.holds.ProjectChange;
 import com.deblox.dockermod.core.routing.Cluster;
-import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.extensions.LastBackups;
@@ -74,10 +74,10 @@ public final class Projects implements Secrets.Deployments {
 
 	private final DeployDispatch dispatch;
 
-	private final DeployImages images;
+	private final HistoryImages images;
 
 	Projects(Cluster cluster, RoleRights rights, ProjectContainers containers, ProjectPlaces places, ProjectStore store,
-			DeployHistory history, DeployDispatch dispatch, DeployImages images) {
+			DeployHistory history, DeployDispatch dispatch, HistoryImages images) {
 		this.images = images;
 		this.dispatch = dispatch;
 		this.history = history;
@@ -174,7 +174,7 @@ public final class Projects implements Secrets.Deployments {
 		return this.history.ended(find(target))
 			.stream()
 			.filter((deploy) -> all || deploy.state() == Deploy.State.DONE)
-			.map((deploy) -> Deployed.of(deploy, withFiles, withLogs))
+			.map((deploy) -> Deployed.of(deploy, this.images.findLost(deploy), withFiles, withLogs))
 			.toList();
 	}
 
@@ -273,7 +273,7 @@ public final class Projects implements Secrets.Deployments {
 
 	/**
 	 * Deletes the files that the cluster keeps, and the history with the tags of its
-	 * built images.
+	 * images.
 	 */
 	void deleteFiles(Target target) {
 		ProjectId project = find(target);
@@ -289,9 +289,7 @@ public final class Projects implements Secrets.Deployments {
 			}
 			this.store.put(project, stored.layout(), Map.of(), target.context().caller());
 		}
-		List<Deploy> deploys = this.history.of(project);
-		this.history.forget(project);
-		this.images.release(deploys, this.history.all());
+		this.images.forget(project);
 	}
 
 	/**

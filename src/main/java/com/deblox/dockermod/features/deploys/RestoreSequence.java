@@ -56,7 +56,7 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 			journal.recordStart();
 			journal.announce(run.plan(), List.of());
 			journal.recordData(data.journal(false));
-			this.pulls.pull(isNew ? run.with(run.plan().upTo(data.loaders()), data) : run);
+			this.pulls.pull(isNew ? run.with(run.plan().upTo(data.loaders()), data) : run, journal::notePulled);
 			data.stage();
 			Map<String, String> oldLogs = this.rollouts.restore(run, journal, () -> {
 				data.write(run.progress()::print);
@@ -65,7 +65,7 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 			}, () -> {
 				journal.recordData(data.journal(true));
 				keepsData.set(isNew);
-				prepareRest(run);
+				prepareRest(run, journal);
 			});
 			journal.record(this.entries.success(run, journal.deploy(), List.of(), oldLogs));
 		}
@@ -76,11 +76,11 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 		this.endings.discardOld(run, journal.deploy(), List.of());
 	}
 
-	private void prepareRest(DeployRun run) {
+	private void prepareRest(DeployRun run, JournalWriter journal) {
 		if (!run.plan().findings().objections().isEmpty()) {
 			throw new DeployFailure(String.join(" ", run.plan().findings().objections()));
 		}
-		this.pulls.pull(run);
+		this.pulls.pull(run, journal::notePulled);
 	}
 
 	private DeployFailure rollBack(DeployRun run, JournalWriter journal, RuntimeException cause) {

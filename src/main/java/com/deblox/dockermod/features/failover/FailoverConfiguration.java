@@ -17,6 +17,7 @@ import com.deblox.dockermod.cluster.peer.Engines;
 import com.deblox.dockermod.cluster.peer.PeerStreams;
 import com.deblox.dockermod.cluster.replication.DurableMaps;
 import com.deblox.dockermod.core.events.RelocationListener;
+import com.deblox.dockermod.core.images.NeededImages;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceIndex;
 import com.deblox.dockermod.core.placement.Locations;
@@ -126,6 +127,11 @@ class FailoverConfiguration {
 				placement);
 		return new FailoverFilter.Services(takeover.local(), admission, takeover.guarded(), takeover, reconciler,
 				trigger, locks, rescheduler.pending());
+	}
+
+	@Bean
+	NeededImages imagesOfFailovers(Rescheduler rescheduler) {
+		return () -> rescheduler.copies().living().map((copy) -> copy.summary().imageId());
 	}
 
 	@Bean(initMethod = "start")

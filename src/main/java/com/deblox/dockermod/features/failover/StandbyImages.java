@@ -24,8 +24,8 @@ final class StandbyImages implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(StandbyImages.class);
 
 	/**
-	 * How often the node checks the second host again, because a prune there removes the
-	 * unused image.
+	 * How often the node checks the second host again, because a prune directly at its
+	 * daemon removes the unused image.
 	 */
 	private static final Duration INTERVAL = Duration.ofMinutes(1);
 

@@ -14,6 +14,7 @@ import com.deblox.dockermod.base.engine.EngineResponse;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.Requests;
 import com.deblox.dockermod.base.formats.DockerFilters;
+import com.deblox.dockermod.core.images.ImagePruneFilter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,9 +40,11 @@ class UserImagesTests {
 
 	private boolean builds = true;
 
+	private Set<String> needed = Set.of();
+
 	UserImagesTests() {
 		this.daemon.image('a', OWN + "web:latest", "user.localhost/bob/same:1");
-		this.daemon.image('b', "user.localhost/bob/web:latest");
+		this.daemon.image('b', "user.localhost/bob/web:latest", "127.0.0.1:1/dockermod-copy-0:b");
 		this.daemon.image('c', "web:latest");
 		this.daemon.image('d', "group.localhost/dev/web:latest", "group.localhost/dev/tool:1");
 		this.daemon.image('e');
@@ -58,9 +61,11 @@ class UserImagesTests {
 		EngineRequest request = Requests.request(words[0], DockerPath.parse(words[1]));
 		return new RightsFilter(ImageDaemon.NODE, new VerifiedOwners(this.daemon.engine), owners,
 				new HostPorts(Set.of(), List.of()), settings, new UserRequestLimit(ImageDaemon.NODE, 128, 4096))
-			.execute(EngineRequest
-				.of(words[0], request.path(), new RequestContext(caller, request.id()), request.deadline())
-				.withBody(Requests.bytes(body)), this.daemon.engine);
+			.execute(
+					EngineRequest
+						.of(words[0], request.path(), new RequestContext(caller, request.id()), request.deadline())
+						.withBody(Requests.bytes(body)),
+					new ImagePruneFilter(ImageDaemon.NODE, this.needed::stream).before(this.daemon.engine));
 	}
 
 	private EngineResponse send(String line) {
@@ -91,6 +96,15 @@ class UserImagesTests {
 	}
 
 	@Test
+	void pruneSparesTheImageOfARollback() {
+		this.needed = Set.of(ImageDaemon.id('2'));
+		send("POST /images/prune").close();
+		assertThat(this.daemon.changes()).isEmpty();
+		send("DELETE /images/" + OWN + "untagged:222222222222").close();
+		assertThat(this.daemon.changes()).hasSize(1);
+	}
+
+	@Test
 	void createNamesTheOwnImage() {
 		assertThat(create("web").status()).isEqualTo(201);
 		assertThat(this.daemon.engine.asked.getLast().body()).asString().contains(OWN + "web:latest");
@@ -99,7 +113,7 @@ class UserImagesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "user.localhost/bob/web:latest", "docker.io/user.localhost/bob/same:1", "bbbb",
 			"sha256:bb", "x@sha256:bb", "user.localhost/bob/same@sha256:aa", "eeee", "reg.example/bob/app:1", "ffff",
-			"missing" })
+			"missing", "127.0.0.1:1/dockermod-copy-0:b" })
 	void imageOfOthersIsLikeMissingOne(String name) {
 		String image = "/images/" + name;
 		for (EngineResponse response : List.of(send("GET " + image + "/json"), send("GET " + image + "/history"),

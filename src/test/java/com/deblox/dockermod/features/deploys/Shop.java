@@ -26,6 +26,7 @@ import com.deblox.dockermod.features.deploys.checks.DeployChecks;
 import com.deblox.dockermod.features.deploys.checks.DeploySnapshots;
 import com.deblox.dockermod.features.deploys.checks.DraftChecker;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
@@ -122,7 +123,8 @@ final class Shop {
 				containers, images, this.history, List.of());
 		JournalEntries entries = new JournalEntries(this.history, places, containers, images, planner);
 		Rollouts rollouts = new Rollouts(compose, containers, images, NoTraffic.LIFECYCLE);
-		DeployEndings endings = new DeployEndings(settlement, this.history, deployed, images, containers);
+		DeployEndings endings = new DeployEndings(settlement, this.history, deployed,
+				new HistoryImages(this.history, images, mock()), containers);
 		WholeDeploys whole = new WholeDeploys(rollouts, entries, this.history, endings);
 		this.sequence = new DeploySequence(holds, runs, this.checks, entries, deployed, mock(), planner, rollouts,
 				whole, endings, mock());

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.ImageDetails;
+import com.deblox.dockermod.base.client.ImageSummary;
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineException;
@@ -61,7 +62,24 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 		return (name) -> found.computeIfAbsent(name, (same) -> find(name, context));
 	}
 
-	private List<NodeResponse> send(String method, DockerPath path, RequestContext context) {
+	/**
+	 * Returns the ids of the images that hosts have of a name's repository, by digest
+	 * only.
+	 */
+	public List<String> findUntagged(String name) {
+		String repository = ImageReference.parse(ImageReference.asListed(name)).name();
+		return send("GET", DockerPath.of("images", "json").withFilter("reference", List.of(repository)),
+				RequestContext.ofNode())
+			.stream()
+			.flatMap((response) -> Stream.ofNullable(response.json()))
+			.flatMap(JsonNode::valueStream)
+			.map(ImageSummary::new)
+			.filter((image) -> !image.hasTag())
+			.map(ImageSummary::id)
+			.toList();
+	}
+
+	List<NodeResponse> send(String method, DockerPath path, RequestContext context) {
 		return this.cluster.executeOnAll(EngineRequest.of(method, path, context, Deadline.in(TIME)));
 	}
 
@@ -118,7 +136,7 @@ public record DeployImages(Cluster cluster, Registries registries, ImageResolver
 	}
 
 	/** Removes the second tags of some deploys, unless other deploys need them. */
-	public void release(List<Deploy> deploys, Stream<Deploy> others) {
+	void release(List<Deploy> deploys, Stream<Deploy> others) {
 		Set<String> needed = keptTags(others).collect(Collectors.toSet());
 		keptTags(deploys.stream()).filter((tag) -> !needed.contains(tag))
 			.forEach((tag) -> send("DELETE", DockerPath.of("images", tag), RequestContext.ofNode()));

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerView;
 import com.deblox.dockermod.base.engine.Caller;
@@ -181,6 +182,11 @@ public record Deploy(ProjectId project, long number, State state, long changed, 
 	 * another image by then
 	 */
 	public record Image(String name, String id, List<String> references) {
+
+		/** Returns its id, and the names that never mean another image. */
+		public Stream<String> exactNames() {
+			return Stream.concat(Stream.of(this.id), this.references.stream());
+		}
 
 	}
 

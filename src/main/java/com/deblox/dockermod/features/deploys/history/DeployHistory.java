@@ -23,6 +23,8 @@ public final class DeployHistory {
 
 	private static final int FAILED_OF_OWNER = 30;
 
+	private static final int MOST_PULLED = 200;
+
 	private static final int LONGEST_ERROR = 15_000;
 
 	/**
@@ -108,6 +110,28 @@ public final class DeployHistory {
 			if (failure != null && failure.open()) {
 				amend(deploy.withReport(deploy.described().with(failure.closed())));
 			}
+		}
+	}
+
+	/**
+	 * Returns the images that the deploys of a project have pulled, and not removed yet.
+	 */
+	public List<Deploy.Image> pulled(ProjectId project) {
+		return ended(project).stream()
+			.flatMap((deploy) -> deploy.described().pulled().stream())
+			.distinct()
+			.limit(MOST_PULLED)
+			.toList();
+	}
+
+	/** Stores these images with the newest deploy, which the history keeps longest. */
+	public void setPulled(ProjectId project, List<Deploy.Image> images) {
+		List<Deploy.Image> rest = images;
+		for (Deploy deploy : ended(project)) {
+			if (!deploy.described().pulled().equals(rest)) {
+				amend(deploy.withReport(deploy.described().withPulled(rest)));
+			}
+			rest = List.of();
 		}
 	}
 

@@ -2,6 +2,7 @@ package com.deblox.dockermod.features.deploys.history;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,26 +14,39 @@ import org.jspecify.annotations.Nullable;
  * @param newImages the ids of the images that it has given to running services
  * @param services the services after it
  * @param logs the last lines of the replicas that it has replaced, by their names
+ * @param pulled the images that the deploys of the project have pulled, and not removed
+ * yet
  */
 public record DeployReport(String commit, Map<String, String> changes, List<String> newImages,
-		Map<String, Service> services, Map<String, String> logs, @Nullable Failure failure) {
+		Map<String, Service> services, Map<String, String> logs, @Nullable Failure failure, List<Deploy.Image> pulled) {
 
 	static final DeployReport NONE = of("");
 
+	/** Accepts the reports of older nodes, which lack {@code pulled}. */
+	public DeployReport {
+		pulled = Objects.requireNonNullElse(pulled, List.of());
+	}
+
 	public static DeployReport of(String commit) {
-		return new DeployReport(commit, Map.of(), List.of(), Map.of(), Map.of(), null);
+		return new DeployReport(commit, Map.of(), List.of(), Map.of(), Map.of(), null, List.of());
 	}
 
 	public DeployReport planned(Map<String, String> changes, List<String> newImages) {
-		return new DeployReport(this.commit, changes, newImages, this.services, this.logs, this.failure);
+		return new DeployReport(this.commit, changes, newImages, this.services, this.logs, this.failure, this.pulled);
 	}
 
 	public DeployReport ended(Map<String, Service> services, Map<String, String> logs) {
-		return new DeployReport(this.commit, this.changes, this.newImages, services, logs, this.failure);
+		return new DeployReport(this.commit, this.changes, this.newImages, services, logs, this.failure, this.pulled);
 	}
 
 	DeployReport with(Failure failure) {
-		return new DeployReport(this.commit, this.changes, this.newImages, this.services, this.logs, failure);
+		return new DeployReport(this.commit, this.changes, this.newImages, this.services, this.logs, failure,
+				this.pulled);
+	}
+
+	public DeployReport withPulled(List<Deploy.Image> pulled) {
+		return new DeployReport(this.commit, this.changes, this.newImages, this.services, this.logs, this.failure,
+				pulled);
 	}
 
 	/**

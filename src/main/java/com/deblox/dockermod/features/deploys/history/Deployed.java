@@ -1,6 +1,7 @@
 package com.deblox.dockermod.features.deploys.history;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,16 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param images the image of each service, as the files name it
  * @param rollbackTo the number of the deploy that it has repeated
  * @param files the text of each of its files, if the client has asked for them
+ * @param lostImages the services whose images are gone, so that a rollback to it fails
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Deployed(long number, String time, String by, Map<String, String> images, @Nullable Long rollbackTo,
 		@Nullable Map<String, String> files, String commit, Map<String, String> changes, boolean failed,
-		@Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced) {
+		@Nullable String error, @Nullable String log, @Nullable Map<String, String> replaced,
+		@JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostImages) {
 
 	/**
 	 * Adds the files or the logs only if the client has named the number of this deploy.
 	 */
-	public static Deployed of(Deploy deploy, @Nullable Long withFiles, @Nullable Long withLogs) {
+	public static Deployed of(Deploy deploy, List<String> lostImages, @Nullable Long withFiles,
+			@Nullable Long withLogs) {
 		Map<String, String> images = new TreeMap<>();
 		deploy.images().forEach((service, image) -> images.put(service, image.name()));
 		DeployReport report = deploy.described();
@@ -32,7 +36,7 @@ public record Deployed(long number, String time, String by, Map<String, String> 
 				deploy.rollbackTo(), (withFiles != null && withFiles == deploy.number()) ? deploy.files() : null,
 				report.commit(), report.changes(), deploy.state() != Deploy.State.DONE,
 				(failure != null) ? failure.error() : null, (failure != null && hasLogs) ? failure.log() : null,
-				hasLogs ? report.logs() : null);
+				hasLogs ? report.logs() : null, lostImages);
 	}
 
 }

@@ -41,7 +41,7 @@ public record JournalEntries(DeployHistory history, ProjectPlaces places, Projec
 			.running(run.project(), number, this.history.now(), caller.name(), rollbackTo, run.plan().layout())
 			.withFiles(goal.files(), goal.versions())
 			.with(Deploy.Journal.open(caller, this.places.self(), former))
-			.withReport(DeployReport.of(commit));
+			.withReport(DeployReport.of(commit).withPulled(this.history.pulled(run.project())));
 		return new JournalWriter(first, this.history, this.places, run.progress());
 	}
 

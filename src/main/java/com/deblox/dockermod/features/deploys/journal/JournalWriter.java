@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerDetails;
 import com.deblox.dockermod.base.client.ContainerSummary;
@@ -15,6 +16,7 @@ import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.ProjectPlaces;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployHistory;
+import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.plan.DeployPlan;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
 import com.deblox.dockermod.features.deploys.runs.RunOutput;
@@ -59,6 +61,13 @@ public final class JournalWriter {
 
 	public void recordStart() {
 		this.history.record(this.first);
+	}
+
+	/** Notes an image that the cluster lacked. The next entry stores it. */
+	public synchronized void notePulled(Deploy.Image image) {
+		DeployReport report = this.deploy.described();
+		this.deploy = this.deploy
+			.withReport(report.withPulled(Stream.concat(Stream.of(image), report.pulled().stream()).toList()));
 	}
 
 	/** Shows the final plan to the client. The next entry stores its changes. */

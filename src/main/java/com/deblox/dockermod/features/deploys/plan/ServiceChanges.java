@@ -19,6 +19,7 @@ import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.labels.TemporaryName;
 import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.history.DeployReport;
 import tools.jackson.databind.JsonNode;
@@ -86,6 +87,18 @@ public record ServiceChanges(Goal goal, List<Deploy> history, Map<String, List<C
 			.filter((mount) -> mount.path("type").asString("").equals(IMAGE))
 			.collect(Collectors.toMap((mount) -> ComposeModel.text(mount.path("target")),
 					(mount) -> ComposeModel.text(mount.path("source")), (one, other) -> other));
+	}
+
+	/**
+	 * Returns the images of the mounts and of {@code pre_start}, unless a service has
+	 * them.
+	 */
+	public static Stream<String> otherImages(ComposeModel model, JsonNode service) {
+		return Stream.concat(
+				mountedImages(service).values().stream().filter((name) -> !model.services().containsKey(name)),
+				service.path(ProjectHooks.PRE_START)
+					.valueStream()
+					.map((hook) -> ComposeModel.text(hook.path("image"))));
 	}
 
 	private Optional<Deploy> last() {

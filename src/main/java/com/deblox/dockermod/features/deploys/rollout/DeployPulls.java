@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
@@ -21,6 +22,7 @@ import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.NodeResponse;
+import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.engine.RequestId;
 import com.deblox.dockermod.base.formats.GoDuration;
 import com.deblox.dockermod.base.formats.ImageReference;
@@ -35,7 +37,6 @@ import com.deblox.dockermod.core.routing.OperationDeadlines;
 import com.deblox.dockermod.features.compose.ComposeModel;
 import com.deblox.dockermod.features.deploys.containers.DeployImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
-import com.deblox.dockermod.features.deploys.containers.ProjectHooks;
 import com.deblox.dockermod.features.deploys.history.Deploy;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
@@ -55,9 +56,10 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 
 	/**
 	 * Pulls, and returns whether an image can have changed.
+	 * @param pulled gets each image that the cluster lacked, on any thread
 	 * @throws DeployFailure if a pull fails
 	 */
-	public boolean pull(DeployRun run) {
+	public boolean pull(DeployRun run, Consumer<Deploy.Image> pulled) {
 		if (run.request().images().pull().equals("never")) {
 			return false;
 		}
@@ -70,14 +72,7 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 			.filter((one) -> one.containers() > 0 && !one.is(DeployStep.Action.WAIT))
 			.toList()) {
 			JsonNode service = model.entry("services", step.service());
-			Stream<String> others = Stream.concat(
-					ServiceChanges.mountedImages(service)
-						.values()
-						.stream()
-						.filter((name) -> !model.services().containsKey(name)),
-					service.path(ProjectHooks.PRE_START)
-						.valueStream()
-						.map((hook) -> ComposeModel.text(hook.path("image"))));
+			Stream<String> others = ServiceChanges.otherImages(model, service);
 			Stream
 				.concat(Stream.of(model.imageOf(step.service()))
 					.filter((name) -> needsPull(run, step, found.apply(name))),
@@ -89,8 +84,21 @@ public record DeployPulls(Cluster cluster, DeployImages images, RegistryLogins l
 		wanted.entrySet()
 			.stream()
 			.gather(Gatherers.windowFixed(AT_ONCE))
-			.forEach((some) -> Concurrently.forEach(some, (one) -> pull(run, one.getKey(), one.getValue())));
+			.forEach((some) -> Concurrently.forEach(some,
+					(one) -> notingNew(one.getKey().name(), pulled, () -> pull(run, one.getKey(), one.getValue()))));
 		return !wanted.isEmpty();
+	}
+
+	private void notingNew(String name, Consumer<Deploy.Image> pulled, Runnable pull) {
+		List<String> before = new ArrayList<>(this.images.findUntagged(name));
+		ImageDetails former = this.images.find(name, RequestContext.ofNode());
+		before.add(former.id());
+		pull.run();
+		ImageDetails image = this.images.find(name, RequestContext.ofNode());
+		// the two stores have different ids for one image
+		if (!image.isMissing() && before.stream().noneMatch(image::hasId) && !former.hasId(image.id())) {
+			pulled.accept(new Deploy.Image(name, image.id(), image.digests().toList()));
+		}
 	}
 
 	/** Shows the progress of the long copies of a deploy, until the result is closed. */

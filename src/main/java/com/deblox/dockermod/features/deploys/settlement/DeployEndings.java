@@ -14,7 +14,8 @@ import com.deblox.dockermod.base.client.EngineClient;
 import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.core.projects.Project;
-import com.deblox.dockermod.features.deploys.containers.DeployImages;
+import com.deblox.dockermod.features.compose.ComposeModel;
+import com.deblox.dockermod.features.deploys.containers.HistoryImages;
 import com.deblox.dockermod.features.deploys.containers.ProjectContainers;
 import com.deblox.dockermod.features.deploys.containers.StaticProxies;
 import com.deblox.dockermod.features.deploys.files.DeployedFiles;
@@ -24,6 +25,7 @@ import com.deblox.dockermod.features.deploys.history.DeployReport;
 import com.deblox.dockermod.features.deploys.journal.JournalWriter;
 import com.deblox.dockermod.features.deploys.plan.DeployRun;
 import com.deblox.dockermod.features.deploys.plan.DeployStep;
+import com.deblox.dockermod.features.deploys.plan.ServiceChanges;
 import com.deblox.dockermod.features.deploys.plan.WaitingServices;
 import com.deblox.dockermod.features.deploys.request.DeployCall;
 import com.deblox.dockermod.features.deploys.runs.DeployFailure;
@@ -31,7 +33,7 @@ import com.deblox.dockermod.features.deploys.runs.RunOutput;
 
 /** Ends a deploy on the node that runs it, and words the result for its client. */
 public record DeployEndings(DeploySettlement settlement, DeployHistory history, DeployedFiles files,
-		DeployImages images, ProjectContainers containers) {
+		HistoryImages images, ProjectContainers containers) {
 
 	/** Tries to end the interrupted deploys of a project before its next one. */
 	public void settleEarlier(DeployCall call, RunOutput progress) {
@@ -89,7 +91,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		this.settlement.settleEarlier(run.project(), run.context(), run.progress());
 		List<String> faults = new ArrayList<>(outcome.faults());
 		faults.addAll(repeatFailedReload(run, done));
-		tidyHistory(done, faults);
+		tidyHistory(run.model(), done, faults);
 		this.files.confirm(run.plan(), run.context());
 		if (done.rollbackTo() != null) {
 			warnOfMovedTags(run);
@@ -114,12 +116,14 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 		return new StaticProxies(this.containers.client(run.context())).reload(run.current(list(run)));
 	}
 
-	private void tidyHistory(Deploy done, List<String> faults) {
+	private void tidyHistory(ComposeModel model, Deploy done, List<String> faults) {
+		List<Deploy.Image> pulled = this.history.pulled(done.project());
 		this.history.closeFailures(done.project());
 		if (faults.isEmpty()) {
 			this.history.mergeRepeated(done);
 		}
-		this.images.release(this.history.trim(done.project()), this.history.all());
+		this.images.trim(done.project(), pulled,
+				model.all("services").flatMap((service) -> ServiceChanges.otherImages(model, service)).toList());
 	}
 
 	private static void warnOfMovedTags(DeployRun run) {
