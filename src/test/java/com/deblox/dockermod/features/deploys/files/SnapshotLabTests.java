@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,7 +87,7 @@ class SnapshotLabTests extends LabTests {
 		MoveLab.move(node1, MoveLab.order("project", "shop", "node3"));
 		assertThat(exec(probe)).isEqualTo("one logo.png 70:640 3000000");
 		Path archive = this.folder.resolve("shop.tar");
-		shop.run("backup", "--project", "shop", "--live", "-o", archive.toString());
+		shop.run("backup", "--project", "shop", "--live", "--no-images", "-o", archive.toString());
 		// two chunks of the large file are equal
 		assertThat(Files.size(archive)).isBetween(1_900_000L, 2_100_000L);
 		shop.clean();
