@@ -54,7 +54,7 @@ final class ImageFiles extends ProducedStream {
 		this.images = images.entrySet().iterator();
 	}
 
-	private static String tree(String id) {
+	static String tree(String id) {
 		return FIELD + "/" + id.replaceFirst("^sha256:", "").replaceAll("\\W", "");
 	}
 

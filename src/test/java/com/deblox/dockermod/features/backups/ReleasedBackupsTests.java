@@ -6,11 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 
 import com.deblox.dockermod.base.client.VolumeDetails;
+import com.deblox.dockermod.base.docker.BackupTrailer;
 import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.NodeName;
+import com.deblox.dockermod.base.formats.DockerFormat;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
 import com.deblox.dockermod.features.helpers.HelperContainer;
 import com.deblox.dockermod.features.helpers.HostVolumes;
@@ -18,6 +22,8 @@ import com.deblox.dockermod.features.helpers.MovedFolder;
 import com.deblox.dockermod.features.moves.FolderSelector;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.moves.MoveSelection;
+import com.deblox.dockermod.features.projectfiles.ProjectLayout;
+import com.deblox.dockermod.features.projectfiles.SavedProject;
 import com.deblox.dockermod.released.Released;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +65,37 @@ class ReleasedBackupsTests {
 				.isEqualTo(run(folder, "tar -tzf \"$1\"", backup.toAbsolutePath().toString()));
 			Released.pin("backup.tar.gz", (file) -> run(folder, "copy backup final \"${@:2}\" | gzip >\"$1\"",
 					file.toString(), today.toString(), "", HostVolumes.tree("shop_data"), bound.tree()));
+		}
+	}
+
+	@Test
+	void backupOfAProjectOpensWithItsDumpSettingsAndImage(@TempDir Path root) throws Exception {
+		for (Path backup : Released.files("project-backup.tar.gz")) {
+			JsonNode manifest;
+			try (InputStream archive = new GZIPInputStream(Files.newInputStream(backup))) {
+				manifest = Objects.requireNonNull(new CheckedBackup(archive).readManifest());
+			}
+			assertThat(BackupTrailer.hasKnownFormat(manifest)).isTrue();
+			ProjectRestore saved = ProjectRestore.of(manifest, mock(), mock());
+			assertThat(saved.project()).isEqualTo(
+					new SavedProject("shop", "ann", new ProjectLayout("/srv/shop", List.of("compose.yaml"), List.of()),
+							Map.of("compose.yaml", "the-text")));
+			assertThat(SavedMount.allOf(manifest)).containsExactly(
+					new SavedMount("node1", "shop-db-1", "db", "/data", "shop_data", HostVolumes.tree("shop_data")));
+			assertThat(DockerFormat.texts(manifest.path(ProjectRestore.SECRET_VERSIONS)))
+				.containsExactly("the-version");
+			String image = saved.containers().getFirst().imageId();
+			assertThat(DockerFormat.texts(manifest.path(ImageFiles.FIELD))).containsExactly(image);
+			Dump dump = DumpRestore.of(manifest).getFirst();
+			assertThat(dump)
+				.isEqualTo(new Dump("shop-db-1", "psql", List.of("volumes/shop_data/18"), List.of(), "/data/18"));
+
+			Path folder = Files.createTempDirectory(root, "restored");
+			run(folder, "gzip -dc \"$1\" | copy restore", backup.toAbsolutePath().toString());
+			assertThat(run(folder, "for tree; do copy dump \"$tree\"; echo; done", dump.tree(), dump.settingsTree(),
+					ImageFiles.tree(image))
+				.lines()).containsExactly("the rows", "the settings", "the image");
+			Released.pin("project-backup.tar.gz", (file) -> Files.write(file, Files.readAllBytes(backup)));
 		}
 	}
 
