@@ -213,18 +213,27 @@ class DryRunTests {
 	}
 
 	@Test
-	void restoreAsksOnlyANodeThatKnowsItsDryRun() throws IOException {
+	void restoreAsksANodeThatKnowsItsDryRunOrElseReadsTheArchive() throws IOException {
 		String manifest = "{\"format\": 1, \"volumes\": [{\"Name\": \"a\"}, {\"Name\": \"b\"}], \"folders\": [\"/srv\"]}";
 		Path archive = Files.writeString(this.folder.resolve("backup.tar"),
 				block("manifest.json") + block(manifest) + block("") + block(""));
 		this.node.json("/openapi", "{}");
-		assertThat(run("restore --dry-run " + archive).err()).contains("older version");
+		this.node.json("/volumes", "{\"Volumes\": [{\"Name\": \"b\"}]}");
+		assertThat(run("restore --dry-run " + archive).err()).startsWith("The volume b exists");
+		CommandResult older = run("restore --dry-run --folders --leave b " + archive);
+		assertThat(older.status()).isZero();
+		assertThat(older.lines()).containsExactly("node1 would get these volumes: a",
+				"node1 would get these folders: /srv");
+		assertThat(older.err()).contains("only the restore itself checks");
+		assertThat(run("restore --dry-run --replace " + archive).err()).contains("lacks --replace");
 		assertThat(this.node.requests).allMatch((request) -> request.startsWith("GET "));
 		this.node.json("/openapi", Files.readString(Path.of("src/main/resources/openapi.json")));
 		this.node.json("/cluster/backups/restore", "{\"dockerInstance\": \"node1\", \"volumes\": [\"a\"]}");
 		assertThat(run("restore --dry-run --leave b " + archive).lines())
 			.containsExactly("node1 would get these volumes: a");
 		assertThat(this.node.requests).endsWith("POST /cluster/backups/restore?dryRun=true&leave=b");
+		this.node.json("/cluster/backups/restore", "{\"checked\": false}");
+		assertThat(run("restore --dry-run " + archive + " node1").err()).startsWith("The volume b exists");
 	}
 
 	private static String block(String text) {

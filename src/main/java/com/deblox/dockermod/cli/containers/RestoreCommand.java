@@ -1,11 +1,13 @@
 package com.deblox.dockermod.cli.containers;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import com.deblox.dockermod.base.docker.CheckedBackup;
 import com.deblox.dockermod.base.engine.DockerPath;
 import com.deblox.dockermod.cli.CommandException;
 import com.deblox.dockermod.cli.DockerModCommand;
@@ -53,7 +55,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private boolean replace;
 
 	@Option(names = "--service", paramLabel = "SERVICE",
-			description = "With --replace: replace only the data of this service. Can be repeated")
+			description = "With --replace: replace only the data of this service. All services still return to the version of the backup. Can be repeated")
 	private List<String> services = new ArrayList<>();
 
 	@Option(names = "--undo",
@@ -117,20 +119,31 @@ public final class RestoreCommand implements Callable<Integer> {
 	}
 
 	/** An older node must not get a request that it could take for another one. */
-	private void checkKnowsDeploys() {
-		if ((this.dryRun || this.replace || this.undo || !this.loads.isEmpty()) && !this.parent.node()
+	private boolean knowsDeploys() {
+		return this.parent.node()
 			.get(DockerPath.of("openapi"))
 			.path("paths")
 			.path("/cluster/backups/restore")
 			.findValuesAsString("name")
-			.contains("dryRun")) {
-			throw new CommandException(ExitStatus.FAILED,
-					"The node that you are connected to has an older version of DockerMod, which lacks --dry-run, --replace, --undo and --load: upgrade it first");
-		}
+			.contains("dryRun");
+	}
+
+	private boolean needsDeploys() {
+		return this.replace || this.undo || !this.loads.isEmpty() || !this.services.isEmpty();
+	}
+
+	private JsonNode send(CheckedBackup archive) throws IOException {
+		JsonNode result = (!this.dryRun || needsDeploys() || knowsDeploys()) ? send((InputStream) archive) : null;
+		return (result != null && result.path("checked").asBoolean(true)) ? result
+				: new RestorePreview(this.parent, this.folders || this.start, this.start, this.copy, this.leave)
+					.of(BackupInput.manifestOf(archive), this.node);
 	}
 
 	private JsonNode send(InputStream archive) {
-		checkKnowsDeploys();
+		if (needsDeploys() && !knowsDeploys()) {
+			throw new CommandException(ExitStatus.FAILED,
+					"The node that you are connected to has an older version of DockerMod, which lacks --replace, --service, --undo and --load: upgrade it first");
+		}
 		DockerPath path = DockerPath.of("cluster", "backups", "restore")
 			.with("node", this.node)
 			.with("folders", (this.folders || this.start) ? true : null)

@@ -1,9 +1,12 @@
 package com.deblox.dockermod.features.backups;
 
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
 import com.deblox.dockermod.base.engine.Deadline;
 import com.deblox.dockermod.base.engine.DockerPath;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.engine.EngineRequest;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
@@ -15,6 +18,7 @@ import com.deblox.dockermod.server.security.RoleRights;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Passes a restore from the node that received the request to the one that gets the data.
@@ -38,8 +42,8 @@ public record Restores(Cluster cluster, RoleRights rights) {
 			this.cluster.node(target.value())
 				.require(Capability.RESTORE_COPIES, "cannot restore a project under another name");
 		}
-		if (choice.dryRun() || !choice.loads().isEmpty()) {
-			this.cluster.node(target.value()).require(Capability.RESTORE_DEPLOYS, "would ignore --dry-run and --load");
+		if (!choice.loads().isEmpty()) {
+			this.cluster.node(target.value()).require(Capability.RESTORE_DEPLOYS, "would ignore --load");
 		}
 		if (choice.replaces()) {
 			// any node can have to roll it back
@@ -48,8 +52,28 @@ public record Restores(Cluster cluster, RoleRights rights) {
 				.filter((one) -> !one.isLost())
 				.forEach((one) -> one.require(Capability.RESTORE_DEPLOYS, "cannot replace the data of a project"));
 		}
+		if (choice.dryRun() && this.cluster.node(target.value()).lacks(Capability.RESTORE_DEPLOYS)) {
+			return unchecked(target, tar);
+		}
 		return send(this.cluster, target,
 				choice.addTo(PATH).with(ANY_NODE, (node == null && choice.starts()) ? true : null), tar, context);
+	}
+
+	/**
+	 * Answers a dry run in the place of an older node, which would restore the archive.
+	 */
+	private JsonNode unchecked(NodeName target, InputStream tar) {
+		try {
+			// the command needs the manifest at its end for a check of its own
+			tar.transferTo(OutputStream.nullOutputStream());
+		}
+		catch (IOException ex) {
+			throw EngineException.brokeOff(this.cluster.self(), ex);
+		}
+		RestoreReport report = new RestoreReport(target, MissingNode.getInstance());
+		report.fail(target + " has an older version of DockerMod, which cannot check a restore: upgrade it first.");
+		report.put("checked", false);
+		return report.toJson();
 	}
 
 	static JsonNode send(Cluster cluster, NodeName target, DockerPath path, InputStream tar, RequestContext context) {
