@@ -1,5 +1,6 @@
 package com.deblox.dockermod.features.ingress;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,7 +20,7 @@ final class PathHandover {
 	List<Site> select(List<Site> sites, Predicate<Replica> works, Predicate<String> protects) {
 		List<Site> selected = sites.stream()
 			.filter((site) -> !isInTransit(site, works) || site.middlewares().stream().anyMatch(protects)
-					|| sites.stream().noneMatch((other) -> standsIn(other, site)))
+					|| !hasStandIn(site, sites))
 			.toList();
 		this.routed = selected.stream().map(Site::address).collect(Collectors.toSet());
 		return selected;
@@ -30,9 +31,18 @@ final class PathHandover {
 				|| (!this.routed.contains(site.address()) && site.replicas().stream().noneMatch(works));
 	}
 
-	private boolean standsIn(Site above, Site site) {
-		return above.address().covers(site.address()) && !above.address().equals(site.address())
-				&& this.routed.contains(above.address());
+	/**
+	 * A restore also retires all replicas, and their visitors must not reach another
+	 * project meanwhile.
+	 */
+	private boolean hasStandIn(Site site, List<Site> sites) {
+		return sites.stream()
+			.filter((above) -> above.address().covers(site.address()) && !above.address().equals(site.address())
+					&& this.routed.contains(above.address()))
+			.max(Comparator.comparingInt((above) -> above.address().path().length()))
+			.filter((nearest) -> !this.routed.contains(site.address())
+					|| nearest.replicas().getFirst().sharesProjectWith(site.replicas().getFirst()))
+			.isPresent();
 	}
 
 }

@@ -34,6 +34,10 @@ record Replica(String id, String node, String owner, String project, String serv
 		return this.options != null && this.options.sticky();
 	}
 
+	boolean sharesProjectWith(Replica other) {
+		return this.owner.equals(other.owner) && this.project.equals(other.project);
+	}
+
 	boolean isRetired() {
 		return Boolean.TRUE.equals(this.retired);
 	}

@@ -48,20 +48,20 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 	}
 
 	/**
-	 * Chooses among targets with different middlewares, as during a deploy: protected
-	 * ones come first, and then the larger group. The site stays protected while any of
-	 * its containers asks for that.
+	 * Chooses among targets with different middlewares, as during a deploy: the best
+	 * protected ones come first, and then the larger group. The site stays protected
+	 * while any of its containers asks for that.
 	 */
 	Version choose(List<Replica> targets, Predicate<String> protects) {
 		Map<List<String>, List<Replica>> groups = targets.stream().collect(Collectors.groupingBy(Replica::middlewares));
-		Predicate<List<String>> isProtected = (names) -> names.stream().anyMatch(protects);
 		List<String> own = groups.keySet()
 			.stream()
-			.max(Comparator.<List<String>, Boolean>comparing(isProtected::test)
+			.max(Comparator.<List<String>>comparingLong((names) -> names.stream().filter(protects).count())
 				.thenComparingInt((names) -> groups.getOrDefault(names, List.of()).size())
 				.thenComparing(String::valueOf))
 			.orElse(this.replicas.getFirst().middlewares());
-		Stream<String> borrowed = isProtected.test(own) ? Stream.empty() : middlewares().stream().filter(protects);
+		Stream<String> borrowed = own.stream().anyMatch(protects) ? Stream.empty()
+				: middlewares().stream().filter(protects);
 		return new Version(name(), this.address, Stream.concat(borrowed, own.stream()).distinct().toList(),
 				groups.getOrDefault(own, List.of()));
 	}
@@ -73,8 +73,7 @@ record Site(SiteAddress address, List<Replica> replicas, List<Replica> rivals) {
 
 	private static Site of(List<Replica> all) {
 		Replica first = all.getFirst();
-		Predicate<Replica> serves = (replica) -> replica.owner().equals(first.owner())
-				&& replica.project().equals(first.project());
+		Predicate<Replica> serves = first::sharesProjectWith;
 		return new Site(first.site(), all.stream().filter(serves).toList(),
 				all.stream().filter(serves.negate()).toList());
 	}

@@ -27,6 +27,16 @@ class PathHandoverTests {
 		assertThat(select(replica("/api", false, false))).contains("/api");
 	}
 
+	@Test
+	void selectLeavesNoRetiredPathToAnotherProjectOrOwner() {
+		for (Replica between : List.of(replicaOf("", "blog", "/api", true, false),
+				replicaOf("bob", "shop", "/api", true, false))) {
+			assertThat(select(between, replica("/api/pay", true, false))).contains("/api/pay");
+			assertThat(select(between, replica("/api/pay", false, true))).contains("/api/pay");
+			assertThat(select(between, replica("/api/pay", false, false))).contains("/api/pay");
+		}
+	}
+
 	private List<String> select(Replica... replicas) {
 		return this.handover
 			.select(Site.allOf(Stream.concat(Stream.of(replica("", true, false)), Stream.of(replicas))),
@@ -37,7 +47,12 @@ class PathHandoverTests {
 	}
 
 	private static Replica replica(String path, boolean ready, boolean retired, String... middlewares) {
-		return new Replica(path, "a", "", "shop", "web", new SiteAddress("a.test", path), 1, null, ready,
+		return replicaOf("", "shop", path, ready, retired, middlewares);
+	}
+
+	private static Replica replicaOf(String owner, String project, String path, boolean ready, boolean retired,
+			String... middlewares) {
+		return new Replica(path, "a", owner, project, "web", new SiteAddress("a.test", path), 1, null, ready,
 				new Replica.Guard(List.of(middlewares), ready), null, retired);
 	}
 
