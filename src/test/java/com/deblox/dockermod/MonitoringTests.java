@@ -8,7 +8,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,10 +18,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.cluster.membership.TestMembers;
 import com.deblox.dockermod.core.rights.SecondUserContract;
 import com.deblox.dockermod.docs.GeneratedPage;
+import com.deblox.dockermod.features.ingress.requests.AccessLog;
 import com.deblox.dockermod.released.ReleasedNodeContract;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +81,10 @@ class MonitoringTests implements ReleasedNodeContract, SecondUserContract {
 				"--dockermod.members.remembered=" + state.resolve("members"),
 				"--dockermod.restart.guard-folder=" + guard);
 		send("POST", "/", CALLER, "{\"action\":\"list-nodes\"}");
+		// only an ingress host has the metrics of sites
+		AccessLog log = new AccessLog(new NodeName("watched"), Clock.systemUTC());
+		log.bindTo(node.getBean(MeterRegistry.class));
+		log.follow(Map.of("shop", "shop.test"), Map.of());
 		// there is no metric of garbage collections before the first one
 		await().until(() -> {
 			System.gc();

@@ -63,6 +63,8 @@ public final class AlertsForLostHost implements OutageCheck {
 			.matcher(Files.readString(Path.of("docs", "metrics.md")))
 			.results()
 			.map(AlertsForLostHost::sample)
+			// this cluster has no ingress host; ApplicationsLabTests has one
+			.filter((name) -> !name.startsWith("dockermod_site_"))
 			.toList();
 	}
 
