@@ -129,8 +129,7 @@ public final class ImageExportFilter implements EngineFilter, AutoCloseable {
 			return true;
 		}
 		// The classic store compresses each layer that has never been in a registry,
-		// once. A first
-		// copy does that for the next version, unless a failover may wait for it.
+		// once. A first copy does that for the next version, unless a failover waits.
 		boolean preparesNext = image.digests().findAny().isEmpty() && image.size() < HUGE
 				&& !caller.equals(Caller.NODE);
 		// its manifest lacks the sizes of the layers that it skips, which containerd
