@@ -51,7 +51,7 @@ public record DeployEndings(DeploySettlement settlement, DeployHistory history, 
 	public DeployFailure keepData(JournalWriter journal, RuntimeException cause) {
 		journal.checkOwn();
 		this.history.put(journal.deploy().failed());
-		this.settlement.data().confirm(Objects.requireNonNull(journal.journal().data()));
+		this.settlement.confirmData(journal.journal());
 		return DeployFailure.partial(String.valueOf(cause.getMessage()), List.of());
 	}
 

@@ -41,6 +41,11 @@ import tools.jackson.databind.JsonNode;
 public record DeploySettlement(ProjectContainers containers, DeployHistory history, DeployedFiles files,
 		Lifecycle lifecycle, DeployData.Settlement data) {
 
+	/** Lets the data of a restore stay, although its deploy has failed. */
+	void confirmData(Deploy.Journal journal) {
+		this.data.confirm(Objects.requireNonNull(journal.data()));
+	}
+
 	/** Makes one attempt to end each deploy of a project, and prints what is left. */
 	void settleEarlier(ProjectId project, RequestContext context, RunOutput progress) {
 		for (Deploy deploy : this.history.unfinished(project)) {
