@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,8 +54,22 @@ record IgnoredLabels(JsonNode labels, String whose) {
 					"write " + Labels.DOMAIN + " for domains, and " + Labels.MIDDLEWARES + " for middlewares."));
 	}
 
-	/** Finds the labels of a named route that lacks a domain. */
+	/** Finds the mistakes that leave a route without its domain or its middlewares. */
 	Stream<String> findIncomplete() {
+		return Stream.concat(findWithoutDomain(), describeUnknown(this::meansMiddlewares, true));
+	}
+
+	private boolean meansMiddlewares(String label) {
+		return hasValue(Labels.DOMAIN) && findNearest(label.toLowerCase(Locale.ROOT), true)
+			.filter((right) -> right.startsWith(Labels.MIDDLEWARES))
+			.isPresent();
+	}
+
+	private boolean hasValue(String label) {
+		return !this.labels.path(label).asString("").isBlank();
+	}
+
+	private Stream<String> findWithoutDomain() {
 		return this.labels.propertyNames()
 			.stream()
 			.filter((label) -> SiteLabels.includes(label) && !SiteLabels.ALL.contains(label))
@@ -63,7 +78,11 @@ record IgnoredLabels(JsonNode labels, String whose) {
 				if (!this.labels.has(domain)) {
 					return Stream.of(describe(label, "add the label " + BadRequests.shown(domain) + "."));
 				}
-				return (label.equals(domain) && this.labels.path(Labels.DOMAIN).asString("").isBlank())
+				if (label.startsWith(Labels.MIDDLEWARES) && hasValue(label) && hasValue(Labels.DOMAIN)
+						&& !hasValue(domain)) {
+					return Stream.of(describe(label, "give the label " + BadRequests.shown(domain) + " a value."));
+				}
+				return (label.equals(domain) && !hasValue(Labels.DOMAIN))
 						? Stream
 							.of(describe(label, "one route must have no name, so write " + Labels.DOMAIN + " for it."))
 						: Stream.empty();
@@ -77,12 +96,17 @@ record IgnoredLabels(JsonNode labels, String whose) {
 	 * node of any version can have added them
 	 */
 	Stream<String> findUnknown(boolean onlyTypos) {
+		return describeUnknown((label) -> !meansMiddlewares(label), onlyTypos);
+	}
+
+	private Stream<String> describeUnknown(Predicate<String> selected, boolean onlyTypos) {
 		return this.labels.propertyNames()
 			.stream()
 			.filter((label) -> label.regionMatches(true, 0, "doc", 0, 3) && label.length() < LONGEST)
 			.filter((label) -> !KNOWN.contains(SiteLabels.withoutRoute(label)) && !WRONG_NUMBER.contains(label)
 					&& !label.equals(RequestId.LABEL))
 			.limit(MOST)
+			.filter(selected)
 			.flatMap((label) -> findNearest(label.toLowerCase(Locale.ROOT), onlyTypos)
 				.map((right) -> describe(label, "did you mean " + right + "?"))
 				.stream());

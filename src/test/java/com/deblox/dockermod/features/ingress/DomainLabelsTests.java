@@ -107,6 +107,15 @@ class DomainLabelsTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "middleware.admin, shop.test/admin", "midlewares, shop.test/admin", "middlewares.admin, ''" })
+	void routeThatWouldLoseItsMiddlewaresIsIncomplete(String label, String domain) {
+		this.labels.put("dockermod." + label, "staff").put("dockermod.domain.admin", domain);
+		assertThat(new IgnoredLabels(this.labels, "").findIncomplete()).singleElement()
+			.asString()
+			.contains("dockermod." + label + " has no effect");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "https://shop.test", "*.shop.test", "shop", "10.0.0.1", "shop.test:80", "a.test/../b",
 			"a.test`", "straße.test", "a..test", "," })
 	void wrongDomainIsAMistake(String domain) {
