@@ -71,6 +71,9 @@ record HostRestore(BackupFilter.Services services) {
 			ProjectCopy copy = (asked.copy() != null) ? ProjectCopy.of(saved, original, asked, context) : null;
 			JsonNode manifest = (copy != null) ? copy.manifest() : saved;
 			RestoreReport report = new RestoreReport(self.name(), manifest);
+			if (copy != null) {
+				original.warnOfNewSecrets(saved, report::warn);
+			}
 			restore(new RestoreOrder(helper, work, manifest, ProjectRestore.of(manifest, self, this.services),
 					(copy != null) ? asked.ofCopy() : asked, report, context), copy);
 			return report.toJson();
@@ -220,7 +223,7 @@ record HostRestore(BackupFilter.Services services) {
 	 * cannot start this archive.
 	 */
 	private static List<String> needsStart(JsonNode manifest) {
-		if (!manifest.has(ProjectRestore.PROJECT) || !manifest.at("/project/owner").asString("").isEmpty()) {
+		if (!manifest.has(ProjectRestore.PROJECT)) {
 			return List.of();
 		}
 		return DumpRestore.of(manifest)

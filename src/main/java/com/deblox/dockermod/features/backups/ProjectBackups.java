@@ -111,9 +111,9 @@ final class ProjectBackups {
 		return new SavedProject(saved.name(), "", hasFolder ? layout : layout.withoutFiles(), texts);
 	}
 
-	ProjectStarts.Preview preview(SavedProject saved, RequestContext context) {
+	ProjectStarts.Preview preview(SavedProject saved, @Nullable String original, RequestContext context) {
 		this.store.checkRoom(here(saved), saved.layout(), saved.files(), List.of());
-		return this.starter.preview(here(saved), saved, context);
+		return this.starter.preview(here(saved), saved, original, context);
 	}
 
 	ProjectStarts.Outcome restore(SavedProject saved, Map<String, String> images, DeployData data,

@@ -215,6 +215,14 @@ final class ProjectCopy implements IsolatedModel.Sources {
 		return Objects.requireNonNullElse(earlier, volume);
 	}
 
+	String originalName() {
+		return this.original.name();
+	}
+
+	List<String> warnings() {
+		return this.warnings;
+	}
+
 	JsonNode manifest() {
 		return JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsBytes(this.manifest));
 	}
@@ -247,7 +255,6 @@ final class ProjectCopy implements IsolatedModel.Sources {
 	 * rollback takes that back, so it comes after all refusals.
 	 */
 	void prepare(HelperContainer unpacked, Caller caller, Consumer<String> warn) {
-		this.warnings.forEach(warn);
 		Map<String, String> trees = new LinkedHashMap<>(this.dumps);
 		this.volumes.forEach((tree, volume) -> trees.put(tree, HostVolumes.tree(volume)));
 		unpacked

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -115,14 +116,8 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 			return;
 		}
 		Set<String> names = new TreeSet<>(DockerFormat.texts(manifest.path(BackupPlan.SECRETS)));
-		Map<String, Secret> current = this.services.secrets().of(this.project.owner(), this.project.name());
-		List<String> versions = DockerFormat.texts(manifest.path(SECRET_VERSIONS));
-		current.forEach((name, secret) -> {
-			if (names.remove(name) && !versions.isEmpty() && !versions.contains(secret.id())) {
-				warn.accept("The secret " + name
-						+ " was set after the backup. If it is a password that the restored data has, too, that still has the old one: change it there, or set the old value again.");
-			}
-		});
+		names.removeAll(this.services.secrets().of(this.project.owner(), this.project.name()).keySet());
+		warnOfNewSecrets(manifest, warn);
 		String lack = lackOfSecrets(names, this.project.name());
 		if (!names.isEmpty() && starts) {
 			throw DataHost.refusal("Nothing was restored, because " + lack);
@@ -130,6 +125,19 @@ record ProjectRestore(@Nullable SavedProject project, List<SavedContainer> conta
 		if (!names.isEmpty()) {
 			warn.accept("The project cannot start yet, because " + lack + ".");
 		}
+	}
+
+	void warnOfNewSecrets(JsonNode manifest, Consumer<String> warn) {
+		SavedProject saved = Objects.requireNonNull(this.project);
+		List<String> names = DockerFormat.texts(manifest.path(BackupPlan.SECRETS));
+		Map<String, Secret> current = this.services.secrets().of(saved.owner(), saved.name());
+		List<String> versions = DockerFormat.texts(manifest.path(SECRET_VERSIONS));
+		current.forEach((name, secret) -> {
+			if (names.contains(name) && !versions.isEmpty() && !versions.contains(secret.id())) {
+				warn.accept("The secret " + name
+						+ " was set after the backup. If it is a password that the restored data has, too, that still has the old one: change it there, or set the old value again.");
+			}
+		});
 	}
 
 	static String lackOfSecrets(Collection<String> names, String project) {

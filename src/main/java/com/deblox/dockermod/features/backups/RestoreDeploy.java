@@ -32,19 +32,16 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		checkOptions();
 		projects.checkHome(this.saved, choice.replaces());
 		this.order.saved().checkSecrets(this.order.manifest(), true, report::warn);
-		if (copy != null && choice.dryRun()) {
-			// the plan of its deploy would need its secrets
-			report.add(this.order.home().value(), this.order.manifest().path("volumes").findValuesAsString("Name"),
-					List.of(), List.of());
-			report.put("loaded", DumpRestore.of(this.order.manifest()).stream().map(Dump::container).toList());
-			return;
-		}
 		this.order.saved().storeSnapshots(this.order.manifest(), this.order.unpacked());
 		if (copy != null) {
-			copy.prepare(this.order.unpacked(), this.order.context().caller(), report::warn);
+			copy.warnings().forEach(report::warn);
+			if (!choice.dryRun()) {
+				copy.prepare(this.order.unpacked(), this.order.context().caller(), report::warn);
+			}
 		}
-		SavedProject project = projects.toDeploy(this.saved, this.order);
-		ProjectStarts.Preview deploy = projects.preview(project, this.order.context());
+		SavedProject project = (copy != null) ? this.saved : projects.toDeploy(this.saved, this.order);
+		ProjectStarts.Preview deploy = projects.preview(project,
+				(copy != null && choice.dryRun()) ? copy.originalName() : null, this.order.context());
 		RestorePlan plan = new RestorePlan(this.order, project, deploy);
 		deploy.findings().warnings().forEach(report::warn);
 		plan.parts()
@@ -105,10 +102,15 @@ record RestoreDeploy(RestoreOrder order, SavedProject saved) {
 		report.put("loaded", data.loaded());
 		report.put("started", outcome.error() == null);
 		data.formerVolume().ifPresent((volume) -> report.put("former", volume));
-		plan.dumps()
-			.keySet()
-			.stream()
-			.filter((dump) -> !data.loaded().contains(dump.container()))
+		if (outcome.error() != null && !data.unloaded().isEmpty()) {
+			report.fail("The database of "
+					+ data.unloaded().stream().map(Dump::container).collect(Collectors.joining(", "))
+					+ " is not restored, and its storage can have a part of its dump, so do not deploy "
+					+ project.name() + ". The other data is restored. Fix this, and repeat the restore with --replace: "
+					+ outcome.error());
+			return;
+		}
+		data.unloaded()
 			.forEach((dump) -> report.fail(DumpRestore.unloaded(dump, "the compose files do not start its container")));
 		boolean hasAllVolumes = checkAnonymousVolumes(plan, projects.containersOf(project));
 		if (outcome.error() != null) {

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -74,6 +76,9 @@ final class RestorePlan {
 			.forEach(this::checkKept);
 		this.parts.forEach(this::checkUsers);
 		this.hosts.homeless().forEach(this::reportHomeless);
+		if (!order.choice().services().isEmpty()) {
+			checkChosenServices();
+		}
 	}
 
 	List<DataSwap.Part> parts() {
@@ -103,6 +108,36 @@ final class RestorePlan {
 					&& !mount.isReadOnlyIn(this.deploy.model()) && !this.check.properties().isShared(mount.source()))
 			.map((mount) -> this.hosts.of(mount.container()))
 			.toList();
+	}
+
+	/**
+	 * Returns the services that write to a mount which gets data. A copy lists no mounts.
+	 */
+	Set<String> servicesWithData() {
+		return this.mounts.stream()
+			.filter((mount) -> isWritten(mount.tree()) && !mount.isReadOnlyIn(this.deploy.model()))
+			.map(SavedMount::service)
+			.collect(Collectors.toSet());
+	}
+
+	/**
+	 * Today's application would migrate yesterday's data again, so all services go back.
+	 */
+	private void checkChosenServices() {
+		List<String> chosen = this.order.choice().services();
+		for (String service : chosen) {
+			if (this.dumps.values().stream().noneMatch((one) -> one.service().equals(service)) && this.mounts.stream()
+				.noneMatch((mount) -> mount.service().equals(service) && isWritten(mount.tree()))) {
+				throw RestoreCheck.refusal("the service " + service
+						+ " would get no data from this backup: name the service that mounts the data");
+			}
+		}
+		List<String> others = this.deploy.actions().keySet().stream().filter((name) -> !chosen.contains(name)).toList();
+		if (!others.isEmpty()) {
+			this.order.report()
+				.warn("These services keep their own data, but also return to the version of the backup: "
+						+ String.join(", ", others) + ".");
+		}
 	}
 
 	private DataSwap.Part partOn(NodeName node) {
@@ -210,9 +245,14 @@ final class RestorePlan {
 			return;
 		}
 		boolean isNew = dump.replaces().stream().allMatch(this::isWritten);
-		if (choice.replaces() && !choice.replacesDataOf(List.of(container.service()))
-				&& (!isNew || dump.replaces().isEmpty())) {
+		boolean isTouched = dump.replaces().stream().anyMatch(this::isWritten);
+		if (choice.replaces() && !choice.replacesDataOf(List.of(container.service())) && !isTouched) {
 			return;
+		}
+		if (choice.replaces() && isTouched && !isNew) {
+			throw RestoreCheck.refusal("only a part of the database of " + dump.container()
+					+ " would be replaced: let --service and --leave choose all of "
+					+ String.join(", ", dump.replaces()) + ", or none");
 		}
 		if (!isNew) {
 			this.order.report()

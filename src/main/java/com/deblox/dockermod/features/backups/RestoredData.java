@@ -35,6 +35,8 @@ final class RestoredData implements DeployData {
 
 	private final RestorePlan plan;
 
+	private final SavedProject project;
+
 	private final DataSwap swap;
 
 	private final List<HostSwap> hosts;
@@ -48,6 +50,7 @@ final class RestoredData implements DeployData {
 	RestoredData(RestoreOrder order, SavedProject project, RestorePlan plan, List<ContainerSummary> current) {
 		this.order = order;
 		this.plan = plan;
+		this.project = project;
 		RequestId request = RequestId.random();
 		// no host sweeps the helpers with such an id, because the deploy's journal
 		// removes them
@@ -105,6 +108,27 @@ final class RestoredData implements DeployData {
 
 	List<String> loaded() {
 		return this.loaded;
+	}
+
+	List<Dump> unloaded() {
+		return this.plan.dumps().keySet().stream().filter((dump) -> !this.loaded.contains(dump.container())).toList();
+	}
+
+	@Override
+	public boolean outlastsFailedDump() {
+		return formerVolume().isEmpty() && !loaders().isEmpty() && this.plan.servicesWithData().size() > 1;
+	}
+
+	@Override
+	public void removeUnloaded() {
+		for (Dump dump : unloaded()) {
+			this.order.services()
+				.projectBackups()
+				.containersOf(this.project)
+				.stream()
+				.filter(Objects.requireNonNull(this.plan.dumps().get(dump))::hasPlaceOf)
+				.forEach((row) -> this.order.open(ProjectCatalog.nodeOf(row)).client().remove(row.id()));
+		}
 	}
 
 	@Override

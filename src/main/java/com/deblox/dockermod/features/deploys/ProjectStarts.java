@@ -54,12 +54,16 @@ public final class ProjectStarts {
 			.unchecked(() -> this.checker.parse(project, saved.layout(), saved.files(), secrets, context));
 	}
 
-	/** Runs the checks of the deploy, and changes nothing. */
-	public Preview preview(ProjectId project, SavedProject saved, RequestContext context) {
+	/**
+	 * Runs the checks of the deploy, and changes nothing.
+	 * @param original the project whose secrets a copy has not got yet, or {@code null}
+	 */
+	public Preview preview(ProjectId project, SavedProject saved, @Nullable String original, RequestContext context) {
 		RunOutput unread = new RunOutput(() -> {
 		});
 		DeployPlan plan = ComposeRuns
-			.unchecked(() -> this.checks.admit(callOf(project, saved, Map.of(), context), unread))
+			.unchecked(() -> this.checks
+				.admit(callOf(project, DeployRequest.restore(saved, Map.of(), original), context), unread))
 			.plan();
 		plan.goal().waiting().lost().stream().findFirst().ifPresent((replica) -> {
 			throw new DeployFailure("Nothing was restored, because the host of " + replica.name()
@@ -86,7 +90,8 @@ public final class ProjectStarts {
 			RequestContext context) {
 		AtomicBoolean keepsData = new AtomicBoolean();
 		return ComposeRuns.unchecked(() -> {
-			RunOutput output = this.sequence.start(callOf(project, saved, images, context), data, keepsData);
+			RunOutput output = this.sequence.start(callOf(project, DeployRequest.restore(saved, images, null), context),
+					data, keepsData);
 			String error = null;
 			try {
 				output.await(ComposeRuns.LONGEST_WAIT);
@@ -105,10 +110,8 @@ public final class ProjectStarts {
 		return DeployImages.keptTag(id);
 	}
 
-	private static DeployCall callOf(ProjectId project, SavedProject saved, Map<String, String> images,
-			RequestContext context) {
-		return new DeployCall(project, new DeployCall.Given(DeployRequest.restore(saved, images)), null, null,
-				asOwner(project.owner(), context));
+	private static DeployCall callOf(ProjectId project, DeployRequest request, RequestContext context) {
+		return new DeployCall(project, new DeployCall.Given(request), null, null, asOwner(project.owner(), context));
 	}
 
 	/**

@@ -24,7 +24,8 @@ import com.deblox.dockermod.features.deploys.settlement.DeployEndings;
 /**
  * The phases of a deploy with data: hold, check, journal, pull, stop the old, data,
  * files, dumps, the other services, record, and discard the old. A failure rolls all of
- * it back. Only a project that had no containers keeps its data once that is whole.
+ * it back. Only a project that had no containers keeps its data: once that is whole, or
+ * once it is written if several services have some.
  */
 record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks, JournalEntries entries,
 		DeployedFiles files, DeployPulls pulls, Rollouts rollouts, DeployEndings endings, LocalProjects projects,
@@ -56,12 +57,18 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 			journal.recordStart();
 			journal.announce(run.plan(), List.of());
 			journal.recordData(data.journal(false));
-			this.pulls.pull(isNew ? run.with(run.plan().upTo(data.loaders()), data) : run, journal::notePulled);
+			if (!isNew) {
+				this.pulls.pull(run, journal::notePulled);
+			}
 			data.stage();
 			Map<String, String> oldLogs = this.rollouts.restore(run, journal, () -> {
 				data.write(run.progress()::print);
 				this.placement.createVolumes(run.plan(), run.context());
 				this.files.save(run.plan(), journal.deploy(), run.context(), run.progress()::print);
+				if (isNew) {
+					keepsData.set(data.outlastsFailedDump());
+					this.pulls.pull(run.with(run.plan().upTo(data.loaders()), data), journal::notePulled);
+				}
 			}, () -> {
 				journal.recordData(data.journal(true));
 				keepsData.set(isNew);
@@ -70,7 +77,13 @@ record RestoreSequence(DeployHolds holds, ComposeRuns runs, DeployChecks checks,
 			journal.record(this.entries.success(run, journal.deploy(), List.of(), oldLogs));
 		}
 		catch (DaemonError | EngineException ex) {
-			throw keepsData.get() ? this.endings.keepData(journal, ex) : rollBack(run, journal, ex);
+			if (!keepsData.getAndSet(false)) {
+				throw rollBack(run, journal, ex);
+			}
+			// if this fails, the journal stays, and the recovery rolls the data back
+			data.removeUnloaded();
+			keepsData.set(true);
+			throw this.endings.keepData(journal, ex);
 		}
 		keepsData.set(true);
 		this.endings.discardOld(run, journal.deploy(), List.of());

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import com.deblox.dockermod.base.client.ContainerSummary;
 import com.deblox.dockermod.base.client.VolumeDetails;
 import com.deblox.dockermod.base.engine.NodeName;
 import com.deblox.dockermod.base.engine.RequestContext;
 import com.deblox.dockermod.base.labels.Labels;
+import com.deblox.dockermod.cluster.membership.Capability;
 import com.deblox.dockermod.core.index.ContainerEntry;
 import com.deblox.dockermod.core.index.ContainerIndex;
 import com.deblox.dockermod.core.index.ResourceEntry;
@@ -19,6 +21,7 @@ import com.deblox.dockermod.features.deploys.ProjectCatalog;
 import com.deblox.dockermod.features.helpers.DataHost;
 import com.deblox.dockermod.features.helpers.DataHosts;
 import com.deblox.dockermod.features.helpers.DiskSurvey;
+import com.deblox.dockermod.features.moves.MountReport;
 import com.deblox.dockermod.features.moves.MoveOrder;
 import com.deblox.dockermod.features.projectfiles.ProjectLayout;
 import com.deblox.dockermod.features.projectfiles.SavedProject;
@@ -105,7 +108,7 @@ class DataChecksTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false, '', db, 0", "true, '', db, 1", "false, ann, db, 1", "false, '', web, 1" })
+	@CsvSource({ "false, '', db, 0", "true, '', db, 1", "false, ann, db, 0", "false, '', web, 1" })
 	void volumeOfADatabaseInASubfolderWaitsForAStart(boolean starts, String owner, String user, int created) {
 		ObjectNode manifest = json(
 				"""
@@ -114,6 +117,25 @@ class DataChecksTests {
 					.formatted(owner, user));
 		assertThat(HostRestore.volumes(manifest, new RestoreSelection(false, List.of(), starts, null, List.of())))
 			.hasSize(created);
+	}
+
+	@Test
+	void olderNodeCopiesALabelledDatabaseOnlyIfItStopsIt() {
+		when(this.hosts.nodes().lacking(Capability.BACKUP_LABELS)).thenReturn(List.of(SELF));
+		when(this.host.listContainers("status", "running")).thenReturn(
+				List.of(new ContainerSummary(json("{'Names': ['/db'], 'Labels': {'dockermod.backup': 'postgres'}}")),
+						new ContainerSummary(json("{'Names': ['/web']}"))));
+		assertThatThrownBy(() -> checkLabels("db", List.of())).hasMessageContaining(
+				"b has an older version of DockerMod, which ignores the label dockermod.backup of db");
+		assertThatNoException().isThrownBy(() -> checkLabels("db", List.of("db")));
+		assertThatNoException().isThrownBy(() -> checkLabels("web", List.of()));
+	}
+
+	private void checkLabels(String saved, List<String> stopped) {
+		MountReport mount = new MountReport("b", saved, saved, "/d", "volume", "data", "volumes/data", null, null);
+		new ExpectedData(mock(), this.resources, this.hosts, mock(), this.projects, mock(), mock(), this.check)
+			.checkLabelsKnown(Map.of(SELF, new BackupPlan.Summary(Map.of(), true, !stopped.isEmpty(), List.of(),
+					stopped, List.of(mount), null, null, null, null, null)));
 	}
 
 	private void restoreVolumeFrom(String node) {

@@ -96,6 +96,31 @@ class LostHostLabTests extends AbstractRestoreLabTests {
 		assertThat(sh("wiki-db-1", "cat /d/rows")).isEqualTo("rows");
 	}
 
+	@Test
+	@Tag("release-variants")
+	void otherDataComesBackAlthoughOneDumpDoesNotLoad() throws IOException {
+		deploy(0, "node1", write("wiki", 1, """
+				services:
+				  bad: {image: busybox, IDLE, volumes: ['bad:/d'], DUMPED}
+				  db: {image: busybox, IDLE, volumes: ['data:/d'], DUMPED}
+				  web: {image: busybox, IDLE, volumes: ['uploads:/d']}
+				volumes: {bad: {}, data: {}, uploads: {}}
+				"""));
+		List<String> all = List.of("wiki-bad-1", "wiki-db-1", "wiki-web-1");
+		all.forEach((name) -> sh(name, "echo rows >/d/rows"));
+		String tar = backUp("wiki");
+		done(lab.docker("node1", "compose", "-p", "wiki", "down", "--volumes"));
+
+		assertThat(dockermod(4, "restore", tar, "--start", "--load", "bad=cat >/d/rows; false").err())
+			.contains("The database of wiki-bad-1 is not restored", "--replace");
+		assertThat(MoveLab.containers("node1")).contains("wiki-db-1").doesNotContain("wiki-bad-1", "wiki-web-1");
+		assertThat(sh("wiki-db-1", "cat /d/rows")).isEqualTo("rows");
+		assertThat(MoveLab.folderOf("node1", "wiki_uploads").resolve("rows")).hasContent("rows");
+		assertThat(dockermod(4, "backup", "wiki", "--dry-run").err()).contains("the dump of the service bad");
+		dockermod(0, "restore", tar, "--replace");
+		assertThat(all).allSatisfy((name) -> assertThat(sh(name, "cat /d/rows")).isEqualTo("rows"));
+	}
+
 	private String backUpSpreadProject() throws IOException {
 		setSecret("shop", "the-word");
 		deploy(0, "node3", write("shop", 1, """

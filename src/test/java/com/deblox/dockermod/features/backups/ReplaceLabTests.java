@@ -51,7 +51,8 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 		docker("run -d --name other -v shop_data:/d busybox sleep 1000");
 		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "db").err()).contains("other uses the data");
 		docker("rm -f other");
-		dockermod(0, "restore", tar, "--replace", "--service", "db");
+		assertThat(dockermod(0, "restore", tar, "--replace", "--service", "db").err())
+			.contains("return to the version of the backup: web.");
 		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/new /own/new");
 	}
 
@@ -66,6 +67,30 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 		assertThat(restore).succeedsWithin(Duration.ofMinutes(2)).matches((command) -> command.status() != 0);
 		repair();
 		await(120).untilAsserted(this::assertIsToday);
+	}
+
+	@Test
+	@Tag("release-variants")
+	void dryRunPlansACopyAndRefusesAChoiceWithoutAWholeDatabase() throws IOException {
+		setSecret("shop", "the-word");
+		deploy(0, "node1", write("shop", 1,
+				"""
+						services:
+						  db: {image: busybox, IDLE, volumes: ['data:/d', 'log:/log'],
+						    labels: {dockermod.backup.dump: echo rows, dockermod.backup.load: cat, dockermod.backup.replaces: '/d, /log'}}
+						  web: {image: busybox, IDLE, environment: ['WORD=${WORD:?}']}
+						volumes: {data: {}, log: {}}
+						"""));
+		String tar = backUp("shop");
+		setSecret("shop", "changed");
+		Dockermod copy = dockermod(0, "restore", tar, "--as", "try", "--dry-run");
+		assertThat(copy.out()).contains("try_data", "try-db-1 would load", "service web: create");
+		assertThat(copy.err()).contains("The secret WORD was set after the backup");
+		assertThat(docker("secret ls") + MoveLab.volumes("node1")).doesNotContain("try/", "try_");
+		assertThat(dockermod(1, "restore", tar, "--replace", "--service", "web", "--dry-run").err())
+			.contains("web would get no data");
+		assertThat(dockermod(1, "restore", tar, "--replace", "--leave", "shop_data", "--dry-run").err())
+			.contains("only a part of the database of shop-db-1");
 	}
 
 	private String backUpAndMigrate() throws IOException {

@@ -95,7 +95,8 @@ public final class DraftChecker {
 		WaitingServices waiting = new WaitingServices(project, this.files.isHome(project), findLost(project, context));
 		DeployPlan plan;
 		try (Workspace workspace = new Workspace()) {
-			ModelLoader loader = loader(workspace, project, layout, context);
+			ModelLoader loader = new ModelLoader(this.program, workspace, project, layout, this.hosts,
+					secretsOf(project, request.extras().original()), context.caller());
 			ComposeModel model = loader.load(draft.files(), waiting.withLost(existing.keySet()),
 					this.files.mounted(project));
 			Map<String, String> images = model.services()
@@ -171,6 +172,14 @@ public final class DraftChecker {
 			.findFirst()
 			.orElse(hash));
 		return chosen;
+	}
+
+	private Map<String, Secret> secretsOf(ProjectId project, @Nullable String original) {
+		Map<String, Secret> all = new LinkedHashMap<>(this.secrets.of(project.owner(), project.name()));
+		if (original != null) {
+			this.secrets.of(project.owner(), original).forEach(all::putIfAbsent);
+		}
+		return all;
 	}
 
 	private Set<String> withoutSecrets(ProjectId project, Set<String> variables) {

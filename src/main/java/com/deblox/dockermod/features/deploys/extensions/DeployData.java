@@ -38,6 +38,14 @@ public interface DeployData {
 	/** Loads the dump of a container, if it has one. Returns whether it must restart. */
 	boolean load(ContainerSummary container, NodeName host, Consumer<String> output);
 
+	/** Whether a new project keeps the data of its other services if a dump fails. */
+	boolean outlastsFailedDump();
+
+	/**
+	 * Removes the containers that lack their dump, so that nobody takes them for whole.
+	 */
+	void removeUnloaded();
+
 	/** Ends the change of the data. Each method can be repeated after a crash. */
 	interface Settlement {
 

@@ -74,11 +74,11 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	/**
 	 * Returns the request that creates all containers anew, from the files of a backup.
 	 */
-	public static DeployRequest restore(SavedProject saved, Map<String, String> pinned) {
+	public static DeployRequest restore(SavedProject saved, Map<String, String> pinned, @Nullable String original) {
 		DeployRequest apply = apply(ProjectDraft.forced(saved.files(), saved.layout()), saved.layout(), pinned);
 		JsonNode none = MissingNode.getInstance();
 		return new DeployRequest(apply.origin, apply.draft, apply.layout, apply.images, apply.files, null,
-				new Extras("", false, List.of(), none, none, true));
+				new Extras("", false, List.of(), none, none, true, original));
 	}
 
 	/**
@@ -105,15 +105,16 @@ public record DeployRequest(Origin origin, ProjectDraft draft, ProjectLayout lay
 	 * @param skipped the jobs that do not run
 	 * @param model the digests of the settings, as the client's compose has read them
 	 * @param data the folders that the client takes for data, and does not send
+	 * @param original in the preview of a copy, the project whose secrets it would get
 	 */
 	public record Extras(String commit, boolean sparesData, List<String> skipped, JsonNode model, JsonNode data,
-			boolean restores) {
+			boolean restores, @Nullable String original) {
 
 		static Extras of(JsonNode json) {
 			String commit = json.at("/options/commit").asString("");
 			return new Extras(commit.matches("[\\w-]{1,80}") ? commit : "",
 					json.at("/options/sparesData").asBoolean(false), DockerFormat.texts(json.path("skip")),
-					json.at("/options/model"), json.at("/options/data"), false);
+					json.at("/options/model"), json.at("/options/data"), false, null);
 		}
 
 	}

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.deblox.dockermod.base.client.ContainerSummary;
+import com.deblox.dockermod.base.client.DaemonError;
+import com.deblox.dockermod.base.engine.EngineException;
 import com.deblox.dockermod.base.labels.Labels;
 import com.deblox.dockermod.base.tasks.Concurrently;
 import com.deblox.dockermod.core.projects.Dependency;
@@ -94,17 +96,30 @@ final class Rollout {
 		whenStopped.run();
 		List<DeployStep> first = this.run.plan().upTo(data.loaders()).steps();
 		changeAll(first);
-		for (ContainerSummary row : this.state.list(this.state.started())) {
-			if (data.loaders().contains(row.label(Labels.SERVICE))) {
-				this.state.await(List.of(row.id()));
-				if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
-					this.clients.restart(this.state.client().inspect(row.id()));
-					this.state.health(List.of()).await(List.of(row), this.run.progress());
-				}
-			}
-		}
+		this.state.list(this.state.started())
+			.stream()
+			.filter((row) -> data.loaders().contains(row.label(Labels.SERVICE)))
+			.forEach((row) -> load(data, row));
+		this.state.checkWanted();
 		whenLoaded.run();
 		finish(plan.stream().filter((step) -> !first.contains(step)).toList());
+	}
+
+	private void load(DeployData data, ContainerSummary row) {
+		try {
+			this.state.await(List.of(row.id()));
+			if (data.load(row, ProjectContainers.nodeOf(row), this.run.progress()::print)) {
+				this.clients.restart(this.state.client().inspect(row.id()));
+				this.state.health(List.of()).await(List.of(row), this.run.progress());
+			}
+		}
+		catch (DaemonError | EngineException ex) {
+			if (!this.state.before().isEmpty() || !data.outlastsFailedDump()) {
+				throw ex;
+			}
+			// the other databases still get their dumps
+			this.state.fail(ex);
+		}
 	}
 
 	private void finish(List<DeployStep> plan) {
