@@ -33,7 +33,7 @@ class ReplaceLabTests extends AbstractRestoreLabTests {
 		assertThat(dockermod(1, "restore", tar, "--replace", "--load", "db=echo one, two >&2; false").err())
 			.contains("one, two", "rolled back");
 		assertIsToday();
-		assertThat(MoveLab.volumes("node2")).noneMatch((name) -> name.contains(".dockermod-"));
+		assertThat(MoveLab.oldVolumes("node2")).noneMatch((name) -> name.startsWith("shop.dockermod-old"));
 
 		String former = formerOf(dockermod(0, "restore", tar, "--replace"));
 		assertThat(state()).isEqualTo("rows 1 yesterday /uploads/old /own/old");

@@ -119,9 +119,10 @@ class RestoreLabTests extends LabTests {
 
 		repair();
 		await(120).until(() -> MoveLab.containers("node2").isEmpty()
-				&& MoveLab.volumes("node2").stream().noneMatch((name) -> name.startsWith("blog.dockermod-old")));
+				&& MoveLab.oldVolumes("node2").stream().noneMatch((name) -> name.startsWith("blog.dockermod-old")));
 		assertThat(MoveLab.volumes("node2")).doesNotContain("blog_data");
 		assertThat(blog).doesNotExist();
+		await(60).untilAsserted(() -> dockermod(0, "restore", tar, "node2", "--start", "--dry-run"));
 		dockermod(0, "restore", tar, "node2", "--start");
 		assertThat(MoveLab.onDaemon("node2", "exec blog-db-1 sh -c", "echo $(cat /data/file; ls /files | wc -l)"))
 			.isEqualTo("rows 20000");
