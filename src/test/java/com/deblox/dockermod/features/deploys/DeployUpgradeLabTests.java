@@ -114,7 +114,10 @@ class DeployUpgradeLabTests extends AbstractUpgradeLabTests {
 				compose.replace("WEB", DeployLab.WEB.replace("1ms", "10m")) + "    environment: {V: bad}\n");
 		Process client = Dockermod.start(shop.node(), output.resolve("out"), output.resolve("err"), shop.words());
 		try {
-			await(120).until(() -> lab.docker("node1", "logs", "shop-web-1").output().contains("starting bad"));
+			// beside the old container, the new one has a temporary name
+			await(120).until(() -> DeployLab.names()
+				.stream()
+				.anyMatch((name) -> lab.docker("node1", "logs", name).output().contains("starting bad")));
 			breaks("kill", "node1");
 		}
 		finally {
