@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntConsumer;
 
@@ -68,11 +69,18 @@ final class CountedCluster implements AutoCloseable {
 
 	private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+	private volatile CompletableFuture<Boolean> mayFollow = CompletableFuture.completedFuture(true);
+
 	/** Starts a node whose daemon has ten containers. */
 	void start(String name, Path folder) throws IOException {
 		StandIn daemon = new StandIn(name, 10);
-		daemon.onRequest((request) -> this.work
-			.add(name + " calls " + request.replaceAll("/containers/(?!json|create)[^/]+", "/containers/{id}")));
+		daemon.onRequest((request) -> {
+			this.work
+				.add(name + " calls " + request.replaceAll("/containers/(?!json|create)[^/]+", "/containers/{id}"));
+			if (request.equals("GET /containers/json?filters")) {
+				this.mayFollow.join();
+			}
+		});
 		StandInServer.start(daemon, folder.resolve(name + ".sock"));
 		this.daemons.add(daemon);
 		Path members = Files.writeString(folder.resolve(name + ".yaml"),
@@ -131,6 +139,22 @@ final class CountedCluster implements AutoCloseable {
 			common.removeIf((one) -> !seen.remove(one));
 		}
 		return new Work(common, bytes / 1000);
+	}
+
+	/**
+	 * Measures while the nodes learn of no change at their daemons. They follow changes
+	 * in batches, so the share of each step would depend on the speed of the machine.
+	 */
+	Work measureWithoutFollowing(int times, IntConsumer step) {
+		this.mayFollow = new CompletableFuture<>();
+		this.daemons.forEach((daemon) -> daemon.events().setDropping(true));
+		try {
+			return measure(times, step);
+		}
+		finally {
+			this.daemons.forEach((daemon) -> daemon.events().setDropping(false));
+			this.mayFollow.complete(true);
+		}
 	}
 
 	/**

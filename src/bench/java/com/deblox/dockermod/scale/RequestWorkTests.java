@@ -101,7 +101,7 @@ class RequestWorkTests {
 	}
 
 	private static void check(IntConsumer request, long kilobytes, String... calls) {
-		CountedCluster.Work work = cluster.measure(TIMES, request);
+		CountedCluster.Work work = cluster.measureWithoutFollowing(TIMES, request);
 
 		assertThat(work.calls()).filteredOn(FOLLOWING.asMatchPredicate().negate()).containsExactlyInAnyOrder(calls);
 		assertThat(work.kilobytes()).as("allocated kB").isCloseTo(kilobytes, MARGIN);

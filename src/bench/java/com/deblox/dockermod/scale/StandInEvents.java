@@ -29,7 +29,16 @@ final class StandInEvents {
 
 	private long last;
 
+	private boolean drops;
+
+	synchronized void setDropping(boolean drops) {
+		this.drops = drops;
+	}
+
 	synchronized void publish(String type, String action, String id, Map<String, String> attributes) {
+		if (this.drops) {
+			return;
+		}
 		this.last = Math.max(this.last + 1, ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()));
 		String line = JsonMapper.shared()
 			.writeValueAsString(

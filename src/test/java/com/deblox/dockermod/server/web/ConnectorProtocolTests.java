@@ -111,11 +111,8 @@ class ConnectorProtocolTests {
 		Client client = connect();
 		String thread = client.get("/");
 		client.close();
-		await().until(() -> {
-			try (Client next = connect()) {
-				return next.get("/").equals(thread);
-			}
-		});
+		// the others stay open, because the pool takes the thread that was freed last
+		await().until(() -> connect().get("/").equals(thread));
 	}
 
 	private Client connect() throws IOException {
